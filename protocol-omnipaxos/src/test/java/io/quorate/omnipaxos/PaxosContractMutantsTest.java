@@ -14,11 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * OmniPaxos with one deliberate bug. The two contracts must detect every one, without the model of OmniPaxos and
- * without its own tests. So they also protect the authors of other protocols.
- *
- * <p>Known gaps: the contracts miss a follower that does not tell an old leader of the new one, and a restarted node
- * that asks for nothing. A run of all bugs fails for these two.
+ * OmniPaxos with one deliberate bug. The contract must detect every one, without the model of OmniPaxos and
+ * without its own tests. So it also protects the authors of other protocols.
  */
 final class PaxosContractMutantsTest {
     /** Creates the factory of the mutated protocol. */
@@ -142,7 +139,8 @@ final class PaxosContractMutantsTest {
                         "PaxosFollower",
                         "if (previous > log.last()) {\n            gap = true;",
                         "if (previous > log.last()) {"),
-                bug("never repeats lost entries", "Peer", "if (quiet < settings.retransmitTicks()) {", "if (true) {"),
+bug("expects whole messages", "Peer", "(answer.gap() || inFlight.splits(match))", "answer.gap()"),
+bug("never repeats lost entries", "Peer", "if (quiet < settings.retransmitTicks()) {", "if (true) {"),
                 bug(
                         "keeps a wrong end of its log",
                         "Acceptor",
@@ -242,7 +240,8 @@ final class PaxosContractMutantsTest {
                         "Acceptor",
                         "log.beginAfter(mark, configuration);",
                         "log.truncate(decided + 1);\n        log.beginAfter(mark, configuration);"),
-                bug("does not decide what a snapshot contains", "Acceptor", "        decided = mark.index();\n", ""),
+bug("does not go on after a snapshot", "OmniPaxos", "leader.ifPresentOrElse(PaxosLeader::installed, follower::installed);", ""),
+bug("does not decide what a snapshot contains", "Acceptor", "        decided = mark.index();\n", ""),
                 bug(
                         "reports lagging nodes once",
                         "PaxosLeader",
@@ -294,9 +293,18 @@ final class PaxosContractMutantsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
-        ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
-        assertThat(ProtocolContract.brokenClause(wrong, true))
-                .as("the clause of the contracts that detects a protocol that %s", mutant)
+assertThat(Mutant.brokenClause(contract(mutant)))
+                .as("the clause of the contract that detects a protocol that %s", mutant)
                 .isNotEmpty();
     }
+
+private static ProtocolContract contract(Mutant mutant) {
+ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
+return new ProtocolContract() {
+@Override
+protected ProtocolFactory factory() {
+return wrong;
+}
+};
+}
 }

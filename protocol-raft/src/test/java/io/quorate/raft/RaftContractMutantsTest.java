@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.contract.ProtocolContract;
-import io.quorate.testkit.contract.ReconfigurationContract;
 import io.quorate.testkit.mutant.Mutant;
 import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
@@ -16,8 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Raft with one deliberate bug. The two contracts must detect every one, without the model of Raft and without its own
- * tests. So they also protect the authors of other protocols.
+ * Raft with one deliberate bug. The contract must detect every one, without the model of Raft and without its own
+ * tests. So it also protects the authors of other protocols.
  *
  * <p>Not planted here: a follower that keeps the wrong end of its log after a snapshot. No user can notice it. The next
  * append replaces these entries, and until then they do not count. {@link WrongRaftTest} covers it.
@@ -112,11 +111,12 @@ final class RaftContractMutantsTest {
                         "        transfer = transfer.filter(this::goesOn);\n",
                         ""),
                 bug("accepts commands during a transfer", "RaftLeader", "if (transfer.isPresent()) {", "if (false) {"),
-                bug("begins a transfer and forgets it", "RaftLeader", "transfer.ifPresent(this::tellSuccessor);", ""));
+                bug("transfers to a node that lacks entries", "RaftLeader", "if (!alive(to) || peers.find(to).filter(this::caughtUp).isEmpty()) {", "if (false) {"),
+bug("begins a transfer and forgets it", "RaftLeader", "transfer.ifPresent(this::tellSuccessor);", ""));
     }
 
     private static Stream<Mutant> copies() {
-        return Stream.of(
+        return Stream.of(bug("expects whole messages", "Progress", "window.splits(match)", "false"),
                 bug(
                         "confirms before the write",
                         "RaftFollower",
@@ -330,9 +330,8 @@ final class RaftContractMutantsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
-        ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
-        assertThat(ProtocolContract.brokenClause(wrong, true))
-                .as("the clause of the contracts that detects a protocol that %s", mutant)
+assertThat(Mutant.brokenClause(contract(mutant)))
+                .as("the clause of the contract that detects a protocol that %s", mutant)
                 .isNotEmpty();
     }
 
@@ -349,14 +348,18 @@ final class RaftContractMutantsTest {
     void theVoterClausesBite(String clause, String bug) {
         Mutant mutant =
                 all().filter(some -> some.description().equals(bug)).findFirst().orElseThrow();
-        ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
-        ReconfigurationContract contract = new ReconfigurationContract() {
-            @Override
-            protected ProtocolFactory factory() {
-                return wrong;
-            }
-        };
-        assertThatThrownBy(() -> ReconfigurationContract.class.getMethod(clause).invoke(contract))
+ProtocolContract contract = contract(mutant);
+        assertThatThrownBy(() -> ProtocolContract.class.getMethod(clause).invoke(contract))
                 .isInstanceOf(InvocationTargetException.class);
     }
+
+private static ProtocolContract contract(Mutant mutant) {
+ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
+return new ProtocolContract() {
+@Override
+protected ProtocolFactory factory() {
+return wrong;
+}
+};
+}
 }

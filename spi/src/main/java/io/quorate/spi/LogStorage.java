@@ -41,7 +41,9 @@ public interface LogStorage extends AutoCloseable {
     EntryBlock read(long from, long to, int maxBytes) throws IOException;
 
     /**
-     * Returns the store for snapshots. Called after {@link #recover}. Another thread uses the store.
+     * Returns the store for snapshots. Called after {@link #recover}. Another thread uses the store, also during
+     * a {@link #write}. So log and snapshots must not share one connection to a database without a lock: a commit of one
+     * thread would include half a transaction of the other.
      *
      * @return always the same store
      */

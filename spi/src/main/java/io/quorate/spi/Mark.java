@@ -5,7 +5,8 @@ package io.quorate.spi;
  * mark.
  *
  * @param index the index of that entry; 0 if no entry is replaced
- * @param round the round of that entry, as in {@link EntryRange#round}
+ * @param round the round of that entry, as in {@link EntryRange#round}. A core sees round 0 at the beginning of its
+ *     epoch, because rounds begin again in each epoch
  */
 public record Mark(long index, long round) {
     /** The beginning of a complete log. */

@@ -83,7 +83,8 @@ public interface ProtocolFactory {
      * Returns the codec for the headers of the messages.
      *
      * @param channel {@link Channel#PROTOCOL}, or {@link Channel#ELECTION}
-     * @return the codec of that channel
+     * @return the codec of that channel, never null. A protocol with its own election sends nothing on
+     *     {@link Channel#ELECTION}, and returns {@code MessageCodec.builder().build()} for it
      */
     MessageCodec codec(Channel channel);
 }

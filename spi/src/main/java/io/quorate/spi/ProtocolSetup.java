@@ -18,7 +18,8 @@ import java.util.UUID;
  *     in {@link Configuration#leader} lead the first round without an election
  * @param seed the seed for all its random numbers
  * @param state the state from the last batch that contained one; empty at the first start
- * @param base the beginning of the log on disk: entries up to this mark are decided and only in a snapshot
+ * @param base the beginning of the log on disk: entries up to this mark are decided and only in a snapshot. At
+ *     the beginning of an epoch, it has the index of the stop-sign and round 0
  * @param log the entries on disk after {@code base}, without bytes
  * @param decided an index that is known to be decided: at least that of {@code base}, at most the last index of the log
  */

@@ -143,6 +143,9 @@ public interface Transport extends AutoCloseable {
     /**
      * Receives frames and events. Threads of the transport call it, or the thread that polls. Methods must return at
      * once and must not throw.
+     *
+     * <p>Several threads may call it at the same time. For one peer, {@link #connected} and {@link #disconnected}
+     * alternate and never overlap.
      */
     interface Receiver {
         /**

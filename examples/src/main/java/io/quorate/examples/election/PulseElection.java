@@ -94,16 +94,13 @@ public final class PulseElection implements LeaderElection {
         }
         long followers = 1 + answers.size() - count(this::refuses);
         boolean leadsWell = followers >= (accepting ? quorums.accept() : quorums.prepare());
-        content = ballots.elect() || (ballots.leads() ? leadsWell : count(this::isWorkingLeader) > 0);
+        Predicate<Pulse> workingLeader = it -> it.content() && it.own().equals(ballots.leader());
+        content = ballots.elect() || (ballots.leads() ? leadsWell : count(workingLeader) > 0);
     }
 
     /** True if a node follows a higher ballot than that of this leader. If its owner is lost, this leader bids again. */
     private boolean refuses(Pulse answer) {
         return answer.leader().compareTo(ballots.own()) > 0;
-    }
-
-    private boolean isWorkingLeader(Pulse answer) {
-        return answer.content() && answer.own().equals(ballots.leader());
     }
 
     private long count(Predicate<Pulse> what) {

@@ -128,26 +128,19 @@ final class TransportMutantsTest {
     @TempDir
     static Path directory;
 
-    /** Creates both contracts for the mutated transport. */
-    static final class Suspect implements Supplier<BiFunction<Path, Duration, List<?>>> {
+    /** Creates the contract for the mutated transport. */
+    static final class Suspect implements Supplier<BiFunction<Path, Duration, Object>> {
         @Override
-        public BiFunction<Path, Duration, List<?>> get() {
+        public BiFunction<Path, Duration, Object> get() {
             return (sockets, patience) -> {
                 UnixTransportTest.directory = sockets;
-                UnixVisitTest.directory = sockets;
-                return List.of(
+                return 
                         new UnixTransportTest() {
                             @Override
                             protected Duration patience() {
                                 return patience;
                             }
-                        },
-                        new UnixVisitTest() {
-                            @Override
-                            protected Duration patience() {
-                                return patience;
-                            }
-                        });
+                        };
             };
         }
     }
@@ -195,13 +188,9 @@ final class TransportMutantsTest {
 
     /** Runs one clause as JUnit does. */
     private static void check(Bug bug) {
-        List<?> contracts = (List<?>) bug.mutant()
+        Object contract = bug.mutant()
                 .load(Path.of("../spi/src/main/java"), "io.quorate.spi.stream", BiFunction.class, Suspect.class)
                 .apply(directory, bug.patience());
-        Object contract = contracts.stream()
-                .filter(one -> clause(one, bug).isPresent())
-                .findFirst()
-                .orElseThrow();
         assertTimeoutPreemptively(Duration.ofSeconds(20), () -> {
             try {
                 callAll(contract, BeforeEach.class);

@@ -1,5 +1,8 @@
 package io.quorate.examples.transport;
 
+import io.quorate.spi.stream.StreamDialer;
+import io.quorate.spi.plugin.Dialer;
+import java.util.Optional;
 import io.quorate.spi.Transport;
 import io.quorate.spi.stream.StreamTransport;
 import io.quorate.testkit.contract.TransportContract;
@@ -20,5 +23,10 @@ class UnixTransportTest extends TransportContract {
     @Override
     protected Closeable silentListener(String address) throws IOException {
         return new UnixStreams(directory).listen(address);
+    }
+
+    @Override
+    protected Optional<Dialer> dialer() {
+        return Optional.of(new StreamDialer(new UnixStreams(directory)) {});
     }
 }

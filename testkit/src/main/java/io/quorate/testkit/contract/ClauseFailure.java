@@ -26,6 +26,9 @@ final class ClauseFailure implements TestExecutionExceptionHandler {
     }
 
     private static String done(ExtensionContext context) {
+        if (context.getRequiredTestInstance() instanceof ProtocolCase protocol) {
+            return protocol.actions().map(actions -> "\n" + actions).orElse("");
+        }
         return context.getRequiredTestInstance() instanceof TransportCase test
                 ? "\nWhat the nodes did, and the calls of their transports:\n" + test.story()
                 : "";

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The part of {@link TransportContract} about the begin and the end of connections, and about the close of a transport. */
-public abstract class ConnectionContract extends TransportCase {
+abstract class ConnectionContract extends VisitContract {
     /** The first node, which dials in most tests. */
     TransportNode a;
     /** The second node. */
@@ -35,7 +35,7 @@ public abstract class ConnectionContract extends TransportCase {
         b.close();
         a.awaitDisconnected(N2);
         a.send(N2, "lost");
-        assertThat(a.events()).containsExactly("+n2", "-n2");
+        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n2", "-n2");
     }
 
     /** A peer that returns or starts late is connected without another call. */
@@ -45,7 +45,7 @@ public abstract class ConnectionContract extends TransportCase {
         b.close();
         a.awaitDisconnected(N2);
         TransportNode again = node(N2, "orders", b.hello().address(), 2).start();
-        assertThat(a.awaitConnected(N2).start().number()).isEqualTo(2);
+        assertThat(a.awaitConnected(N2).start().number()).as("the number of starts in the hello of the restarted n2").isEqualTo(2);
         a.send(N2, "welcome back");
         again.awaitText("welcome back");
     }
@@ -61,7 +61,7 @@ public abstract class ConnectionContract extends TransportCase {
         a.send(N2, "lost");
         a.send(N3, "kept");
         c.awaitText("kept");
-        assertThat(b.arrivals()).isEmpty();
+        assertThat(b.arrivals()).as("frames at n2, which n1 no longer dials").isEmpty();
     }
 
     /** A peer that stays in the list stays connected. A peer with a new address is dialled there. */
@@ -74,7 +74,7 @@ public abstract class ConnectionContract extends TransportCase {
         a.send(N2, "still here");
         b.awaitText("still here");
         a.awaitConnected(moved.hello());
-        assertThat(a.events()).doesNotContain("-n2").containsSubsequence("+n3", "-n3", "+n3");
+        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").doesNotContain("-n2").containsSubsequence("+n3", "-n3", "+n3");
     }
 
     /**
@@ -102,7 +102,7 @@ public abstract class ConnectionContract extends TransportCase {
             a.awaitConnected(moved.hello());
             expected.addAll(List.of("-n2", "+n2"));
         }
-        assertThat(a.events()).isEqualTo(expected);
+        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").isEqualTo(expected);
     }
 
     /** If a connection ends in the middle of a frame, the frame is lost as a whole. */
@@ -161,7 +161,7 @@ public abstract class ConnectionContract extends TransportCase {
                 .doesNotThrowAnyException();
         TransportNode neverStarted = node(N3, "orders", freeAddress(), 1);
         neverStarted.close();
-        assertThat(b.arrivals()).isEmpty();
+        assertThat(b.arrivals()).as("frames at n2 from a closed transport").isEmpty();
     }
 
     /** A close waits until the receiver has returned from its current call. */
@@ -177,7 +177,7 @@ public abstract class ConnectionContract extends TransportCase {
                 .isTrue();
         b.release();
         closer.join(patience().toMillis());
-        assertThat(b.texts()).containsExactly("slow");
+        assertThat(b.texts()).as("the frames at n2").containsExactly("slow");
     }
 
     /**
@@ -229,7 +229,7 @@ public abstract class ConnectionContract extends TransportCase {
     public void aTakenAddressIsAnErrorThatNamesIt() throws IOException {
         String taken = a.hello().address();
         TransportNode second = node(N2, "orders", taken, 1);
-        assertThatThrownBy(second::start).isInstanceOf(IOException.class).hasMessageContaining(taken);
+        assertThatThrownBy(second::start, "a start at an address in use").isInstanceOf(IOException.class).hasMessageContaining(taken);
         second.close();
     }
 }

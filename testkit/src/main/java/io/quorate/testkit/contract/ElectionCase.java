@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class ElectionCase {
-    private static final int CLUSTERS = 60;
+    private static final int CLUSTERS = Integer.getInteger("contract.seeds", 60);
 
     private record Shape(int size, Quorums quorums) {}
 

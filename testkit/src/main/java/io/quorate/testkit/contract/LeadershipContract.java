@@ -1,5 +1,6 @@
 package io.quorate.testkit.contract;
 
+import io.quorate.spi.Ballot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The part of {@link ProtocolContract} about leaders: elections, and the end of a leadership. */
-public abstract class LeadershipContract extends ProtocolCase {
+abstract class LeadershipContract extends ProtocolCase {
     /** The time in which a leader without a quorum steps down: 2 s. */
     private static final int SILENCE = 200;
     /** The time in which another node leads after the leader died: 6 s, which is several election rounds. */
@@ -27,6 +28,20 @@ public abstract class LeadershipContract extends ProtocolCase {
      */
     protected boolean elects() {
         return true;
+    }
+
+    /**
+     * Returns the time in which a follower receives a missing entry after a restart, a snapshot or a shortened message.
+     * A protocol whose followers wait for a heartbeat needs more than the interval of its heartbeats.
+     *
+     * @return 15 ticks by default
+     */
+    protected int catchUpTicks() {
+        return 15;
+    }
+
+    private void untilCaughtUp(CoreCluster cluster, String node, String command) {
+        until(cluster, node + " has " + command, () -> cluster.log(node).contains(command), catchUpTicks());
     }
 
     CoreCluster withOneDecided() {
@@ -59,9 +74,9 @@ public abstract class LeadershipContract extends ProtocolCase {
         CoreCluster cluster = led(3, 1);
         for (String follower : followers(cluster)) {
             long last = cluster.core(follower).status().last();
-            assertThat(cluster.propose(follower, "x")).isEqualTo(Admission.NOT_LEADER);
-            assertThat(cluster.readIndex(follower, 1)).isEqualTo(Admission.NOT_LEADER);
-            assertThat(cluster.core(follower).status().last()).isEqualTo(last);
+            assertThat(cluster.propose(follower, "x")).as("a proposal to a follower").isEqualTo(Admission.NOT_LEADER);
+            assertThat(cluster.readIndex(follower, 1)).as("a read at a follower").isEqualTo(Admission.NOT_LEADER);
+            assertThat(cluster.core(follower).status().last()).as("the last index after refused requests").isEqualTo(last);
         }
     }
 
@@ -71,7 +86,7 @@ public abstract class LeadershipContract extends ProtocolCase {
         CoreCluster cluster = led(3, 1);
         for (String name : cluster.names()) {
             Status status = cluster.core(name).status();
-            assertThat(status.leader().equals(Optional.of(NodeId.of(name)))).isEqualTo(status.role() == Role.LEADER);
+            assertThat(status.leader().equals(Optional.of(NodeId.of(name)))).as("the status names the node itself as leader exactly if its role is LEADER").isEqualTo(status.role() == Role.LEADER);
             boolean takes = cluster.propose(name, "of " + name) == Admission.ACCEPTED;
             assertThat(takes).as(name).isEqualTo(status.role() == Role.LEADER);
         }
@@ -87,7 +102,7 @@ public abstract class LeadershipContract extends ProtocolCase {
         cluster.isolate(old);
         cluster.propose(old, "lonely");
         cluster.run(500);
-        assertThat(cluster.core(old).status().decided()).isEqualTo(before);
+        assertThat(cluster.core(old).status().decided()).as("the decided index of an isolated leader").isEqualTo(before);
         cluster.heal();
         decide(cluster, "together");
     }
@@ -101,13 +116,13 @@ public abstract class LeadershipContract extends ProtocolCase {
         CoreCluster cluster = withOneDecided();
         String old = leader(cluster);
         cluster.crash(old);
-        cluster.runUntil(
+        until(cluster, "another node leads", 
                 () -> cluster.leader().isPresent() && !cluster.leader().get().equals(old), PATIENCE);
         String next = cluster.leader().orElseThrow();
-        assertThat(next).isNotEqualTo(old);
+        assertThat(next).as("the leader after the crash of the old one").isNotEqualTo(old);
         propose(cluster, "b");
-        cluster.runUntil(() -> cluster.decided(next).contains("b"), PATIENCE);
-        assertThat(commands(cluster, next)).containsExactly("a", "b");
+        untilDecides(cluster, next, "b");
+        assertThat(commands(cluster, next)).as("the decided commands of the new leader").containsExactly("a", "b");
         cluster.restart(old);
         untilAllHaveDecided(cluster, "b");
     }
@@ -120,11 +135,11 @@ public abstract class LeadershipContract extends ProtocolCase {
         Status before = cluster.core(leader).status();
         cluster.crash(leader);
         cluster.restart(leader);
-        assertThat(cluster.core(leader).status().role()).isNotEqualTo(Role.LEADER);
+        assertThat(cluster.core(leader).status().role()).as("the role of a restarted leader").isNotEqualTo(Role.LEADER);
         cluster.run(1_000);
         Status after = cluster.core(leader).status();
         if (after.role() == Role.LEADER) {
-            assertThat(after.round()).isGreaterThan(before.round());
+            assertThat(after.round()).as("the leader's round after a restart").isGreaterThan(before.round());
         }
     }
 
@@ -140,8 +155,8 @@ public abstract class LeadershipContract extends ProtocolCase {
         cluster.isolate(leader);
         cluster.run(SILENCE);
         for (int i = 0; i < 10; i++) {
-            assertThat(cluster.core(leader).status().role()).isNotEqualTo(Role.LEADER);
-            assertThat(cluster.propose(leader, "lonely")).isEqualTo(Admission.NOT_LEADER);
+            assertThat(cluster.core(leader).status().role()).as("the role of an isolated leader").isNotEqualTo(Role.LEADER);
+            assertThat(cluster.propose(leader, "lonely")).as("a proposal to an isolated leader").isEqualTo(Admission.NOT_LEADER);
             cluster.run(SILENCE / 2);
         }
         cluster.heal();
@@ -188,7 +203,7 @@ public abstract class LeadershipContract extends ProtocolCase {
             cluster.crash(dead);
             String command = "seed " + seed;
             List<String> serving = others(cluster, dead, lagging);
-            cluster.runUntil(() -> isServed(cluster, serving, command), INTERRUPTION);
+            until(cluster, serving + " decide a command", () -> isServed(cluster, serving, command), INTERRUPTION);
         }
     }
 
@@ -215,7 +230,79 @@ public abstract class LeadershipContract extends ProtocolCase {
             assertThat(cluster.core(whole).status().role()).as("seed %s", seed).isEqualTo(Role.LEADER);
             cluster.snapshots().automatic(1);
             propose(cluster, "c");
-            cluster.runUntil(() -> cluster.decided(lagging).contains("c"), PATIENCE);
+            untilDecides(cluster, lagging, "c");
+        }
+    }
+
+    /**
+     * A restarted follower asks for missing entries, or the next heartbeat finds them. It does not wait for a longer
+     * timeout, because a quorum may need this node. {@link #catchUpTicks} is the limit.
+     */
+    @Test
+    public void aRestartedFollowerCatchesUpSoon() {
+        for (int down = 1; down <= 40; down += 3) {
+            CoreCluster cluster = withOneDecided();
+            cluster.run(100);
+            String follower = followers(cluster).get(0);
+            cluster.crash(follower);
+            propose(cluster, "b");
+            cluster.run(down);
+            cluster.restart(follower);
+            untilCaughtUp(cluster, follower, "b");
+        }
+    }
+
+    /** The rest of a shortened message arrives within {@link #catchUpTicks}, because clients wait for it. */
+    @Test
+    public void theRestOfAShortenedMessageFollowsSoon() {
+        CoreCluster cluster = withOneDecided();
+        cluster.run(100);
+        cluster.maxEntriesPerMessage(1);
+        cluster.propose(leader(cluster), "b", "c");
+        cluster.deliverAll();
+        untilCaughtUp(cluster, followers(cluster).get(0), "c");
+    }
+
+    /** After a follower has installed a snapshot, the later entries arrive within {@link #catchUpTicks}. */
+    @Test
+    public void theEntriesAfterASnapshotFollowSoon() {
+        for (int download = 1; download <= 40; download += 3) {
+            CoreCluster cluster = led(3, 1);
+            String lagging = leaveBehind(cluster);
+            propose(cluster, "c");
+            cluster.run(download);
+            cluster.snapshots().install(leader(cluster), lagging);
+            untilCaughtUp(cluster, lagging, "c");
+        }
+    }
+
+    /**
+     * A replaced leader reaches only a follower of the new leader. It stops sending entries of its old round, because
+     * this follower never accepts them. Otherwise, they would load the link for as long as the partition lasts.
+     */
+    @Test
+    public void aReplacedLeaderStopsSendingEntries() {
+        if (!elects()) {
+            return;
+        }
+        CoreCluster cluster = withOneDecided();
+        String old = leader(cluster);
+        Ballot round = cluster.core(old).status().round();
+        cluster.isolate(old);
+        cluster.propose(old, "lost");
+        cluster.run(ELECTION);
+        String next = leader(cluster);
+        cluster.heal();
+        cluster.cut(old, next);
+        cluster.connected(old, others(cluster, old, next).get(0));
+        cluster.run(SILENCE);
+        for (int i = 0; i < SILENCE && cluster.core(old).status().round().equals(round); i++) {
+            cluster.tickAll(1);
+            assertThat(cluster.inFlight())
+                    .filteredOn(sent -> sent.from().equals(NodeId.of(old)) && !sent.message().entries().isEmpty())
+                    .as("entries from %s, %s ticks after it reached a follower of %s", old, SILENCE + i, next)
+                    .isEmpty();
+            cluster.deliverAll();
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.quorate.testkit.contract;
 
+import io.quorate.api.Configuration;
+import java.util.function.BooleanSupplier;
+import java.util.Optional;
 import io.quorate.spi.Admission;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.core.CoreCluster;
@@ -16,6 +19,8 @@ abstract class ProtocolCase {
     /** Long enough for any election: 20 s. */
     static final int PATIENCE = 2_000;
 
+    private volatile Optional<CoreCluster> newest = Optional.empty();
+
     /**
      * Returns the factory of the protocol's cores.
      *
@@ -24,7 +29,18 @@ abstract class ProtocolCase {
     protected abstract ProtocolFactory factory();
 
     final CoreCluster cluster(int size, long seed) {
-        return CoreCluster.of(factory(), size, seed);
+        return cluster(Configuration.genesis(factory().name(), CoreCluster.members(size)), seed);
+    }
+
+    final CoreCluster cluster(Configuration first, long seed) {
+        CoreCluster cluster = CoreCluster.of(factory(), first, seed);
+        newest = Optional.of(cluster);
+        return cluster;
+    }
+
+    /** Returns the actions of this test in its newest cluster. */
+    final Optional<String> actions() {
+        return newest.map(CoreCluster::toString);
     }
 
     final CoreCluster led(int size, long seed) {
@@ -34,7 +50,7 @@ abstract class ProtocolCase {
     }
 
     static String leader(CoreCluster cluster) {
-        cluster.runUntil(() -> cluster.leader().isPresent(), PATIENCE);
+        until(cluster, "a node leads", () -> cluster.leader().isPresent(), PATIENCE);
         return cluster.leader().orElseThrow();
     }
 
@@ -56,19 +72,37 @@ abstract class ProtocolCase {
             }
             cluster.run(1);
         }
-        throw new AssertionError("not accepted in " + PATIENCE + " ticks, last " + request.get());
+        throw new AssertionError("Expected within " + PATIENCE + " ticks: the leader accepts. Its last answer: " + request.get());
     }
 
     static void propose(CoreCluster cluster, String command) {
         accepted(cluster, () -> cluster.propose(leader(cluster), command));
     }
 
-    static void untilAllHaveDecided(CoreCluster cluster, String command) {
-        untilAll(cluster, name -> cluster.decided(name).contains(command));
+    /** Runs the cluster until a condition is true. A failure names the condition. */
+    static void until(CoreCluster cluster, String expected, BooleanSupplier condition, int ticks) {
+        for (int i = 0; !condition.getAsBoolean(); i++) {
+            if (i == ticks) {
+                throw new AssertionError("Expected within " + ticks + " ticks, but still false: " + expected);
+            }
+            cluster.run(1);
+        }
     }
 
-    static void untilAll(CoreCluster cluster, Predicate<String> node) {
-        cluster.runUntil(() -> cluster.names().stream().allMatch(node), PATIENCE);
+    static void untilDecides(CoreCluster cluster, String node, String command) {
+        until(cluster, node + " decides " + command, () -> cluster.decided(node).contains(command), PATIENCE);
+    }
+
+    static void untilLeaderDecides(CoreCluster cluster, String command) {
+        until(cluster, "a leader decides " + command, () -> cluster.decided(leader(cluster)).contains(command), PATIENCE);
+    }
+
+    static void untilAllHaveDecided(CoreCluster cluster, String command) {
+        untilAll(cluster, "decide " + command, name -> cluster.decided(name).contains(command));
+    }
+
+    static void untilAll(CoreCluster cluster, String expected, Predicate<String> node) {
+        until(cluster, "all nodes " + expected, () -> cluster.names().stream().allMatch(node), PATIENCE);
     }
 
     /** Proposes a command and waits until all nodes have decided it. */

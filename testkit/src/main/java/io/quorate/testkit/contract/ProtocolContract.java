@@ -34,43 +34,14 @@ import org.junit.jupiter.api.Test;
  * accept quorum. Promises survive restarts, and no round has two leaders. The simulator checks more rules. A core may
  * assume that its disk keeps all acknowledged writes.
  */
-public abstract class ProtocolContract extends SafetyContract {
-    /**
-     * Runs this contract and {@link ReconfigurationContract} without JUnit. So a test can plant bugs in a protocol, and
-     * check that the contracts detect them.
-     *
-     * @param factory the factory of a protocol that may have a bug
-     * @param elects true if another node takes over when the leader is gone
-     * @return the name of the first clause that fails; empty if all succeed
-     */
-    public static Optional<String> brokenClause(ProtocolFactory factory, boolean elects) {
-        ReconfigurationContract changes = new ReconfigurationContract() {
-            @Override
-            protected ProtocolFactory factory() {
-                return factory;
-            }
-        };
-        ProtocolContract rest = new ProtocolContract() {
-            @Override
-            protected ProtocolFactory factory() {
-                return factory;
-            }
-
-            @Override
-            protected boolean elects() {
-                return elects;
-            }
-        };
-        return Mutant.brokenClause(changes).or(() -> Mutant.brokenClause(rest));
-    }
-
+public abstract class ProtocolContract extends ReconfigurationContract {
     /** Each entry that the leader accepts is decided by all nodes, in order. */
     @Test
     public void whatIsAcceptedIsDecidedByAll() {
         CoreCluster cluster = led(3, 1);
         propose(cluster, "a");
         decide(cluster, "b");
-        assertThat(commands(cluster, "n1")).containsExactly("a", "b");
+        assertThat(commands(cluster, "n1")).as("the decided commands of n1").containsExactly("a", "b");
     }
 
     /** A cluster of one node decides alone. */
@@ -83,7 +54,7 @@ public abstract class ProtocolContract extends SafetyContract {
     /** Equal settings and equal calls produce equal outputs. */
     @Test
     public void theSameInputsGiveTheSameOutputs() {
-        assertThat(story(7)).isEqualTo(story(7));
+        assertThat(story(7)).as("the messages and states of two runs with the same seed").isEqualTo(story(7));
     }
 
     private String story(long seed) {
@@ -111,13 +82,13 @@ public abstract class ProtocolContract extends SafetyContract {
                 assertThat(second.writes().isEmpty())
                         .as("second Ready of %s", name)
                         .isTrue();
-                assertThat(second.send()).isEmpty();
-                assertThat(second.sendWhenDurable()).isEmpty();
-                assertThat(second.reads()).isEmpty();
+                assertThat(second.send()).as("the messages of a second Ready without new input").isEmpty();
+                assertThat(second.sendWhenDurable()).as("the messages of a second Ready without new input").isEmpty();
+                assertThat(second.reads()).as("the reads of a second Ready without new input").isEmpty();
             }
             cluster.deliverAll();
         }
-        assertThat(cluster.leader()).isPresent();
+        assertThat(cluster.leader()).as("the leader after 300 ticks").isPresent();
     }
 
     /** An entry is decided only after it is durable. */
@@ -127,12 +98,12 @@ public abstract class ProtocolContract extends SafetyContract {
         cluster.run(100);
         long before = decided(cluster);
         cluster.names().forEach(name -> cluster.autoPersist(name, false));
-        assertThat(cluster.propose(leader(cluster), "a")).isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(leader(cluster), "a")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
         for (int i = 0; i < 20; i++) {
             cluster.tickAll(1);
             cluster.deliverAll();
         }
-        assertThat(decided(cluster)).isEqualTo(before);
+        assertThat(decided(cluster)).as("the decided index while no disk writes").isEqualTo(before);
         cluster.names().forEach(name -> cluster.autoPersist(name, true));
         cluster.names().forEach(cluster::persist);
         untilAllHaveDecided(cluster, "a");
@@ -153,7 +124,7 @@ public abstract class ProtocolContract extends SafetyContract {
         names.forEach(cluster::crash);
         names.forEach(cluster::restart);
         decide(cluster, "b");
-        assertThat(commands(cluster, "n1")).containsExactly("a", "b");
+        assertThat(commands(cluster, "n1")).as("the decided commands of n1").containsExactly("a", "b");
     }
 
     /** A lost message causes a delay, but never a permanent stop. */
@@ -221,12 +192,12 @@ public abstract class ProtocolContract extends SafetyContract {
         CoreCluster cluster = withOneDecided();
         String leader = leader(cluster);
         long decided = cluster.core(leader).status().decided();
-        assertThat(cluster.readIndex(leader, 42)).isEqualTo(Admission.ACCEPTED);
-        cluster.runUntil(() -> !cluster.permits(leader).isEmpty(), PATIENCE);
+        assertThat(cluster.readIndex(leader, 42)).as("a read at the leader").isEqualTo(Admission.ACCEPTED);
+        until(cluster, leader + " answers the read", () -> !cluster.permits(leader).isEmpty(), PATIENCE);
         ReadPermit permit = cluster.permits(leader).get(0);
-        assertThat(permit.request()).isEqualTo(42);
-        assertThat(permit.granted()).isTrue();
-        assertThat(permit.index()).isGreaterThanOrEqualTo(decided);
+        assertThat(permit.request()).as("the request in the permit").isEqualTo(42);
+        assertThat(permit.granted()).as("a leader with a quorum grants the read").isTrue();
+        assertThat(permit.index()).as("the index of the read, compared with the decided index before it").isGreaterThanOrEqualTo(decided);
     }
 
     /**
@@ -244,9 +215,9 @@ public abstract class ProtocolContract extends SafetyContract {
             asked += cluster.readIndex(leader, request) == Admission.ACCEPTED ? 1 : 0;
             cluster.run(1);
         }
-        assertThat(cluster.permits(leader)).noneMatch(ReadPermit::granted);
+        assertThat(cluster.permits(leader)).as("an isolated leader grants no read").noneMatch(ReadPermit::granted);
         cluster.heal();
-        cluster.runUntil(() -> cluster.leader().isPresent(), PATIENCE);
+        until(cluster, "a node leads", () -> cluster.leader().isPresent(), PATIENCE);
         cluster.run(500);
         assertThat(cluster.permits(leader))
                 .as("answers to %s accepted reads of %s, which has lost its quorum", asked, leader)
@@ -282,8 +253,8 @@ public abstract class ProtocolContract extends SafetyContract {
         CoreCluster cluster = withOneDecided();
         for (String name : cluster.names()) {
             Mark mark = cluster.snapshots().take(name);
-            assertThat(cluster.snapshots().baseOnDisk(name)).isEqualTo(mark);
-            assertThat(cluster.core(name).mark(mark.index())).isEqualTo(mark);
+            assertThat(cluster.snapshots().baseOnDisk(name)).as("the beginning of the log on disk after a snapshot").isEqualTo(mark);
+            assertThat(cluster.core(name).mark(mark.index())).as("the mark at the beginning of the log").isEqualTo(mark);
         }
         decide(cluster, "b");
     }
@@ -311,12 +282,12 @@ public abstract class ProtocolContract extends SafetyContract {
         CoreCluster cluster = led(3, 1);
         String behind = leaveBehind(cluster);
         cluster.run(500);
-        assertThat(reports(cluster, behind)).isBetween(2L, 100L);
+        assertThat(reports(cluster, behind)).as("reports of a lagging node in 500 ticks").isBetween(2L, 100L);
         cluster.snapshots().install(leader(cluster), behind);
         cluster.run(200);
         reports(cluster, behind);
         cluster.run(200);
-        assertThat(reports(cluster, behind)).isZero();
+        assertThat(reports(cluster, behind)).as("reports of a node that has caught up").isZero();
     }
 
     /** A snapshot of entries that are already decided is refused. The log and the decided index stay the same. */
@@ -326,8 +297,8 @@ public abstract class ProtocolContract extends SafetyContract {
         String leader = leader(cluster);
         cluster.snapshots().take(leader);
         String follower = followers(cluster).get(0);
-        assertThat(cluster.snapshots().install(leader, follower)).isFalse();
-        assertThat(cluster.snapshots().base(follower)).isEqualTo(Mark.NONE);
+        assertThat(cluster.snapshots().install(leader, follower)).as("a follower installs a snapshot of entries that it has decided").isFalse();
+        assertThat(cluster.snapshots().base(follower)).as("the beginning of the log after a refused snapshot").isEqualTo(Mark.NONE);
     }
 
     /**
@@ -340,7 +311,7 @@ public abstract class ProtocolContract extends SafetyContract {
         cluster.names().forEach(cluster.snapshots()::take);
         cluster.names().forEach(cluster::crash);
         cluster.names().forEach(cluster::restart);
-        assertThat(cluster.names()).allMatch(name -> cluster.decided(name).contains("a"));
+        assertThat(cluster.names()).as("each restarted node regards its snapshot as decided").allMatch(name -> cluster.decided(name).contains("a"));
         decide(cluster, "b");
     }
 
@@ -355,7 +326,7 @@ public abstract class ProtocolContract extends SafetyContract {
             cluster.crash(behind);
             cluster.autoPersist(behind, true);
             cluster.restart(behind);
-            assertThat(cluster.decided(behind)).contains("b");
+            assertThat(cluster.decided(behind)).as("the decided commands after a restart from a snapshot").contains("b");
             decide(cluster, "c");
         }
     }
@@ -363,8 +334,8 @@ public abstract class ProtocolContract extends SafetyContract {
     /** The name of the factory can be used in configurations. */
     @Test
     public void theFactoryHasAName() {
-        assertThat(factory().name()).matches("[a-z][a-z0-9-]*");
-        assertThat(factory().problems(Configuration.genesis(factory().name(), CoreCluster.members(3))))
+        assertThat(factory().name()).as("the name of the factory").matches("[a-z][a-z0-9-]*");
+        assertThat(factory().problems(Configuration.genesis(factory().name(), CoreCluster.members(3)))).as("the problems of a configuration with three voters")
                 .isEmpty();
     }
 }

@@ -63,7 +63,7 @@ final class RandomSchedule {
             }
             recover();
         } catch (AssertionError | RuntimeException e) {
-            throw new AssertionError("random schedule of " + name + ": " + e.getMessage(), e);
+            throw new AssertionError("random schedule of " + name + ": " + e.getMessage() + "\n" + cluster, e);
         }
     }
 
@@ -191,7 +191,7 @@ final class RandomSchedule {
 
     /** Proposes a command until some nodes have decided it. A change of the leader may lose an accepted command. */
     private void decide(String command, Supplier<Stream<String>> those) {
-        cluster.runUntil(
+        ProtocolCase.until(cluster, "the nodes decide " + command + " after the faults have ended",
                 () -> {
                     cluster.leader()
                             .filter(leader -> !cluster.log(leader).contains(command))

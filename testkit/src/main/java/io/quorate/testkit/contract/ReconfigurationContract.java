@@ -18,20 +18,19 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * Tests the changes of configuration of every {@link Protocol}. {@link ProtocolContract} tests the rest, so the test
- * of a protocol extends both. {@link CoreCluster} checks after every step that only no-ops follow a stop-sign, and
- * that none of them is decided.
+ * The part of {@link ProtocolContract} about changes of the configuration. {@link CoreCluster} checks after every step
+ * that only no-ops follow a stop-sign, and that none of them is decided.
  */
-public abstract class ReconfigurationContract extends VoterContract {
+abstract class ReconfigurationContract extends VoterContract {
     /** The last index of the previous epoch, in tests about the beginning of an epoch. */
     private static final int STOP = 5;
 
     private static void untilAllHave(CoreCluster cluster, Configuration wanted) {
-        untilAll(cluster, name -> current(cluster, name).equals(wanted));
+        untilAll(cluster, "have " + wanted, name -> current(cluster, name).equals(wanted));
     }
 
     private static void untilAllHaveDecided(CoreCluster cluster, long index) {
-        untilAll(cluster, name -> cluster.core(name).status().decided() == index);
+        untilAll(cluster, "decide up to index " + index, name -> cluster.core(name).status().decided() == index);
     }
 
     private static void stop(CoreCluster cluster) {
@@ -51,18 +50,18 @@ public abstract class ReconfigurationContract extends VoterContract {
         String leader = leader(cluster);
         long index = cluster.core(leader).status().last();
         Configuration newest = current(cluster, leader);
-        assertThat(cluster.propose(leader, "b")).isEqualTo(Admission.SEALED);
-        assertThat(cluster.readIndex(leader, 1)).isEqualTo(Admission.SEALED);
-        assertThat(cluster.changes().reconfigure(leader, newest.nextEpoch())).isEqualTo(Admission.SEALED);
+        assertThat(cluster.propose(leader, "b")).as("a proposal after a stop-sign").isEqualTo(Admission.SEALED);
+        assertThat(cluster.readIndex(leader, 1)).as("a read after a stop-sign").isEqualTo(Admission.SEALED);
+        assertThat(cluster.changes().reconfigure(leader, newest.nextEpoch())).as("a change after a stop-sign").isEqualTo(Admission.SEALED);
         untilAllHaveDecided(cluster, index);
         cluster.run(500);
         for (String name : cluster.names()) {
-            assertThat(cluster.core(name).status().decided()).isEqualTo(index);
+            assertThat(cluster.core(name).status().decided()).as("the decided index, compared with that of the stop-sign").isEqualTo(index);
             assertThat(current(cluster, name))
                     .as("what a stop-sign says is for the next epoch")
                     .isEqualTo(newest);
         }
-        assertThat(cluster.propose(leader(cluster), "c")).isEqualTo(Admission.SEALED);
+        assertThat(cluster.propose(leader(cluster), "c")).as("a proposal after a stop-sign").isEqualTo(Admission.SEALED);
     }
 
     /** A stop-sign that only the old leader had is lost with it. Then the log accepts entries again. */
@@ -72,14 +71,14 @@ public abstract class ReconfigurationContract extends VoterContract {
         String old = leader(cluster);
         cluster.autoPersist(old, false);
         cluster.isolate(old);
-        assertThat(endEpoch(cluster, old)).isEqualTo(Admission.ACCEPTED);
+        assertThat(endEpoch(cluster, old)).as("a request to the leader to end the epoch").isEqualTo(Admission.ACCEPTED);
         cluster.crash(old);
         cluster.restart(old);
         cluster.autoPersist(old, true);
         cluster.heal();
         decide(cluster, "a");
         stop(cluster);
-        cluster.runUntil(() -> cluster.changes().sealed(old), PATIENCE);
+        until(cluster, old + " has a stop-sign", () -> cluster.changes().sealed(old), PATIENCE);
     }
 
     /** A new address and new metadata need no new epoch. The id of a configuration is the index of its entry. */
@@ -94,7 +93,7 @@ public abstract class ReconfigurationContract extends VoterContract {
         long index = cluster.core(leader(cluster)).status().last();
         untilAllHave(cluster, next.at(index));
         propose(cluster, "a");
-        cluster.runUntil(() -> cluster.decided("n1").contains("a"), PATIENCE);
+        untilDecides(cluster, "n1", "a");
     }
 
     /** A node that gets a change only in a snapshot uses the new configuration, too. */
@@ -108,7 +107,7 @@ public abstract class ReconfigurationContract extends VoterContract {
         cluster.run(100);
         others(cluster, lagging).forEach(cluster.snapshots()::take);
         Configuration newest = current(cluster, leader(cluster));
-        assertThat(newest.metadata()).containsEntry("colour", "red");
+        assertThat(newest.metadata()).as("the metadata after the change").containsEntry("colour", "red");
         cluster.restart(lagging);
         cluster.snapshots().automatic(1);
         untilAllHave(cluster, newest);
@@ -120,7 +119,7 @@ public abstract class ReconfigurationContract extends VoterContract {
         CoreCluster cluster = led();
         String old = leader(cluster);
         cluster.isolate(old);
-        assertThat(cluster.changes().reconfigure(old, current(cluster, old).withMetadata(Map.of("colour", "red"))))
+        assertThat(cluster.changes().reconfigure(old, current(cluster, old).withMetadata(Map.of("colour", "red")))).as("a change at the leader")
                 .isEqualTo(Admission.ACCEPTED);
         cluster.run(500);
         cluster.heal();
@@ -145,7 +144,7 @@ public abstract class ReconfigurationContract extends VoterContract {
                     .as("answer to a change within the epoch from %s to %s", now, wish)
                     .isEqualTo(Admission.UNSUPPORTED);
         }
-        assertThat(cluster.core(leader).status().last()).isEqualTo(last);
+        assertThat(cluster.core(leader).status().last()).as("the last index after refused requests").isEqualTo(last);
     }
 
     /** A change of an outdated configuration is refused. A change is also refused while another one runs. */
@@ -156,13 +155,13 @@ public abstract class ReconfigurationContract extends VoterContract {
         Configuration next = before.withMetadata(Map.of("colour", "red"));
         accepted(cluster, () -> cluster.changes().reconfigure(leader(cluster), next));
         String leader = leader(cluster);
-        assertThat(cluster.changes().reconfigure(leader, next)).isIn(Admission.BUSY, Admission.STALE);
+        assertThat(cluster.changes().reconfigure(leader, next)).as("a change while another one is undecided").isIn(Admission.BUSY, Admission.STALE);
         untilAllHave(cluster, next.at(cluster.core(leader).status().last()));
         long last = cluster.core(leader).status().last();
-        assertThat(cluster.changes().reconfigure(leader, before.withMetadata(Map.of("colour", "blue"))))
+        assertThat(cluster.changes().reconfigure(leader, before.withMetadata(Map.of("colour", "blue")))).as("a change of an outdated configuration")
                 .isEqualTo(Admission.STALE);
-        assertThat(cluster.changes().reconfigure(leader, before.nextEpoch())).isEqualTo(Admission.STALE);
-        assertThat(cluster.core(leader).status().last()).isEqualTo(last);
+        assertThat(cluster.changes().reconfigure(leader, before.nextEpoch())).as("a change of an outdated configuration").isEqualTo(Admission.STALE);
+        assertThat(cluster.core(leader).status().last()).as("the last index after refused requests").isEqualTo(last);
     }
 
     /** Only a leader accepts a change. */
@@ -171,9 +170,9 @@ public abstract class ReconfigurationContract extends VoterContract {
         CoreCluster cluster = led();
         String follower = followers(cluster).get(0);
         long last = cluster.core(follower).status().last();
-        assertThat(endEpoch(cluster, follower)).isEqualTo(Admission.NOT_LEADER);
-        assertThat(cluster.changes().transferLeadership(follower, follower)).isEqualTo(Admission.NOT_LEADER);
-        assertThat(cluster.core(follower).status().last()).isEqualTo(last);
+        assertThat(endEpoch(cluster, follower)).as("a request to a follower to end the epoch").isEqualTo(Admission.NOT_LEADER);
+        assertThat(cluster.changes().transferLeadership(follower, follower)).as("a request to a follower to transfer the leadership").isEqualTo(Admission.NOT_LEADER);
+        assertThat(cluster.core(follower).status().last()).as("the last index after refused requests").isEqualTo(last);
     }
 
     /**
@@ -194,11 +193,11 @@ public abstract class ReconfigurationContract extends VoterContract {
             cluster.run(500);
             String now = leader(cluster);
             if (!dead && answer == Admission.ACCEPTED) {
-                assertThat(now).isEqualTo(next);
+                assertThat(now).as("the leader after an accepted transfer").isEqualTo(next);
             }
             propose(cluster, "b");
-            cluster.runUntil(() -> cluster.decided(now).contains("b"), PATIENCE);
-            assertThat(commands(cluster, now)).containsExactly("a", "b");
+            untilDecides(cluster, now, "b");
+            assertThat(commands(cluster, now)).as("the decided commands of the new leader").containsExactly("a", "b");
         }
     }
 
@@ -206,7 +205,7 @@ public abstract class ReconfigurationContract extends VoterContract {
     @Test
     public void aFailedTransferLeavesTheLeaderInPlace() {
         CoreCluster cluster = led();
-        String lagging = LeadershipContract.leaveBehind(cluster);
+        String lagging = leaveBehind(cluster);
         cluster.run(100);
         String leader = leader(cluster);
         Admission answer = cluster.changes().transferLeadership(leader, lagging);
@@ -218,6 +217,18 @@ public abstract class ReconfigurationContract extends VoterContract {
                             leader, lagging, answer)
                     .isEqualTo(Role.LEADER);
         }
+    }
+
+    /** A transfer to a node that has been down for a long time cannot succeed. So clients do not wait for it. */
+    @Test
+    public void aTransferToADeadNodeDelaysNoProposal() {
+        CoreCluster cluster = led();
+        String dead = followers(cluster).get(0);
+        cluster.crash(dead);
+        cluster.run(500);
+        String leader = leader(cluster);
+        cluster.changes().transferLeadership(leader, dead);
+        assertThat(cluster.propose(leader, "a")).as("a proposal after a transfer to %s, which is down", dead).isEqualTo(Admission.ACCEPTED);
     }
 
     /** Only a voter can become the leader. Late copies of the messages of a transfer change nothing. */
@@ -236,7 +247,7 @@ public abstract class ReconfigurationContract extends VoterContract {
             accepted(cluster, () -> cluster.changes().transferLeadership(leader(cluster), old));
             cluster.run(200);
         }
-        assertThat(leader(cluster)).isEqualTo(old);
+        assertThat(leader(cluster)).as("the leader after repeated messages of an old transfer").isEqualTo(old);
         late.forEach(cluster::duplicate);
         cluster.run(200);
         assertThat(leader(cluster))
@@ -269,13 +280,13 @@ public abstract class ReconfigurationContract extends VoterContract {
                 .nextEpoch()
                 .at(STOP);
         for (Configuration begun : List.of(first, first.withLeader("n1"))) {
-            CoreCluster cluster = CoreCluster.of(factory(), begun, 1);
+            CoreCluster cluster = cluster(begun, 1);
             for (String name : cluster.names()) {
-                assertThat(cluster.core(name).status().decided()).isEqualTo(STOP);
+                assertThat(cluster.core(name).status().decided()).as("the decided index, compared with that of the stop-sign").isEqualTo(STOP);
             }
             decide(cluster, "a");
             stop(cluster);
-            assertThat(cluster.changes().sealed(leader(cluster))).isTrue();
+            assertThat(cluster.changes().sealed(leader(cluster))).as("the leader's log ends with a stop-sign").isTrue();
             untilAllHaveDecided(cluster, cluster.core(leader(cluster)).status().last());
         }
     }
@@ -287,17 +298,16 @@ public abstract class ReconfigurationContract extends VoterContract {
                 .nextEpoch()
                 .at(STOP)
                 .withLeader("n1");
-        CoreCluster cluster = CoreCluster.of(factory(), begun, 1);
+        CoreCluster cluster = cluster(begun, 1);
         cluster.run(20);
-        assertThat(cluster.leader()).contains("n1");
+        assertThat(cluster.leader()).as("the first leader, which the configuration names").contains("n1");
         Status before = cluster.core("n1").status();
         cluster.crash("n1");
         cluster.restart("n1");
         propose(cluster, "a");
-        assertThat(cluster.core(leader(cluster)).status().round()).isGreaterThan(before.round());
+        assertThat(cluster.core(leader(cluster)).status().round()).as("the leader's round after a restart").isGreaterThan(before.round());
 
-        CoreCluster early = CoreCluster.of(
-                factory(),
+        CoreCluster early = cluster(
                 Configuration.genesis(factory().name(), CoreCluster.members(3)).withLeader("n1"),
                 1);
         early.dropAll();
@@ -315,7 +325,7 @@ public abstract class ReconfigurationContract extends VoterContract {
     public void aNewLeaderDecidesNothingAfterAStopSign() {
         CoreCluster cluster = led();
         String old = leader(cluster);
-        assertThat(endEpoch(cluster, old)).isEqualTo(Admission.ACCEPTED);
+        assertThat(endEpoch(cluster, old)).as("a request to the leader to end the epoch").isEqualTo(Admission.ACCEPTED);
         long index = cluster.core(old).status().last();
         for (int i = 0; i < PATIENCE && cluster.core(old).status().decided() < index; i++) {
             if (cluster.inFlight().isEmpty()) {

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * final class FloorPolicyTest extends ReconfigurationPolicyContract {
  *     @Override
  *     protected ReconfigurationPolicy policy() {
- *         return new FloorPolicy(3, new Policy(Voters.AUTOMATIC));
+ *         return new FloorPolicy(3, new BuiltInPolicy(Voters.AUTOMATIC));
  *     }
  * }
  * }</pre>
@@ -135,14 +135,14 @@ public abstract class ReconfigurationPolicyContract {
         ReconfigurationPolicy policy = policy();
         List<Question> questions = questions();
         List<String> first = answers(policy, questions);
-        assertThat(answers(policy, questions)).isEqualTo(first);
+        assertThat(answers(policy, questions)).as("the plans for the same changes, asked again").isEqualTo(first);
     }
 
     /** All replicas give the same answer, and have the same settings. */
     @Test
     public void allReplicasPlanAlike() {
         List<Question> questions = questions();
-        assertThat(answers(policy(), questions)).isEqualTo(answers(policy(), questions));
+        assertThat(answers(policy(), questions)).as("the plans of two equal policies for the same changes").isEqualTo(answers(policy(), questions));
         List<List<Object>> settings =
                 Stream.generate(() -> settings(policy())).limit(REPLICAS).toList();
         assertThat(settings)
@@ -162,7 +162,7 @@ public abstract class ReconfigurationPolicyContract {
         Question question = new Question(current, known(current.withLearners("n4")), can(true));
         CompletableFuture<Plan> elsewhere =
                 CompletableFuture.supplyAsync(() -> question.askedOf(policy), task -> new Thread(task).start());
-        assertThat(elsewhere).succeedsWithin(Duration.ofSeconds(10)).isNotNull();
+        assertThat(elsewhere).as("the plans, asked by another thread").succeedsWithin(Duration.ofSeconds(10)).isNotNull();
     }
 
     private static List<String> answers(ReconfigurationPolicy policy, List<Question> questions) {
@@ -259,14 +259,14 @@ public abstract class ReconfigurationPolicyContract {
         int retention = policy.retentionMillis();
         boolean required = policy.requireLearners();
         ReconfigurationPolicy.Donors donors = policy.donors();
-        assertThat(lag).isNotNegative();
-        assertThat(retention).isNotNegative();
-        assertThat(donors).isNotNull();
+        assertThat(lag).as("lag()").isNotNegative();
+        assertThat(retention).as("retentionMillis()").isNotNegative();
+        assertThat(donors).as("donors()").isNotNull();
         answers(policy, questions());
-        assertThat(policy.lag()).isEqualTo(lag);
-        assertThat(policy.retentionMillis()).isEqualTo(retention);
-        assertThat(policy.donors()).isEqualTo(donors);
-        assertThat(policy.requireLearners()).isEqualTo(required);
+        assertThat(policy.lag()).as("another call of lag()").isEqualTo(lag);
+        assertThat(policy.retentionMillis()).as("another call of retentionMillis()").isEqualTo(retention);
+        assertThat(policy.donors()).as("another call of donors()").isEqualTo(donors);
+        assertThat(policy.requireLearners()).as("another call of requireLearners()").isEqualTo(required);
     }
 
     // Questions

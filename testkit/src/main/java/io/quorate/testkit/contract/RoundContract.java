@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
  * The part of {@link ProtocolContract} about undecided entries of earlier rounds. Nodes crash at moments that a random
  * schedule rarely finds.
  */
-public abstract class RoundContract extends LeadershipContract {
+abstract class RoundContract extends LeadershipContract {
     /** Short enough for a leader that hears no answers: 200 ms. */
     static final int SHORT = 20;
 
@@ -56,7 +56,7 @@ public abstract class RoundContract extends LeadershipContract {
             cluster.autoPersist(first, true);
             List.of(first, second).forEach(cluster::restart);
             propose(cluster, "b");
-            cluster.runUntil(() -> cluster.decided(leader(cluster)).contains("b"), PATIENCE);
+            untilLeaderDecides(cluster, "b");
             cluster.restart(others(cluster, first, second).get(0));
             decide(cluster, "c");
         }
@@ -81,7 +81,7 @@ public abstract class RoundContract extends LeadershipContract {
                 cluster.names().forEach(cluster::restart);
                 crashAfter(cluster, longest, sent);
                 propose(cluster, "b");
-                cluster.runUntil(() -> cluster.decided(leader(cluster)).contains("b"), PATIENCE);
+                untilLeaderDecides(cluster, "b");
             }
         }
     }
@@ -148,7 +148,7 @@ public abstract class RoundContract extends LeadershipContract {
             propose(cluster, "c");
             propose(cluster, "d");
             String third = leader(cluster);
-            cluster.runUntil(() -> cluster.decided(third).contains("d"), PATIENCE);
+            untilDecides(cluster, third, "d");
             cluster.snapshots().take(third, Math.max(1, cluster.log(third).indexOf("b") + 1));
             cluster.heal();
             cluster.run(SHORT);

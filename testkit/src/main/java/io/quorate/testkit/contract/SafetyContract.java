@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * The part of {@link ProtocolContract} about slow disks, late messages and new leaders. {@link CoreCluster} checks the
  * rules after every step. These tests create the situations in which a protocol breaks them.
  */
-public abstract class SafetyContract extends RoundContract {
+abstract class SafetyContract extends RoundContract {
     /** Long enough for several elections: 5 s. */
     private static final int LONG = 500;
 
@@ -36,7 +36,7 @@ public abstract class SafetyContract extends RoundContract {
     /** Delivers single messages until a node has decided more. All other messages are lost. */
     private static void untilOnlyOneKnows(CoreCluster cluster, String leader, String... commands) {
         long before = decided(cluster, leader);
-        assertThat(cluster.propose(leader, commands)).isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(leader, commands)).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
         for (int i = 0; i < PATIENCE && decided(cluster, leader) < before + commands.length; i++) {
             if (cluster.inFlight().isEmpty()) {
                 cluster.tickAll(1);
@@ -92,13 +92,13 @@ public abstract class SafetyContract extends RoundContract {
                     withLeader ? List.of(leader, followers.get(0), followers.get(1)) : followers.subList(0, 3);
             long before = decided(cluster, leader);
             hold(cluster, held);
-            assertThat(cluster.propose(leader, "b")).isEqualTo(Admission.ACCEPTED);
+            assertThat(cluster.propose(leader, "b")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
             cluster.run(SHORT);
             assertThat(decided(cluster, leader))
                     .as("decided index of the leader while the disks of %s of 5 nodes write nothing", held)
                     .isEqualTo(before);
             release(cluster, held.subList(0, 1));
-            cluster.runUntil(() -> decided(cluster, leader) > before, SHORT);
+            until(cluster, leader + " decides with a quorum of disks", () -> decided(cluster, leader) > before, SHORT);
             release(cluster, held);
             untilAllHaveDecided(cluster, "b");
         }
@@ -112,7 +112,7 @@ public abstract class SafetyContract extends RoundContract {
             cluster.run(100);
             String old = leader(cluster);
             hold(cluster, List.of(old));
-            assertThat(cluster.propose(old, "lost")).isEqualTo(Admission.ACCEPTED);
+            assertThat(cluster.propose(old, "lost")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
             if (answers) {
                 cluster.deliverAll(message -> message.from().equals(NodeId.of(old)));
             }
@@ -128,7 +128,7 @@ public abstract class SafetyContract extends RoundContract {
             cluster.drop(message -> !late.contains(message));
             late.forEach(cluster::deliver);
             decide(cluster, "end");
-            assertThat(cluster.names())
+            assertThat(cluster.names()).as("all nodes have decided the same commands")
                     .allSatisfy(name -> assertThat(commands(cluster, name))
                             .isEqualTo(commands(cluster, "n1"))
                             .startsWith("a")
@@ -149,19 +149,19 @@ public abstract class SafetyContract extends RoundContract {
         cluster.run(100);
         String old = leader(cluster);
         cluster.isolate(old);
-        assertThat(cluster.propose(old, "x1", "x2", "x3", "x4", "x5", "x6")).isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(old, "x1", "x2", "x3", "x4", "x5", "x6")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
         cluster.crash(old);
         propose(cluster, "b");
         String next = leader(cluster);
         String last = others(cluster, old, next).get(0);
-        cluster.runUntil(() -> cluster.decided(next).contains("b"), PATIENCE);
+        untilDecides(cluster, next, "b");
         cluster.crash(next);
         cluster.heal();
         cluster.restart(old);
         propose(cluster, "c");
         cluster.restart(next);
         untilAllHaveDecided(cluster, "c");
-        assertThat(commands(cluster, last)).containsExactly("a", "b", "c");
+        assertThat(commands(cluster, last)).as("the decided commands of the new leader").containsExactly("a", "b", "c");
     }
 
     /** An answer confirms only reads that were requested before its question was sent. */
@@ -170,13 +170,13 @@ public abstract class SafetyContract extends RoundContract {
         CoreCluster cluster = withOneDecided();
         cluster.run(100);
         String leader = leader(cluster);
-        assertThat(cluster.readIndex(leader, 1)).isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.readIndex(leader, 1)).as("a read at the leader").isEqualTo(Admission.ACCEPTED);
         cluster.deliverAll(message -> message.from().equals(NodeId.of(leader)));
         NodeId first = NodeId.of(followers(cluster).get(0));
         cluster.deliverAll(
                 message -> message.from().equals(first) || message.from().equals(NodeId.of(leader)));
         List<Envelope> late = cluster.inFlight();
-        assertThat(cluster.readIndex(leader, 2)).isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.readIndex(leader, 2)).as("a read at the leader").isEqualTo(Admission.ACCEPTED);
         cluster.drop(message -> !late.contains(message));
         late.forEach(cluster::deliver);
         assertThat(cluster.permits(leader).stream().filter(ReadPermit::granted).map(ReadPermit::request))
@@ -191,7 +191,7 @@ public abstract class SafetyContract extends RoundContract {
         cluster.run(100);
         String leader = leader(cluster);
         for (long request = 1; request <= 6; request++) {
-            assertThat(cluster.readIndex(leader, request)).isEqualTo(Admission.ACCEPTED);
+            assertThat(cluster.readIndex(leader, request)).as("a read at the leader").isEqualTo(Admission.ACCEPTED);
             cluster.tickAll((int) request % 2);
         }
         cluster.run(SHORT);
@@ -278,7 +278,7 @@ public abstract class SafetyContract extends RoundContract {
         others(cluster, follower).forEach(cluster::restart);
         cluster.snapshots().automatic(1);
         decide(cluster, "d");
-        assertThat(commands(cluster, follower)).endsWith("c", "d");
+        assertThat(commands(cluster, follower)).as("the decided commands of the follower").endsWith("c", "d");
     }
 
     /** A snapshot of its own log proves to a restarted node what is decided, even if the log still has the entries. */
@@ -310,14 +310,14 @@ public abstract class SafetyContract extends RoundContract {
         if (!factory().problems(flexible).isEmpty()) {
             return;
         }
-        CoreCluster cluster = CoreCluster.of(factory(), flexible, 1);
+        CoreCluster cluster = cluster(flexible, 1);
         decide(cluster, "a");
         String leader = leader(cluster);
         List<String> followers = followers(cluster);
         List<String> dead = followers.subList(1, 4);
         dead.forEach(cluster::crash);
         propose(cluster, "b");
-        cluster.runUntil(() -> cluster.decided(leader).contains("b"), PATIENCE);
+        untilDecides(cluster, leader, "b");
         cluster.crash(leader);
         dead.subList(0, 2).forEach(cluster::restart);
         cluster.run(LONG);
@@ -327,8 +327,8 @@ public abstract class SafetyContract extends RoundContract {
         cluster.restart(elects() ? dead.get(2) : leader);
         propose(cluster, "c");
         String next = leader(cluster);
-        cluster.runUntil(() -> cluster.decided(next).contains("c"), PATIENCE);
-        assertThat(commands(cluster, next)).containsExactly("a", "b", "c");
+        untilDecides(cluster, next, "c");
+        assertThat(commands(cluster, next)).as("the decided commands of the new leader").containsExactly("a", "b", "c");
     }
 
     /**
@@ -337,7 +337,7 @@ public abstract class SafetyContract extends RoundContract {
      */
     @Test
     public void anyScheduleIsSafe() {
-        for (long seed = 1; seed <= 80; seed++) {
+        for (long seed = 1; seed <= Integer.getInteger("contract.seeds", 80); seed++) {
             new RandomSchedule(factory(), elects(), seed).run();
         }
     }

@@ -1,5 +1,6 @@
 package io.quorate.testkit.contract;
 
+import org.junit.jupiter.api.Assumptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -25,19 +26,22 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/**
- * Tests a {@link io.quorate.spi.Transport} that accepts visitors, and its {@link Dialer}. A transport without
- * visitors has no such test.
- */
-public abstract class VisitContract extends TransportCase {
+/** The part of {@link TransportContract} about visitors and their {@link Dialer}. */
+abstract class VisitContract extends TransportCase {
     private final Guests guests = new Guests();
+    private Dialer dialer;
 
     /**
      * Returns the visitor's side of the transport.
      *
-     * @return a dialer of the transport
+     * @return a dialer of the transport; empty if it accepts no visitors, which skips the clauses about them
+     * @throws IOException if the dialer cannot be created
      */
-    protected abstract Dialer dialer();
+    protected abstract Optional<Dialer> dialer() throws IOException;
+
+    private Dialer requiredDialer() throws IOException {
+        return dialer().orElseGet(() -> Assumptions.abort("the test names no dialer for visitors"));
+    }
 
     /**
      * Tells if the transport can confirm that a visitor runs on the same machine.
@@ -96,13 +100,14 @@ public abstract class VisitContract extends TransportCase {
     }
 
     private TransportNode host() throws IOException {
+        dialer = requiredDialer();
         TransportNode host = node(N1, "orders", freeAddress(), 1);
         host.transport().receive(guests);
         return host.start();
     }
 
     private Conversation visit(TransportNode host) throws IOException {
-        return dialer().dial(host.hello().address(), patience());
+        return dialer.dial(host.hello().address(), patience());
     }
 
     private String heard(Conversation conversation) throws IOException {
@@ -118,14 +123,14 @@ public abstract class VisitContract extends TransportCase {
     public void whatAVisitorAsksIsAnsweredInOrder() throws IOException {
         TransportNode host = host();
         try (Conversation visitor = visit(host)) {
-            assertThat(visitor.host()).isEqualTo(host.hello());
+            assertThat(visitor.host()).as("the hello that the visitor received").isEqualTo(host.hello());
             assertThat(guests.last.isLocal()).as("a visitor is local").isEqualTo(knowsLocalVisitors());
             assertThat(visitor.hear(Duration.ofMillis(1)))
                     .as("an answer without a request")
                     .isEmpty();
             visitor.say(buffer("a"));
             visitor.say(buffer(""));
-            assertThat(List.of(heard(visitor), heard(visitor), heard(visitor), heard(visitor)))
+            assertThat(List.of(heard(visitor), heard(visitor), heard(visitor), heard(visitor))).as("the answers to the first visitor")
                     .containsExactly("first a", "second a", "first ", "second ");
         }
     }
@@ -138,8 +143,8 @@ public abstract class VisitContract extends TransportCase {
                 Conversation other = visit(host)) {
             one.say(buffer("a"));
             other.say(buffer("b"));
-            assertThat(List.of(heard(one), heard(one))).containsExactly("first a", "second a");
-            assertThat(List.of(heard(other), heard(other))).containsExactly("first b", "second b");
+            assertThat(List.of(heard(one), heard(one))).as("the answers to the first visitor").containsExactly("first a", "second a");
+            assertThat(List.of(heard(other), heard(other))).as("the answers to the second visitor").containsExactly("first b", "second b");
         }
     }
 
@@ -152,10 +157,10 @@ public abstract class VisitContract extends TransportCase {
             assertThatThrownBy(() -> {
                         greedy.say(ByteBuffer.allocate(Reception.MAX_REQUEST_BYTES + 1));
                         greedy.hear(patience());
-                    })
+}, "a request over the limit")
                     .isInstanceOf(IOException.class);
             modest.say(buffer("a"));
-            assertThat(heard(modest)).isEqualTo("first a");
+            assertThat(heard(modest)).as("the answers to the second visitor").isEqualTo("first a");
         }
     }
 
@@ -179,15 +184,15 @@ public abstract class VisitContract extends TransportCase {
         TransportNode host = host();
         try (Conversation visitor = visit(host)) {
             visitor.say(ByteBuffer.wrap(new byte[Reception.MAX_REQUEST_BYTES]));
-            assertThat(visitor.hear(patience()).orElseThrow().remaining())
+            assertThat(heard(visitor).length()).as("the size of the answer to the largest request")
                     .isEqualTo("first ".length() + Reception.MAX_REQUEST_BYTES);
             visitor.hear(patience());
             byte[] large = pattern(Reception.MAX_ANSWER_BYTES);
             assertThat(guests.last.answer(ByteBuffer.allocate(large.length + 1)))
                     .as("an answer over the limit is sent")
                     .isFalse();
-            assertThat(guests.last.answer(ByteBuffer.wrap(large))).isTrue();
-            assertThat(visitor.hear(patience())).contains(ByteBuffer.wrap(large));
+            assertThat(guests.last.answer(ByteBuffer.wrap(large))).as("the largest answer is accepted").isTrue();
+            assertThat(visitor.hear(patience())).as("the largest answer").contains(ByteBuffer.wrap(large));
         }
     }
 
@@ -212,9 +217,9 @@ public abstract class VisitContract extends TransportCase {
                 }
             });
         }
-        assertThat(host.texts()).doesNotContain("x");
-        assertThat(host.events()).containsExactly("+n2");
-        assertThat(peer.events()).containsExactly("+n1");
+        assertThat(host.texts()).as("the frames of peers, while a visitor sends x").doesNotContain("x");
+        assertThat(host.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n2");
+        assertThat(peer.events()).as("the connections (+) and disconnections (-) of n2").containsExactly("+n1");
     }
 
     /** A refused visitor receives the reason, and does not count as a visitor that left. Its connection ends. */
@@ -224,12 +229,12 @@ public abstract class VisitContract extends TransportCase {
         guests.no = "closed today";
         long before = threadsAndFiles();
         for (int i = 0; i < 100; i++) {
-            assertThatThrownBy(() -> visit(host))
+            assertThatThrownBy(() -> visit(host), "a visit that the reception refuses")
                     .isInstanceOf(RefusedException.class)
                     .hasMessageContaining("closed today");
         }
         awaitAtMost(before + 50);
-        assertThat(guests.left.availablePermits()).isZero();
+        assertThat(guests.left.availablePermits()).as("calls of Reception.left for refused visitors").isZero();
     }
 
     /** The node learns that a visitor left. A later answer to the visitor is lost without an error. */
@@ -247,7 +252,7 @@ public abstract class VisitContract extends TransportCase {
                 .isFalse();
         try (Conversation next = visit(host)) {
             next.say(buffer("b"));
-            assertThat(heard(next)).isEqualTo("first b");
+            assertThat(heard(next)).as("the answers to the second visitor").isEqualTo("first b");
         }
     }
 
@@ -260,7 +265,7 @@ public abstract class VisitContract extends TransportCase {
             heard(visitor);
             heard(visitor);
             host.close();
-            assertThatThrownBy(() -> visitor.hear(patience())).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> visitor.hear(patience()), "a wait for an answer of a closed node").isInstanceOf(IOException.class);
             assertThatThrownBy(() -> visitor.hear(patience()))
                     .as("another call")
                     .isInstanceOf(IOException.class);
@@ -322,12 +327,13 @@ public abstract class VisitContract extends TransportCase {
     /** A missing or silent listener is not a refusal. */
     @Test
     public void whereNobodyListensNobodyRefuses() throws Exception {
+        dialer = requiredDialer();
         for (String address : List.of(freeAddress(), silentAddress())) {
             AtomicReference<Throwable> failure = new AtomicReference<>();
             within(
                     "a dial with a limit of 300 ms ends",
-                    () -> failure.set(catchThrowable(() -> dialer().dial(address, Duration.ofMillis(300)))));
-            assertThat(failure.get()).isInstanceOf(IOException.class).isNotInstanceOf(RefusedException.class);
+                    () -> failure.set(catchThrowable(() -> dialer.dial(address, Duration.ofMillis(300)))));
+            assertThat(failure.get()).as("the failure of a dial that gets no answer").isInstanceOf(IOException.class).isNotInstanceOf(RefusedException.class);
         }
     }
 }

@@ -15,10 +15,10 @@ import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /**
- * The part of {@link ReconfigurationContract} about voters. It only concerns protocols that can change them within an
+ * The part of {@link ProtocolContract} about voters. It only concerns protocols that can change them within an
  * epoch.
  */
-public abstract class VoterContract extends ProtocolCase {
+abstract class VoterContract extends SafetyContract {
     CoreCluster led() {
         CoreCluster cluster = led(3, 1);
         cluster.run(200);
@@ -59,7 +59,7 @@ public abstract class VoterContract extends ProtocolCase {
 
     private static void untilVotersAre(CoreCluster cluster, List<String> voters) {
         List<NodeId> wanted = voters.stream().map(NodeId::of).toList();
-        cluster.runUntil(
+        until(cluster, "the voters are " + voters, 
                 () -> voters.stream()
                         .map(name -> current(cluster, name))
                         .allMatch(now -> !now.isJoint() && now.voterIds().equals(wanted)),
@@ -89,7 +89,7 @@ public abstract class VoterContract extends ProtocolCase {
             dead.forEach(cluster::restart);
             List.of("n4", "n5").forEach(cluster::crash);
             propose(cluster, "b");
-            cluster.runUntil(() -> cluster.decided("n1").contains("b"), PATIENCE);
+            untilDecides(cluster, "n1", "b");
         });
     }
 
@@ -110,7 +110,7 @@ public abstract class VoterContract extends ProtocolCase {
                 cluster.crash(gone);
                 cluster.crash(voters.get(0));
                 propose(cluster, "b");
-                cluster.runUntil(
+                until(cluster, "the remaining voters decide", 
                         () -> voters.stream()
                                 .skip(1)
                                 .allMatch(name -> cluster.decided(name).contains("b")),
@@ -233,7 +233,7 @@ public abstract class VoterContract extends ProtocolCase {
             cluster.run(500);
             rest.forEach(cluster::restart);
             propose(cluster, "b");
-            cluster.runUntil(() -> cluster.decided(leader(cluster)).contains("b"), PATIENCE);
+            untilLeaderDecides(cluster, "b");
         }
     }
 }

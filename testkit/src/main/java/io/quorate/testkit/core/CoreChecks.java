@@ -127,6 +127,7 @@ final class CoreChecks {
 
     private void checkStatus(CoreNode node) {
         Status status = node.core().status();
+        node.lastStatus = Optional.of(status);
         Seen before = seen.get(node.id);
         Invariant.check(
                 status.last() == node.log.last(),

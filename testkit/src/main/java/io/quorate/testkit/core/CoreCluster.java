@@ -199,7 +199,7 @@ public final class CoreCluster {
      * @param name the name of the node
      */
     public void crash(String name) {
-        driver.trace.add(name + " crash");
+        driver.trace.act(name + " crash");
         node(name).crash();
     }
 
@@ -209,7 +209,7 @@ public final class CoreCluster {
      * @param name the name of the node
      */
     public void restart(String name) {
-        driver.trace.add(name + " restart");
+        driver.trace.act(name + " restart");
         driver.start(node(name));
     }
 
@@ -221,7 +221,7 @@ public final class CoreCluster {
      * @param entries the entries on the disk, from index 1 on
      */
     public void prepare(String name, Optional<byte[]> state, EntryBlock... entries) {
-        driver.trace.add(name + " prepared with " + entries.length + " entries");
+        driver.trace.act(name + " prepared with " + entries.length + " entries");
         node(name).prepare(state, List.of(entries));
         driver.start(node(name));
     }
@@ -242,6 +242,7 @@ public final class CoreCluster {
      * @param on true, the default, writes immediately; false waits for {@link #persist} or {@link #persistOne}
      */
     public void autoPersist(String name, boolean on) {
+        driver.trace.act(name + (on ? " disk writes" : " disk waits"));
         node(name).autoPersist(on);
     }
 
@@ -405,7 +406,7 @@ public final class CoreCluster {
      * @param to the receiver of the lost messages
      */
     public void cutOneWay(String from, String to) {
-        driver.trace.add("cut " + from + "->" + to);
+        driver.trace.act("cut " + from + "->" + to);
         driver.network.cut(node(from).id, node(to).id);
     }
 
@@ -420,7 +421,7 @@ public final class CoreCluster {
 
     /** Restores all links. Does not tell the nodes: use {@link #connected}. */
     public void heal() {
-        driver.trace.add("heal");
+        driver.trace.act("heal");
         driver.network.heal();
     }
 
@@ -483,6 +484,12 @@ public final class CoreCluster {
      */
     public List<String> names() {
         return driver.nodes().stream().map(node -> node.id.text()).toList();
+    }
+
+    /** Returns the last actions of the test, and the status of each node. */
+    @Override
+    public String toString() {
+        return driver.toString();
     }
 
     private CoreNode node(String name) {

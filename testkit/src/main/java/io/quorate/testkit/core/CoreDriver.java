@@ -1,5 +1,6 @@
 package io.quorate.testkit.core;
 
+import java.util.stream.Collectors;
 import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.api.Member;
@@ -80,7 +81,7 @@ final class CoreDriver {
     }
 
     void join(Member member) {
-        trace.add(member.id() + " joins as " + member.incarnation());
+        trace.act(member.id() + " joins as " + member.incarnation());
         network.drop(
                 envelope -> envelope.from().equals(member.id()) || envelope.to().equals(member.id()));
         inTurn.remove(nodes.get(member.id()));
@@ -112,7 +113,7 @@ final class CoreDriver {
     }
 
     void step(CoreNode node, String what, Consumer<Protocol> input) {
-        trace.add(node.id + " " + what);
+        trace.act(node.id + " " + what);
         step(node, input);
     }
 
@@ -167,8 +168,17 @@ final class CoreDriver {
         receive(to, from, message);
     }
 
+    /** Becomes text only after a failure, because the text of each message would slow down all tests. */
+    private record ReceivedStep(NodeId to, NodeId from, Message message) {
+        @Override
+        public String toString() {
+            return to + " <- " + from + " " + message;
+        }
+    }
+
     void receive(CoreNode to, NodeId from, Message message) {
-        step(to, "<- " + from + " " + message, core -> core.receive(from, message));
+        trace.add(new ReceivedStep(to.id, from, message));
+step(to, core -> core.receive(from, message));
     }
 
     Admission propose(CoreNode node, List<String> payloads) {
@@ -229,5 +239,11 @@ final class CoreDriver {
         } catch (Invariant.Violation e) {
             throw trace.failure(node.id + ": " + e.getMessage(), Optional.of(e));
         }
+    }
+
+    @Override
+    public String toString() {
+        return "Last actions of the test, with seed " + seed + ": " + trace.actions()
+                + nodes().stream().map(node -> "\n" + node).collect(Collectors.joining());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.testkit.core;
 
+import io.quorate.spi.Status;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -53,6 +54,9 @@ final class CoreNode {
     private long start;
     private long newestBatch;
     private long proposals;
+
+    /** For the message of a failure, which must not call a broken core. */
+    Optional<Status> lastStatus = Optional.empty();
 
     CoreNode(ProtocolFactory factory, Member member, Configuration configuration, long seed, CoreLog agreed) {
         this.factory = factory;
@@ -233,5 +237,14 @@ final class CoreNode {
 
     Mark fetched() {
         return fetched;
+    }
+
+    @Override
+    public String toString() {
+        return id + ": " + lastStatus.filter(status -> running()).map(CoreNode::describe).orElse("down");
+    }
+
+    private static String describe(Status status) {
+        return "%s in round %s, last index %d, durable %d, decided %d".formatted(status.role(), status.round(), status.last(), status.durable(), status.decided());
     }
 }

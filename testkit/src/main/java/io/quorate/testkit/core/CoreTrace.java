@@ -1,5 +1,7 @@
 package io.quorate.testkit.core;
 
+import java.util.stream.Collectors;
+import java.util.concurrent.LinkedBlockingDeque;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
@@ -8,10 +10,28 @@ import java.util.Optional;
 final class CoreTrace {
     private static final int KEPT = 60;
 
-    private final Deque<String> steps = new ArrayDeque<>();
+    private final Deque<Object> steps = new ArrayDeque<>();
+    /** Concurrent, because another thread reports a test that does not end. */
+    private final Deque<String> actions = new LinkedBlockingDeque<>();
+
     private int repeated;
 
-    void add(String step) {
+    /** Notes an action of the test. Ticks and messages do not push it out of {@link #actions()}. */
+    void act(String action) {
+        add(action);
+        if (!action.equals(actions.peekLast())) {
+            actions.addLast(action);
+        }
+        if (actions.size() > KEPT) {
+            actions.removeFirst();
+        }
+    }
+
+    String actions() {
+        return String.join("; ", actions);
+    }
+
+    void add(Object step) {
         if (step.equals(steps.peekLast())) {
             repeated++;
             return;
@@ -32,6 +52,6 @@ final class CoreTrace {
 
     @Override
     public String toString() {
-        return String.join("\n", steps);
+        return steps.stream().map(Object::toString).collect(Collectors.joining("\n"));
     }
 }

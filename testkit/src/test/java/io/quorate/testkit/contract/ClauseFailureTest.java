@@ -1,5 +1,8 @@
 package io.quorate.testkit.contract;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+import io.quorate.testkit.toy.ToyFactory;
+import io.quorate.spi.ProtocolFactory;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.lang.reflect.Method;
@@ -12,10 +15,7 @@ class ClauseFailureTest {
     @Test
     void aFailureNamesTheClauseAndWhereToReadIt() throws NoSuchMethodException {
         Method clause = LogStorageContract.class.getMethod("aDamagedEntryIsNeverReturned");
-        ExtensionContext context = (ExtensionContext) Proxy.newProxyInstance(
-                ExtensionContext.class.getClassLoader(),
-                new Class<?>[] {ExtensionContext.class},
-                (proxy, method, arguments) -> clause);
+        ExtensionContext context = context(clause, this);
         assertThatThrownBy(() -> new ClauseFailure()
                         .handleTestExecutionException(context, new NoSuchElementException("No value present")))
                 .isInstanceOf(AssertionError.class)
@@ -23,5 +23,26 @@ class ClauseFailureTest {
                         "breaks this clause of its contract: \"a damaged entry is never returned\"",
                         "No value present",
                         "LogStorageContract.aDamagedEntryIsNeverReturned");
+    }
+
+    @Test
+    void aFailureOfAProtocolNamesActionsExpectationAndStates() throws NoSuchMethodException {
+        ProtocolContract contract = new ProtocolContract() {
+            @Override
+            protected ProtocolFactory factory() {
+                return new ToyFactory();
+            }
+        };
+        ExtensionContext context = context(ProtocolContract.class.getMethod("anotherTakesOver"), contract);
+        Throwable failure = catchThrowable(contract::anotherTakesOver);
+        assertThatThrownBy(() -> new ClauseFailure().handleTestExecutionException(context, failure))
+                .hasMessageContainingAll("another node leads", "n1 propose [a]; n1 crash", "n1: down", "n2: FOLLOWER");
+    }
+
+    private static ExtensionContext context(Method clause, Object test) {
+        return (ExtensionContext) Proxy.newProxyInstance(
+                ExtensionContext.class.getClassLoader(),
+                new Class<?>[] {ExtensionContext.class},
+                (proxy, method, arguments) -> method.getReturnType() == Method.class ? clause : test);
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.testkit.contract;
 
+import java.io.IOException;
+import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.Transport;
 import java.util.Optional;
 
@@ -20,5 +22,10 @@ final class MemoryTransportContractTest extends TransportContract {
     @Override
     protected long maxWaitingBytes() {
         return 2 * MemoryTransport.MAX_WAITING_BYTES;
+    }
+
+    @Override
+    protected Optional<Dialer> dialer() {
+        return Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.testkit.contract;
 
+import io.quorate.spi.plugin.Dialer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -29,11 +30,13 @@ final class TransportContractBitesTest {
         assertThat(caught).isNotInstanceOf(ReflectiveOperationException.class);
     }
 
+    /** {@code TransportMutantsTest} covers the clauses about visitors. */
     @Test
     void everyClauseHasAFlawThatItCatches() {
         List<String> clauses = Arrays.stream(TransportContract.class.getMethods())
                 .filter(method -> method.isAnnotationPresent(Test.class))
-                .map(Method::getName)
+.map(Method::getName)
+.filter(name -> Arrays.stream(VisitContract.class.getMethods()).noneMatch(visit -> visit.getName().equals(name)))
                 .toList();
         assertThat(Arrays.stream(TransportFlaw.values()).map(TransportFlaw::clause))
                 .containsAll(clauses);
@@ -71,8 +74,13 @@ final class TransportContractBitesTest {
             return new MemoryTransport(network, Optional.of(flaw));
         }
 
-        @Override
-        protected int maxFrameBytes() {
+    @Override
+    protected Optional<Dialer> dialer() {
+        return Optional.empty();
+    }
+
+@Override
+protected int maxFrameBytes() {
             return MemoryTransport.MAX_FRAME_BYTES;
         }
 

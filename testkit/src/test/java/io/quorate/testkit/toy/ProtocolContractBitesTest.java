@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.contract.ProtocolContract;
-import io.quorate.testkit.contract.ReconfigurationContract;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -17,8 +16,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each test of the contract fails for a protocol with the matching flaw. */
 final class ProtocolContractBitesTest {
-    private static final List<String> CHANGES = clauses(ReconfigurationContract.class);
-
     /**
      * The toy protocol elects no other leader, and cannot change voters within an epoch. {@code RaftContractMutantsTest}
      * and {@code PaxosContractMutantsTest} cover these clauses.
@@ -27,7 +24,9 @@ final class ProtocolContractBitesTest {
             "earlierEntriesAreDecidedInTheNewRound",
             "anElectionDoesNotWaitForADeadNode",
             "entriesThatReturnAfterACrashDoNotCount",
-            "aFailedTransferLeavesTheLeaderInPlace",
+"aReplacedLeaderStopsSendingEntries",
+"aTransferToADeadNodeDelaysNoProposal",
+"aFailedTransferLeavesTheLeaderInPlace",
             "aReplacedVoterHasNoRights",
             "aNewLeaderDecidesBeforeItChangesVoters",
             "learnersDoNotVote",
@@ -48,10 +47,7 @@ final class ProtocolContractBitesTest {
         String name = flaw == ProtocolFlaw.HAS_NO_NAME ? "The Toy" : "toy";
         ProtocolFactory flawed = new ToyFactory(name, setup -> new FlawedToy(setup, flaw));
         for (String clause : flaw.clauses()) {
-            Throwable caught = CHANGES.contains(clause)
-                    ? catchThrowable(() ->
-                            ReconfigurationContract.class.getMethod(clause).invoke(reconfigurations(flawed)))
-                    : catchThrowable(() -> ProtocolContract.class
+            Throwable caught = catchThrowable(() -> ProtocolContract.class
                             .getMethod(clause)
                             .invoke(protocols(flawed, flaw == ProtocolFlaw.LEADS_FOR_EVER)));
             assertThat(caught)
@@ -60,17 +56,8 @@ final class ProtocolContractBitesTest {
         }
     }
 
-    private static ReconfigurationContract reconfigurations(ProtocolFactory flawed) {
-        return new ReconfigurationContract() {
-            @Override
-            protected ProtocolFactory factory() {
-                return flawed;
-            }
-        };
-    }
-
     private static ProtocolContract protocols(ProtocolFactory flawed, boolean elects) {
-        return new ProtocolContract() {
+        return new ToyContractTest() {
             @Override
             protected ProtocolFactory factory() {
                 return flawed;
@@ -87,7 +74,6 @@ final class ProtocolContractBitesTest {
     void everyClauseHasAFlawThatItCatches() {
         Stream<String> covered = Arrays.stream(ProtocolFlaw.values()).flatMap(flaw -> flaw.clauses().stream());
         assertThat(Stream.concat(covered, ELSEWHERE.stream()))
-                .containsAll(clauses(ProtocolContract.class))
-                .containsAll(CHANGES);
+                .containsAll(clauses(ProtocolContract.class));
     }
 }

@@ -4,7 +4,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.contract.ProtocolContract;
 
 /** The toy protocol passes all tests except those about elections. */
-final class ToyContractTest extends ProtocolContract {
+class ToyContractTest extends ProtocolContract {
     @Override
     protected ProtocolFactory factory() {
         return new ToyFactory();
@@ -13,5 +13,11 @@ final class ToyContractTest extends ProtocolContract {
     @Override
     protected boolean elects() {
         return false;
+    }
+
+    /** One message finds the gap, and the next one closes it. */
+    @Override
+    protected int catchUpTicks() {
+        return 2 * ToyProtocol.RESEND_TICKS;
     }
 }

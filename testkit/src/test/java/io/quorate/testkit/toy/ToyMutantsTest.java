@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The toy protocol with one deliberate bug of its author. The contracts must detect every one. */
+/** The toy protocol with one deliberate bug of its author. The contract must detect every one. */
 final class ToyMutantsTest {
     static Stream<Mutant> mutants() {
         return Mutant.sample(
@@ -195,9 +195,18 @@ final class ToyMutantsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
-        ProtocolFactory wrong = mutant.load(Path.of("src/test/java"), ProtocolFactory.class, MakingToy.class);
-        assertThat(ProtocolContract.brokenClause(wrong, false))
-                .as("the clause of the contracts that detects a protocol that %s", mutant)
+assertThat(Mutant.brokenClause(contract(mutant)))
+                .as("the clause of the contract that detects a protocol that %s", mutant)
                 .isNotEmpty();
     }
+
+private static ProtocolContract contract(Mutant mutant) {
+ProtocolFactory wrong = mutant.load(Path.of("src/test/java"), ProtocolFactory.class, MakingToy.class);
+return new ToyContractTest() {
+@Override
+protected ProtocolFactory factory() {
+return wrong;
+}
+};
+}
 }

@@ -1,9 +1,19 @@
 package io.quorate.transport.tcp;
 
+import java.io.IOException;
+import io.quorate.spi.plugin.Dialer;
+import java.util.Optional;
+
 /** Runs the same contract while a thread of the caller does the work. */
 final class PolledTransportContractTest extends TcpTransportContractTest {
     @Override
     protected boolean polls() {
         return true;
+    }
+
+    /** {@link TlsTransportContractTest} tests visitors of a polled transport. */
+    @Override
+    protected Optional<Dialer> dialer() {
+        return Optional.empty();
     }
 }

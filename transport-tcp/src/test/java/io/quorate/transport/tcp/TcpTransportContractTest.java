@@ -1,5 +1,8 @@
 package io.quorate.transport.tcp;
 
+import java.io.IOException;
+import io.quorate.spi.plugin.Dialer;
+import java.util.Optional;
 import io.quorate.spi.Transport;
 import io.quorate.testkit.contract.TransportContract;
 import java.time.Duration;
@@ -19,5 +22,10 @@ class TcpTransportContractTest extends TransportContract {
 
     Transport transport(TcpSettings settings) {
         return new TcpTransport(settings);
+    }
+
+    @Override
+    protected Optional<Dialer> dialer() throws IOException {
+        return Optional.of(new TcpDialer());
     }
 }

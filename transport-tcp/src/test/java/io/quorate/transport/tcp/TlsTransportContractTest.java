@@ -1,5 +1,8 @@
 package io.quorate.transport.tcp;
 
+import java.io.IOException;
+import io.quorate.spi.plugin.Dialer;
+import java.util.Optional;
 import io.quorate.spi.Transport;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,5 +22,10 @@ final class TlsTransportContractTest extends TcpTransportContractTest {
     @Override
     Transport transport(TcpSettings settings) {
         return certificates.transport(settings, SocketTypes.best());
+    }
+
+    @Override
+    protected Optional<Dialer> dialer() throws IOException {
+        return Optional.of(new TcpDialer().certified(certificates.administrator("anna")));
     }
 }
