@@ -139,8 +139,8 @@ final class PaxosContractMutantsTest {
                         "PaxosFollower",
                         "if (previous > log.last()) {\n            gap = true;",
                         "if (previous > log.last()) {"),
-bug("expects whole messages", "Peer", "(answer.gap() || inFlight.splits(match))", "answer.gap()"),
-bug("never repeats lost entries", "Peer", "if (quiet < settings.retransmitTicks()) {", "if (true) {"),
+                bug("expects whole messages", "Peer", "(answer.gap() || inFlight.splits(match))", "answer.gap()"),
+                bug("never repeats lost entries", "Peer", "if (quiet < settings.retransmitTicks()) {", "if (true) {"),
                 bug(
                         "keeps a wrong end of its log",
                         "Acceptor",
@@ -240,8 +240,12 @@ bug("never repeats lost entries", "Peer", "if (quiet < settings.retransmitTicks(
                         "Acceptor",
                         "log.beginAfter(mark, configuration);",
                         "log.truncate(decided + 1);\n        log.beginAfter(mark, configuration);"),
-bug("does not go on after a snapshot", "OmniPaxos", "leader.ifPresentOrElse(PaxosLeader::installed, follower::installed);", ""),
-bug("does not decide what a snapshot contains", "Acceptor", "        decided = mark.index();\n", ""),
+                bug(
+                        "does not go on after a snapshot",
+                        "OmniPaxos",
+                        "leader.ifPresentOrElse(PaxosLeader::installed, follower::installed);",
+                        ""),
+                bug("does not decide what a snapshot contains", "Acceptor", "        decided = mark.index();\n", ""),
                 bug(
                         "reports lagging nodes once",
                         "PaxosLeader",
@@ -293,18 +297,18 @@ bug("does not decide what a snapshot contains", "Acceptor", "        decided = m
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
-assertThat(Mutant.brokenClause(contract(mutant)))
+        assertThat(Mutant.brokenClause(contract(mutant)))
                 .as("the clause of the contract that detects a protocol that %s", mutant)
                 .isNotEmpty();
     }
 
-private static ProtocolContract contract(Mutant mutant) {
-ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
-return new ProtocolContract() {
-@Override
-protected ProtocolFactory factory() {
-return wrong;
-}
-};
-}
+    private static ProtocolContract contract(Mutant mutant) {
+        ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
+        return new ProtocolContract() {
+            @Override
+            protected ProtocolFactory factory() {
+                return wrong;
+            }
+        };
+    }
 }

@@ -111,12 +111,17 @@ final class RaftContractMutantsTest {
                         "        transfer = transfer.filter(this::goesOn);\n",
                         ""),
                 bug("accepts commands during a transfer", "RaftLeader", "if (transfer.isPresent()) {", "if (false) {"),
-                bug("transfers to a node that lacks entries", "RaftLeader", "if (!alive(to) || peers.find(to).filter(this::caughtUp).isEmpty()) {", "if (false) {"),
-bug("begins a transfer and forgets it", "RaftLeader", "transfer.ifPresent(this::tellSuccessor);", ""));
+                bug(
+                        "transfers to a node that lacks entries",
+                        "RaftLeader",
+                        "if (!alive(to) || peers.find(to).filter(this::caughtUp).isEmpty()) {",
+                        "if (false) {"),
+                bug("begins a transfer and forgets it", "RaftLeader", "transfer.ifPresent(this::tellSuccessor);", ""));
     }
 
     private static Stream<Mutant> copies() {
-        return Stream.of(bug("expects whole messages", "Progress", "window.splits(match)", "false"),
+        return Stream.of(
+                bug("expects whole messages", "Progress", "window.splits(match)", "false"),
                 bug(
                         "confirms before the write",
                         "RaftFollower",
@@ -330,7 +335,7 @@ bug("begins a transfer and forgets it", "RaftLeader", "transfer.ifPresent(this::
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
-assertThat(Mutant.brokenClause(contract(mutant)))
+        assertThat(Mutant.brokenClause(contract(mutant)))
                 .as("the clause of the contract that detects a protocol that %s", mutant)
                 .isNotEmpty();
     }
@@ -348,18 +353,18 @@ assertThat(Mutant.brokenClause(contract(mutant)))
     void theVoterClausesBite(String clause, String bug) {
         Mutant mutant =
                 all().filter(some -> some.description().equals(bug)).findFirst().orElseThrow();
-ProtocolContract contract = contract(mutant);
+        ProtocolContract contract = contract(mutant);
         assertThatThrownBy(() -> ProtocolContract.class.getMethod(clause).invoke(contract))
                 .isInstanceOf(InvocationTargetException.class);
     }
 
-private static ProtocolContract contract(Mutant mutant) {
-ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
-return new ProtocolContract() {
-@Override
-protected ProtocolFactory factory() {
-return wrong;
-}
-};
-}
+    private static ProtocolContract contract(Mutant mutant) {
+        ProtocolFactory wrong = mutant.load(Path.of("src/main/java"), ProtocolFactory.class, Making.class);
+        return new ProtocolContract() {
+            @Override
+            protected ProtocolFactory factory() {
+                return wrong;
+            }
+        };
+    }
 }

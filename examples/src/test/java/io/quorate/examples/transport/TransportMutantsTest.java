@@ -11,7 +11,6 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
@@ -134,13 +133,12 @@ final class TransportMutantsTest {
         public BiFunction<Path, Duration, Object> get() {
             return (sockets, patience) -> {
                 UnixTransportTest.directory = sockets;
-                return 
-                        new UnixTransportTest() {
-                            @Override
-                            protected Duration patience() {
-                                return patience;
-                            }
-                        };
+                return new UnixTransportTest() {
+                    @Override
+                    protected Duration patience() {
+                        return patience;
+                    }
+                };
             };
         }
     }

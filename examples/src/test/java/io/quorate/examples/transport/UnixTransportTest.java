@@ -1,14 +1,14 @@
 package io.quorate.examples.transport;
 
-import io.quorate.spi.stream.StreamDialer;
-import io.quorate.spi.plugin.Dialer;
-import java.util.Optional;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.stream.StreamDialer;
 import io.quorate.spi.stream.StreamTransport;
 import io.quorate.testkit.contract.TransportContract;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 
 class UnixTransportTest extends TransportContract {

@@ -35,7 +35,9 @@ abstract class ConnectionContract extends VisitContract {
         b.close();
         a.awaitDisconnected(N2);
         a.send(N2, "lost");
-        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n2", "-n2");
+        assertThat(a.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .containsExactly("+n2", "-n2");
     }
 
     /** A peer that returns or starts late is connected without another call. */
@@ -45,7 +47,9 @@ abstract class ConnectionContract extends VisitContract {
         b.close();
         a.awaitDisconnected(N2);
         TransportNode again = node(N2, "orders", b.hello().address(), 2).start();
-        assertThat(a.awaitConnected(N2).start().number()).as("the number of starts in the hello of the restarted n2").isEqualTo(2);
+        assertThat(a.awaitConnected(N2).start().number())
+                .as("the number of starts in the hello of the restarted n2")
+                .isEqualTo(2);
         a.send(N2, "welcome back");
         again.awaitText("welcome back");
     }
@@ -74,7 +78,10 @@ abstract class ConnectionContract extends VisitContract {
         a.send(N2, "still here");
         b.awaitText("still here");
         a.awaitConnected(moved.hello());
-        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").doesNotContain("-n2").containsSubsequence("+n3", "-n3", "+n3");
+        assertThat(a.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .doesNotContain("-n2")
+                .containsSubsequence("+n3", "-n3", "+n3");
     }
 
     /**
@@ -102,7 +109,9 @@ abstract class ConnectionContract extends VisitContract {
             a.awaitConnected(moved.hello());
             expected.addAll(List.of("-n2", "+n2"));
         }
-        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").isEqualTo(expected);
+        assertThat(a.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .isEqualTo(expected);
     }
 
     /** If a connection ends in the middle of a frame, the frame is lost as a whole. */
@@ -229,7 +238,9 @@ abstract class ConnectionContract extends VisitContract {
     public void aTakenAddressIsAnErrorThatNamesIt() throws IOException {
         String taken = a.hello().address();
         TransportNode second = node(N2, "orders", taken, 1);
-        assertThatThrownBy(second::start, "a start at an address in use").isInstanceOf(IOException.class).hasMessageContaining(taken);
+        assertThatThrownBy(second::start, "a start at an address in use")
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(taken);
         second.close();
     }
 }

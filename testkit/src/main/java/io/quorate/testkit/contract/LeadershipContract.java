@@ -1,11 +1,11 @@
 package io.quorate.testkit.contract;
 
-import io.quorate.spi.Ballot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.spi.Admission;
+import io.quorate.spi.Ballot;
 import io.quorate.spi.Status;
 import io.quorate.testkit.core.CoreCluster;
 import java.util.List;
@@ -74,9 +74,15 @@ abstract class LeadershipContract extends ProtocolCase {
         CoreCluster cluster = led(3, 1);
         for (String follower : followers(cluster)) {
             long last = cluster.core(follower).status().last();
-            assertThat(cluster.propose(follower, "x")).as("a proposal to a follower").isEqualTo(Admission.NOT_LEADER);
-            assertThat(cluster.readIndex(follower, 1)).as("a read at a follower").isEqualTo(Admission.NOT_LEADER);
-            assertThat(cluster.core(follower).status().last()).as("the last index after refused requests").isEqualTo(last);
+            assertThat(cluster.propose(follower, "x"))
+                    .as("a proposal to a follower")
+                    .isEqualTo(Admission.NOT_LEADER);
+            assertThat(cluster.readIndex(follower, 1))
+                    .as("a read at a follower")
+                    .isEqualTo(Admission.NOT_LEADER);
+            assertThat(cluster.core(follower).status().last())
+                    .as("the last index after refused requests")
+                    .isEqualTo(last);
         }
     }
 
@@ -86,7 +92,9 @@ abstract class LeadershipContract extends ProtocolCase {
         CoreCluster cluster = led(3, 1);
         for (String name : cluster.names()) {
             Status status = cluster.core(name).status();
-            assertThat(status.leader().equals(Optional.of(NodeId.of(name)))).as("the status names the node itself as leader exactly if its role is LEADER").isEqualTo(status.role() == Role.LEADER);
+            assertThat(status.leader().equals(Optional.of(NodeId.of(name))))
+                    .as("the status names the node itself as leader exactly if its role is LEADER")
+                    .isEqualTo(status.role() == Role.LEADER);
             boolean takes = cluster.propose(name, "of " + name) == Admission.ACCEPTED;
             assertThat(takes).as(name).isEqualTo(status.role() == Role.LEADER);
         }
@@ -102,7 +110,9 @@ abstract class LeadershipContract extends ProtocolCase {
         cluster.isolate(old);
         cluster.propose(old, "lonely");
         cluster.run(500);
-        assertThat(cluster.core(old).status().decided()).as("the decided index of an isolated leader").isEqualTo(before);
+        assertThat(cluster.core(old).status().decided())
+                .as("the decided index of an isolated leader")
+                .isEqualTo(before);
         cluster.heal();
         decide(cluster, "together");
     }
@@ -116,13 +126,18 @@ abstract class LeadershipContract extends ProtocolCase {
         CoreCluster cluster = withOneDecided();
         String old = leader(cluster);
         cluster.crash(old);
-        until(cluster, "another node leads", 
-                () -> cluster.leader().isPresent() && !cluster.leader().get().equals(old), PATIENCE);
+        until(
+                cluster,
+                "another node leads",
+                () -> cluster.leader().isPresent() && !cluster.leader().get().equals(old),
+                PATIENCE);
         String next = cluster.leader().orElseThrow();
         assertThat(next).as("the leader after the crash of the old one").isNotEqualTo(old);
         propose(cluster, "b");
         untilDecides(cluster, next, "b");
-        assertThat(commands(cluster, next)).as("the decided commands of the new leader").containsExactly("a", "b");
+        assertThat(commands(cluster, next))
+                .as("the decided commands of the new leader")
+                .containsExactly("a", "b");
         cluster.restart(old);
         untilAllHaveDecided(cluster, "b");
     }
@@ -135,7 +150,9 @@ abstract class LeadershipContract extends ProtocolCase {
         Status before = cluster.core(leader).status();
         cluster.crash(leader);
         cluster.restart(leader);
-        assertThat(cluster.core(leader).status().role()).as("the role of a restarted leader").isNotEqualTo(Role.LEADER);
+        assertThat(cluster.core(leader).status().role())
+                .as("the role of a restarted leader")
+                .isNotEqualTo(Role.LEADER);
         cluster.run(1_000);
         Status after = cluster.core(leader).status();
         if (after.role() == Role.LEADER) {
@@ -155,8 +172,12 @@ abstract class LeadershipContract extends ProtocolCase {
         cluster.isolate(leader);
         cluster.run(SILENCE);
         for (int i = 0; i < 10; i++) {
-            assertThat(cluster.core(leader).status().role()).as("the role of an isolated leader").isNotEqualTo(Role.LEADER);
-            assertThat(cluster.propose(leader, "lonely")).as("a proposal to an isolated leader").isEqualTo(Admission.NOT_LEADER);
+            assertThat(cluster.core(leader).status().role())
+                    .as("the role of an isolated leader")
+                    .isNotEqualTo(Role.LEADER);
+            assertThat(cluster.propose(leader, "lonely"))
+                    .as("a proposal to an isolated leader")
+                    .isEqualTo(Admission.NOT_LEADER);
             cluster.run(SILENCE / 2);
         }
         cluster.heal();
@@ -299,7 +320,8 @@ abstract class LeadershipContract extends ProtocolCase {
         for (int i = 0; i < SILENCE && cluster.core(old).status().round().equals(round); i++) {
             cluster.tickAll(1);
             assertThat(cluster.inFlight())
-                    .filteredOn(sent -> sent.from().equals(NodeId.of(old)) && !sent.message().entries().isEmpty())
+                    .filteredOn(sent -> sent.from().equals(NodeId.of(old))
+                            && !sent.message().entries().isEmpty())
                     .as("entries from %s, %s ticks after it reached a follower of %s", old, SILENCE + i, next)
                     .isEmpty();
             cluster.deliverAll();

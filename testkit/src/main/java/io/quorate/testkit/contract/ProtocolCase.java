@@ -1,12 +1,12 @@
 package io.quorate.testkit.contract;
 
 import io.quorate.api.Configuration;
-import java.util.function.BooleanSupplier;
-import java.util.Optional;
 import io.quorate.spi.Admission;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.core.CoreCluster;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Timeout;
@@ -72,7 +72,8 @@ abstract class ProtocolCase {
             }
             cluster.run(1);
         }
-        throw new AssertionError("Expected within " + PATIENCE + " ticks: the leader accepts. Its last answer: " + request.get());
+        throw new AssertionError(
+                "Expected within " + PATIENCE + " ticks: the leader accepts. Its last answer: " + request.get());
     }
 
     static void propose(CoreCluster cluster, String command) {
@@ -94,7 +95,11 @@ abstract class ProtocolCase {
     }
 
     static void untilLeaderDecides(CoreCluster cluster, String command) {
-        until(cluster, "a leader decides " + command, () -> cluster.decided(leader(cluster)).contains(command), PATIENCE);
+        until(
+                cluster,
+                "a leader decides " + command,
+                () -> cluster.decided(leader(cluster)).contains(command),
+                PATIENCE);
     }
 
     static void untilAllHaveDecided(CoreCluster cluster, String command) {

@@ -6,16 +6,13 @@ import io.quorate.api.Configuration;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Protocol;
-import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReadPermit;
 import io.quorate.spi.Ready;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
-import io.quorate.testkit.mutant.Mutant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -54,7 +51,9 @@ public abstract class ProtocolContract extends ReconfigurationContract {
     /** Equal settings and equal calls produce equal outputs. */
     @Test
     public void theSameInputsGiveTheSameOutputs() {
-        assertThat(story(7)).as("the messages and states of two runs with the same seed").isEqualTo(story(7));
+        assertThat(story(7))
+                .as("the messages and states of two runs with the same seed")
+                .isEqualTo(story(7));
     }
 
     private String story(long seed) {
@@ -82,9 +81,15 @@ public abstract class ProtocolContract extends ReconfigurationContract {
                 assertThat(second.writes().isEmpty())
                         .as("second Ready of %s", name)
                         .isTrue();
-                assertThat(second.send()).as("the messages of a second Ready without new input").isEmpty();
-                assertThat(second.sendWhenDurable()).as("the messages of a second Ready without new input").isEmpty();
-                assertThat(second.reads()).as("the reads of a second Ready without new input").isEmpty();
+                assertThat(second.send())
+                        .as("the messages of a second Ready without new input")
+                        .isEmpty();
+                assertThat(second.sendWhenDurable())
+                        .as("the messages of a second Ready without new input")
+                        .isEmpty();
+                assertThat(second.reads())
+                        .as("the reads of a second Ready without new input")
+                        .isEmpty();
             }
             cluster.deliverAll();
         }
@@ -98,12 +103,16 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         cluster.run(100);
         long before = decided(cluster);
         cluster.names().forEach(name -> cluster.autoPersist(name, false));
-        assertThat(cluster.propose(leader(cluster), "a")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(leader(cluster), "a"))
+                .as("a proposal to the leader")
+                .isEqualTo(Admission.ACCEPTED);
         for (int i = 0; i < 20; i++) {
             cluster.tickAll(1);
             cluster.deliverAll();
         }
-        assertThat(decided(cluster)).as("the decided index while no disk writes").isEqualTo(before);
+        assertThat(decided(cluster))
+                .as("the decided index while no disk writes")
+                .isEqualTo(before);
         cluster.names().forEach(name -> cluster.autoPersist(name, true));
         cluster.names().forEach(cluster::persist);
         untilAllHaveDecided(cluster, "a");
@@ -193,11 +202,19 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         String leader = leader(cluster);
         long decided = cluster.core(leader).status().decided();
         assertThat(cluster.readIndex(leader, 42)).as("a read at the leader").isEqualTo(Admission.ACCEPTED);
-        until(cluster, leader + " answers the read", () -> !cluster.permits(leader).isEmpty(), PATIENCE);
+        until(
+                cluster,
+                leader + " answers the read",
+                () -> !cluster.permits(leader).isEmpty(),
+                PATIENCE);
         ReadPermit permit = cluster.permits(leader).get(0);
         assertThat(permit.request()).as("the request in the permit").isEqualTo(42);
-        assertThat(permit.granted()).as("a leader with a quorum grants the read").isTrue();
-        assertThat(permit.index()).as("the index of the read, compared with the decided index before it").isGreaterThanOrEqualTo(decided);
+        assertThat(permit.granted())
+                .as("a leader with a quorum grants the read")
+                .isTrue();
+        assertThat(permit.index())
+                .as("the index of the read, compared with the decided index before it")
+                .isGreaterThanOrEqualTo(decided);
     }
 
     /**
@@ -215,7 +232,9 @@ public abstract class ProtocolContract extends ReconfigurationContract {
             asked += cluster.readIndex(leader, request) == Admission.ACCEPTED ? 1 : 0;
             cluster.run(1);
         }
-        assertThat(cluster.permits(leader)).as("an isolated leader grants no read").noneMatch(ReadPermit::granted);
+        assertThat(cluster.permits(leader))
+                .as("an isolated leader grants no read")
+                .noneMatch(ReadPermit::granted);
         cluster.heal();
         until(cluster, "a node leads", () -> cluster.leader().isPresent(), PATIENCE);
         cluster.run(500);
@@ -253,8 +272,12 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         CoreCluster cluster = withOneDecided();
         for (String name : cluster.names()) {
             Mark mark = cluster.snapshots().take(name);
-            assertThat(cluster.snapshots().baseOnDisk(name)).as("the beginning of the log on disk after a snapshot").isEqualTo(mark);
-            assertThat(cluster.core(name).mark(mark.index())).as("the mark at the beginning of the log").isEqualTo(mark);
+            assertThat(cluster.snapshots().baseOnDisk(name))
+                    .as("the beginning of the log on disk after a snapshot")
+                    .isEqualTo(mark);
+            assertThat(cluster.core(name).mark(mark.index()))
+                    .as("the mark at the beginning of the log")
+                    .isEqualTo(mark);
         }
         decide(cluster, "b");
     }
@@ -282,12 +305,16 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         CoreCluster cluster = led(3, 1);
         String behind = leaveBehind(cluster);
         cluster.run(500);
-        assertThat(reports(cluster, behind)).as("reports of a lagging node in 500 ticks").isBetween(2L, 100L);
+        assertThat(reports(cluster, behind))
+                .as("reports of a lagging node in 500 ticks")
+                .isBetween(2L, 100L);
         cluster.snapshots().install(leader(cluster), behind);
         cluster.run(200);
         reports(cluster, behind);
         cluster.run(200);
-        assertThat(reports(cluster, behind)).as("reports of a node that has caught up").isZero();
+        assertThat(reports(cluster, behind))
+                .as("reports of a node that has caught up")
+                .isZero();
     }
 
     /** A snapshot of entries that are already decided is refused. The log and the decided index stay the same. */
@@ -297,8 +324,12 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         String leader = leader(cluster);
         cluster.snapshots().take(leader);
         String follower = followers(cluster).get(0);
-        assertThat(cluster.snapshots().install(leader, follower)).as("a follower installs a snapshot of entries that it has decided").isFalse();
-        assertThat(cluster.snapshots().base(follower)).as("the beginning of the log after a refused snapshot").isEqualTo(Mark.NONE);
+        assertThat(cluster.snapshots().install(leader, follower))
+                .as("a follower installs a snapshot of entries that it has decided")
+                .isFalse();
+        assertThat(cluster.snapshots().base(follower))
+                .as("the beginning of the log after a refused snapshot")
+                .isEqualTo(Mark.NONE);
     }
 
     /**
@@ -311,7 +342,9 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         cluster.names().forEach(cluster.snapshots()::take);
         cluster.names().forEach(cluster::crash);
         cluster.names().forEach(cluster::restart);
-        assertThat(cluster.names()).as("each restarted node regards its snapshot as decided").allMatch(name -> cluster.decided(name).contains("a"));
+        assertThat(cluster.names())
+                .as("each restarted node regards its snapshot as decided")
+                .allMatch(name -> cluster.decided(name).contains("a"));
         decide(cluster, "b");
     }
 
@@ -326,7 +359,9 @@ public abstract class ProtocolContract extends ReconfigurationContract {
             cluster.crash(behind);
             cluster.autoPersist(behind, true);
             cluster.restart(behind);
-            assertThat(cluster.decided(behind)).as("the decided commands after a restart from a snapshot").contains("b");
+            assertThat(cluster.decided(behind))
+                    .as("the decided commands after a restart from a snapshot")
+                    .contains("b");
             decide(cluster, "c");
         }
     }
@@ -335,7 +370,8 @@ public abstract class ProtocolContract extends ReconfigurationContract {
     @Test
     public void theFactoryHasAName() {
         assertThat(factory().name()).as("the name of the factory").matches("[a-z][a-z0-9-]*");
-        assertThat(factory().problems(Configuration.genesis(factory().name(), CoreCluster.members(3)))).as("the problems of a configuration with three voters")
+        assertThat(factory().problems(Configuration.genesis(factory().name(), CoreCluster.members(3))))
+                .as("the problems of a configuration with three voters")
                 .isEmpty();
     }
 }

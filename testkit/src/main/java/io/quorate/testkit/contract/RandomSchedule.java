@@ -191,7 +191,9 @@ final class RandomSchedule {
 
     /** Proposes a command until some nodes have decided it. A change of the leader may lose an accepted command. */
     private void decide(String command, Supplier<Stream<String>> those) {
-        ProtocolCase.until(cluster, "the nodes decide " + command + " after the faults have ended",
+        ProtocolCase.until(
+                cluster,
+                "the nodes decide " + command + " after the faults have ended",
                 () -> {
                     cluster.leader()
                             .filter(leader -> !cluster.log(leader).contains(command))

@@ -8,7 +8,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.api.Role;
 import io.quorate.spi.Admission;
-import io.quorate.spi.Protocol;
 import io.quorate.spi.Status;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
@@ -30,7 +29,10 @@ abstract class ReconfigurationContract extends VoterContract {
     }
 
     private static void untilAllHaveDecided(CoreCluster cluster, long index) {
-        untilAll(cluster, "decide up to index " + index, name -> cluster.core(name).status().decided() == index);
+        untilAll(
+                cluster,
+                "decide up to index " + index,
+                name -> cluster.core(name).status().decided() == index);
     }
 
     private static void stop(CoreCluster cluster) {
@@ -50,18 +52,26 @@ abstract class ReconfigurationContract extends VoterContract {
         String leader = leader(cluster);
         long index = cluster.core(leader).status().last();
         Configuration newest = current(cluster, leader);
-        assertThat(cluster.propose(leader, "b")).as("a proposal after a stop-sign").isEqualTo(Admission.SEALED);
+        assertThat(cluster.propose(leader, "b"))
+                .as("a proposal after a stop-sign")
+                .isEqualTo(Admission.SEALED);
         assertThat(cluster.readIndex(leader, 1)).as("a read after a stop-sign").isEqualTo(Admission.SEALED);
-        assertThat(cluster.changes().reconfigure(leader, newest.nextEpoch())).as("a change after a stop-sign").isEqualTo(Admission.SEALED);
+        assertThat(cluster.changes().reconfigure(leader, newest.nextEpoch()))
+                .as("a change after a stop-sign")
+                .isEqualTo(Admission.SEALED);
         untilAllHaveDecided(cluster, index);
         cluster.run(500);
         for (String name : cluster.names()) {
-            assertThat(cluster.core(name).status().decided()).as("the decided index, compared with that of the stop-sign").isEqualTo(index);
+            assertThat(cluster.core(name).status().decided())
+                    .as("the decided index, compared with that of the stop-sign")
+                    .isEqualTo(index);
             assertThat(current(cluster, name))
                     .as("what a stop-sign says is for the next epoch")
                     .isEqualTo(newest);
         }
-        assertThat(cluster.propose(leader(cluster), "c")).as("a proposal after a stop-sign").isEqualTo(Admission.SEALED);
+        assertThat(cluster.propose(leader(cluster), "c"))
+                .as("a proposal after a stop-sign")
+                .isEqualTo(Admission.SEALED);
     }
 
     /** A stop-sign that only the old leader had is lost with it. Then the log accepts entries again. */
@@ -71,7 +81,9 @@ abstract class ReconfigurationContract extends VoterContract {
         String old = leader(cluster);
         cluster.autoPersist(old, false);
         cluster.isolate(old);
-        assertThat(endEpoch(cluster, old)).as("a request to the leader to end the epoch").isEqualTo(Admission.ACCEPTED);
+        assertThat(endEpoch(cluster, old))
+                .as("a request to the leader to end the epoch")
+                .isEqualTo(Admission.ACCEPTED);
         cluster.crash(old);
         cluster.restart(old);
         cluster.autoPersist(old, true);
@@ -119,7 +131,8 @@ abstract class ReconfigurationContract extends VoterContract {
         CoreCluster cluster = led();
         String old = leader(cluster);
         cluster.isolate(old);
-        assertThat(cluster.changes().reconfigure(old, current(cluster, old).withMetadata(Map.of("colour", "red")))).as("a change at the leader")
+        assertThat(cluster.changes().reconfigure(old, current(cluster, old).withMetadata(Map.of("colour", "red"))))
+                .as("a change at the leader")
                 .isEqualTo(Admission.ACCEPTED);
         cluster.run(500);
         cluster.heal();
@@ -144,7 +157,9 @@ abstract class ReconfigurationContract extends VoterContract {
                     .as("answer to a change within the epoch from %s to %s", now, wish)
                     .isEqualTo(Admission.UNSUPPORTED);
         }
-        assertThat(cluster.core(leader).status().last()).as("the last index after refused requests").isEqualTo(last);
+        assertThat(cluster.core(leader).status().last())
+                .as("the last index after refused requests")
+                .isEqualTo(last);
     }
 
     /** A change of an outdated configuration is refused. A change is also refused while another one runs. */
@@ -155,13 +170,20 @@ abstract class ReconfigurationContract extends VoterContract {
         Configuration next = before.withMetadata(Map.of("colour", "red"));
         accepted(cluster, () -> cluster.changes().reconfigure(leader(cluster), next));
         String leader = leader(cluster);
-        assertThat(cluster.changes().reconfigure(leader, next)).as("a change while another one is undecided").isIn(Admission.BUSY, Admission.STALE);
+        assertThat(cluster.changes().reconfigure(leader, next))
+                .as("a change while another one is undecided")
+                .isIn(Admission.BUSY, Admission.STALE);
         untilAllHave(cluster, next.at(cluster.core(leader).status().last()));
         long last = cluster.core(leader).status().last();
-        assertThat(cluster.changes().reconfigure(leader, before.withMetadata(Map.of("colour", "blue")))).as("a change of an outdated configuration")
+        assertThat(cluster.changes().reconfigure(leader, before.withMetadata(Map.of("colour", "blue"))))
+                .as("a change of an outdated configuration")
                 .isEqualTo(Admission.STALE);
-        assertThat(cluster.changes().reconfigure(leader, before.nextEpoch())).as("a change of an outdated configuration").isEqualTo(Admission.STALE);
-        assertThat(cluster.core(leader).status().last()).as("the last index after refused requests").isEqualTo(last);
+        assertThat(cluster.changes().reconfigure(leader, before.nextEpoch()))
+                .as("a change of an outdated configuration")
+                .isEqualTo(Admission.STALE);
+        assertThat(cluster.core(leader).status().last())
+                .as("the last index after refused requests")
+                .isEqualTo(last);
     }
 
     /** Only a leader accepts a change. */
@@ -170,9 +192,15 @@ abstract class ReconfigurationContract extends VoterContract {
         CoreCluster cluster = led();
         String follower = followers(cluster).get(0);
         long last = cluster.core(follower).status().last();
-        assertThat(endEpoch(cluster, follower)).as("a request to a follower to end the epoch").isEqualTo(Admission.NOT_LEADER);
-        assertThat(cluster.changes().transferLeadership(follower, follower)).as("a request to a follower to transfer the leadership").isEqualTo(Admission.NOT_LEADER);
-        assertThat(cluster.core(follower).status().last()).as("the last index after refused requests").isEqualTo(last);
+        assertThat(endEpoch(cluster, follower))
+                .as("a request to a follower to end the epoch")
+                .isEqualTo(Admission.NOT_LEADER);
+        assertThat(cluster.changes().transferLeadership(follower, follower))
+                .as("a request to a follower to transfer the leadership")
+                .isEqualTo(Admission.NOT_LEADER);
+        assertThat(cluster.core(follower).status().last())
+                .as("the last index after refused requests")
+                .isEqualTo(last);
     }
 
     /**
@@ -197,7 +225,9 @@ abstract class ReconfigurationContract extends VoterContract {
             }
             propose(cluster, "b");
             untilDecides(cluster, now, "b");
-            assertThat(commands(cluster, now)).as("the decided commands of the new leader").containsExactly("a", "b");
+            assertThat(commands(cluster, now))
+                    .as("the decided commands of the new leader")
+                    .containsExactly("a", "b");
         }
     }
 
@@ -228,7 +258,9 @@ abstract class ReconfigurationContract extends VoterContract {
         cluster.run(500);
         String leader = leader(cluster);
         cluster.changes().transferLeadership(leader, dead);
-        assertThat(cluster.propose(leader, "a")).as("a proposal after a transfer to %s, which is down", dead).isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(leader, "a"))
+                .as("a proposal after a transfer to %s, which is down", dead)
+                .isEqualTo(Admission.ACCEPTED);
     }
 
     /** Only a voter can become the leader. Late copies of the messages of a transfer change nothing. */
@@ -247,7 +279,9 @@ abstract class ReconfigurationContract extends VoterContract {
             accepted(cluster, () -> cluster.changes().transferLeadership(leader(cluster), old));
             cluster.run(200);
         }
-        assertThat(leader(cluster)).as("the leader after repeated messages of an old transfer").isEqualTo(old);
+        assertThat(leader(cluster))
+                .as("the leader after repeated messages of an old transfer")
+                .isEqualTo(old);
         late.forEach(cluster::duplicate);
         cluster.run(200);
         assertThat(leader(cluster))
@@ -282,11 +316,15 @@ abstract class ReconfigurationContract extends VoterContract {
         for (Configuration begun : List.of(first, first.withLeader("n1"))) {
             CoreCluster cluster = cluster(begun, 1);
             for (String name : cluster.names()) {
-                assertThat(cluster.core(name).status().decided()).as("the decided index, compared with that of the stop-sign").isEqualTo(STOP);
+                assertThat(cluster.core(name).status().decided())
+                        .as("the decided index, compared with that of the stop-sign")
+                        .isEqualTo(STOP);
             }
             decide(cluster, "a");
             stop(cluster);
-            assertThat(cluster.changes().sealed(leader(cluster))).as("the leader's log ends with a stop-sign").isTrue();
+            assertThat(cluster.changes().sealed(leader(cluster)))
+                    .as("the leader's log ends with a stop-sign")
+                    .isTrue();
             untilAllHaveDecided(cluster, cluster.core(leader(cluster)).status().last());
         }
     }
@@ -300,16 +338,19 @@ abstract class ReconfigurationContract extends VoterContract {
                 .withLeader("n1");
         CoreCluster cluster = cluster(begun, 1);
         cluster.run(20);
-        assertThat(cluster.leader()).as("the first leader, which the configuration names").contains("n1");
+        assertThat(cluster.leader())
+                .as("the first leader, which the configuration names")
+                .contains("n1");
         Status before = cluster.core("n1").status();
         cluster.crash("n1");
         cluster.restart("n1");
         propose(cluster, "a");
-        assertThat(cluster.core(leader(cluster)).status().round()).as("the leader's round after a restart").isGreaterThan(before.round());
+        assertThat(cluster.core(leader(cluster)).status().round())
+                .as("the leader's round after a restart")
+                .isGreaterThan(before.round());
 
         CoreCluster early = cluster(
-                Configuration.genesis(factory().name(), CoreCluster.members(3)).withLeader("n1"),
-                1);
+                Configuration.genesis(factory().name(), CoreCluster.members(3)).withLeader("n1"), 1);
         early.dropAll();
         early.prepare("n1", factory().firstState(NodeId.of("n1")));
         assertThat(early.core("n1").status().role())
@@ -325,7 +366,9 @@ abstract class ReconfigurationContract extends VoterContract {
     public void aNewLeaderDecidesNothingAfterAStopSign() {
         CoreCluster cluster = led();
         String old = leader(cluster);
-        assertThat(endEpoch(cluster, old)).as("a request to the leader to end the epoch").isEqualTo(Admission.ACCEPTED);
+        assertThat(endEpoch(cluster, old))
+                .as("a request to the leader to end the epoch")
+                .isEqualTo(Admission.ACCEPTED);
         long index = cluster.core(old).status().last();
         for (int i = 0; i < PATIENCE && cluster.core(old).status().decided() < index; i++) {
             if (cluster.inFlight().isEmpty()) {

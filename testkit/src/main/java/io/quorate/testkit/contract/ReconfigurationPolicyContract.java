@@ -135,14 +135,18 @@ public abstract class ReconfigurationPolicyContract {
         ReconfigurationPolicy policy = policy();
         List<Question> questions = questions();
         List<String> first = answers(policy, questions);
-        assertThat(answers(policy, questions)).as("the plans for the same changes, asked again").isEqualTo(first);
+        assertThat(answers(policy, questions))
+                .as("the plans for the same changes, asked again")
+                .isEqualTo(first);
     }
 
     /** All replicas give the same answer, and have the same settings. */
     @Test
     public void allReplicasPlanAlike() {
         List<Question> questions = questions();
-        assertThat(answers(policy(), questions)).as("the plans of two equal policies for the same changes").isEqualTo(answers(policy(), questions));
+        assertThat(answers(policy(), questions))
+                .as("the plans of two equal policies for the same changes")
+                .isEqualTo(answers(policy(), questions));
         List<List<Object>> settings =
                 Stream.generate(() -> settings(policy())).limit(REPLICAS).toList();
         assertThat(settings)
@@ -162,7 +166,10 @@ public abstract class ReconfigurationPolicyContract {
         Question question = new Question(current, known(current.withLearners("n4")), can(true));
         CompletableFuture<Plan> elsewhere =
                 CompletableFuture.supplyAsync(() -> question.askedOf(policy), task -> new Thread(task).start());
-        assertThat(elsewhere).as("the plans, asked by another thread").succeedsWithin(Duration.ofSeconds(10)).isNotNull();
+        assertThat(elsewhere)
+                .as("the plans, asked by another thread")
+                .succeedsWithin(Duration.ofSeconds(10))
+                .isNotNull();
     }
 
     private static List<String> answers(ReconfigurationPolicy policy, List<Question> questions) {
@@ -264,9 +271,13 @@ public abstract class ReconfigurationPolicyContract {
         assertThat(donors).as("donors()").isNotNull();
         answers(policy, questions());
         assertThat(policy.lag()).as("another call of lag()").isEqualTo(lag);
-        assertThat(policy.retentionMillis()).as("another call of retentionMillis()").isEqualTo(retention);
+        assertThat(policy.retentionMillis())
+                .as("another call of retentionMillis()")
+                .isEqualTo(retention);
         assertThat(policy.donors()).as("another call of donors()").isEqualTo(donors);
-        assertThat(policy.requireLearners()).as("another call of requireLearners()").isEqualTo(required);
+        assertThat(policy.requireLearners())
+                .as("another call of requireLearners()")
+                .isEqualTo(required);
     }
 
     // Questions

@@ -36,7 +36,9 @@ abstract class SafetyContract extends RoundContract {
     /** Delivers single messages until a node has decided more. All other messages are lost. */
     private static void untilOnlyOneKnows(CoreCluster cluster, String leader, String... commands) {
         long before = decided(cluster, leader);
-        assertThat(cluster.propose(leader, commands)).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(leader, commands))
+                .as("a proposal to the leader")
+                .isEqualTo(Admission.ACCEPTED);
         for (int i = 0; i < PATIENCE && decided(cluster, leader) < before + commands.length; i++) {
             if (cluster.inFlight().isEmpty()) {
                 cluster.tickAll(1);
@@ -92,7 +94,9 @@ abstract class SafetyContract extends RoundContract {
                     withLeader ? List.of(leader, followers.get(0), followers.get(1)) : followers.subList(0, 3);
             long before = decided(cluster, leader);
             hold(cluster, held);
-            assertThat(cluster.propose(leader, "b")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
+            assertThat(cluster.propose(leader, "b"))
+                    .as("a proposal to the leader")
+                    .isEqualTo(Admission.ACCEPTED);
             cluster.run(SHORT);
             assertThat(decided(cluster, leader))
                     .as("decided index of the leader while the disks of %s of 5 nodes write nothing", held)
@@ -112,7 +116,9 @@ abstract class SafetyContract extends RoundContract {
             cluster.run(100);
             String old = leader(cluster);
             hold(cluster, List.of(old));
-            assertThat(cluster.propose(old, "lost")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
+            assertThat(cluster.propose(old, "lost"))
+                    .as("a proposal to the leader")
+                    .isEqualTo(Admission.ACCEPTED);
             if (answers) {
                 cluster.deliverAll(message -> message.from().equals(NodeId.of(old)));
             }
@@ -128,7 +134,8 @@ abstract class SafetyContract extends RoundContract {
             cluster.drop(message -> !late.contains(message));
             late.forEach(cluster::deliver);
             decide(cluster, "end");
-            assertThat(cluster.names()).as("all nodes have decided the same commands")
+            assertThat(cluster.names())
+                    .as("all nodes have decided the same commands")
                     .allSatisfy(name -> assertThat(commands(cluster, name))
                             .isEqualTo(commands(cluster, "n1"))
                             .startsWith("a")
@@ -149,7 +156,9 @@ abstract class SafetyContract extends RoundContract {
         cluster.run(100);
         String old = leader(cluster);
         cluster.isolate(old);
-        assertThat(cluster.propose(old, "x1", "x2", "x3", "x4", "x5", "x6")).as("a proposal to the leader").isEqualTo(Admission.ACCEPTED);
+        assertThat(cluster.propose(old, "x1", "x2", "x3", "x4", "x5", "x6"))
+                .as("a proposal to the leader")
+                .isEqualTo(Admission.ACCEPTED);
         cluster.crash(old);
         propose(cluster, "b");
         String next = leader(cluster);
@@ -161,7 +170,9 @@ abstract class SafetyContract extends RoundContract {
         propose(cluster, "c");
         cluster.restart(next);
         untilAllHaveDecided(cluster, "c");
-        assertThat(commands(cluster, last)).as("the decided commands of the new leader").containsExactly("a", "b", "c");
+        assertThat(commands(cluster, last))
+                .as("the decided commands of the new leader")
+                .containsExactly("a", "b", "c");
     }
 
     /** An answer confirms only reads that were requested before its question was sent. */
@@ -191,7 +202,9 @@ abstract class SafetyContract extends RoundContract {
         cluster.run(100);
         String leader = leader(cluster);
         for (long request = 1; request <= 6; request++) {
-            assertThat(cluster.readIndex(leader, request)).as("a read at the leader").isEqualTo(Admission.ACCEPTED);
+            assertThat(cluster.readIndex(leader, request))
+                    .as("a read at the leader")
+                    .isEqualTo(Admission.ACCEPTED);
             cluster.tickAll((int) request % 2);
         }
         cluster.run(SHORT);
@@ -278,7 +291,9 @@ abstract class SafetyContract extends RoundContract {
         others(cluster, follower).forEach(cluster::restart);
         cluster.snapshots().automatic(1);
         decide(cluster, "d");
-        assertThat(commands(cluster, follower)).as("the decided commands of the follower").endsWith("c", "d");
+        assertThat(commands(cluster, follower))
+                .as("the decided commands of the follower")
+                .endsWith("c", "d");
     }
 
     /** A snapshot of its own log proves to a restarted node what is decided, even if the log still has the entries. */
@@ -328,7 +343,9 @@ abstract class SafetyContract extends RoundContract {
         propose(cluster, "c");
         String next = leader(cluster);
         untilDecides(cluster, next, "c");
-        assertThat(commands(cluster, next)).as("the decided commands of the new leader").containsExactly("a", "b", "c");
+        assertThat(commands(cluster, next))
+                .as("the decided commands of the new leader")
+                .containsExactly("a", "b", "c");
     }
 
     /**

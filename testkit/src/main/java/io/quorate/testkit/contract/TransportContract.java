@@ -45,14 +45,19 @@ public abstract class TransportContract extends ConnectionContract {
         sent.forEach(text -> a.send(N2, text));
         List<TransportNode.Arrival> arrived = b.awaitArrivals(sent.size());
         assertThat(b.texts()).as("the frames at n2").isEqualTo(sent);
-        assertThat(arrived).as("the senders of the frames").extracting(TransportNode.Arrival::from).containsOnly(a.hello());
+        assertThat(arrived)
+                .as("the senders of the frames")
+                .extracting(TransportNode.Arrival::from)
+                .containsOnly(a.hello());
     }
 
     /** The dialer receives the introduction of its peer. */
     @Test
     public void theDialerLearnsTheHelloOfItsPeer() throws IOException {
         a.dial(b);
-        assertThat(a.awaitConnected(N2)).as("the hello that n1 received from n2").isEqualTo(b.hello());
+        assertThat(a.awaitConnected(N2))
+                .as("the hello that n1 received from n2")
+                .isEqualTo(b.hello());
     }
 
     /** Two nodes that dial each other at the same time can both send. */
@@ -100,7 +105,9 @@ public abstract class TransportContract extends ConnectionContract {
                 .toList();
         for (int i = 0; i < 200; i++) {
             a.send(N2, parts);
-            assertThat(b.awaitArrivals(i + 1).get(i).frame()).as("the frame at n2, compared with its parts").isEqualTo(ByteBuffer.wrap(whole));
+            assertThat(b.awaitArrivals(i + 1).get(i).frame())
+                    .as("the frame at n2, compared with its parts")
+                    .isEqualTo(ByteBuffer.wrap(whole));
         }
     }
 
@@ -123,7 +130,9 @@ public abstract class TransportContract extends ConnectionContract {
     /** The transport reports its real limit, even before its start. */
     @Test
     public void theLimitIsKnown() {
-        assertThat(transport().maxFrameBytes()).as("Transport.maxFrameBytes, compared with maxFrameBytes of this test").isEqualTo(maxFrameBytes());
+        assertThat(transport().maxFrameBytes())
+                .as("Transport.maxFrameBytes, compared with maxFrameBytes of this test")
+                .isEqualTo(maxFrameBytes());
     }
 
     /** A frame of the maximum size arrives. */
@@ -166,7 +175,10 @@ public abstract class TransportContract extends ConnectionContract {
         a.send(N3, frame);
         b.awaitText("for all");
         c.awaitText("for all");
-        assertThat(frame).as("the remaining bytes in the sender's buffers").extracting(ByteBuffer::remaining).containsExactly(4, 3);
+        assertThat(frame)
+                .as("the remaining bytes in the sender's buffers")
+                .extracting(ByteBuffer::remaining)
+                .containsExactly(4, 3);
     }
 
     /** The receiver may write to the buffer of a frame. */
@@ -181,7 +193,9 @@ public abstract class TransportContract extends ConnectionContract {
         assertThat(first.hasArray()).as("on the heap").isTrue();
         first.put(first.position(), (byte) 'X');
         assertThat(b.texts()).as("the frames at n2").containsExactly("Xame", "same");
-        assertThat(sent).as("the sender's buffer, after the receiver changed its frame").isEqualTo(buffer("same"));
+        assertThat(sent)
+                .as("the sender's buffer, after the receiver changed its frame")
+                .isEqualTo(buffer("same"));
         chat(a, b, () -> {});
         assertThat(b.texts())
                 .as("the first frames, after the connection has carried 100 others")
@@ -205,7 +219,9 @@ public abstract class TransportContract extends ConnectionContract {
         a.awaitConnected(N3);
         a.send(N3, "in time");
         absent.awaitText("in time");
-        assertThat(absent.texts()).as("the frames at the node that started late").containsExactly("in time");
+        assertThat(absent.texts())
+                .as("the frames at the node that started late")
+                .containsExactly("in time");
     }
 
     /** Nodes of different clusters are never connected. */
@@ -216,8 +232,12 @@ public abstract class TransportContract extends ConnectionContract {
         a.dial(stranger, c);
         a.awaitConnected(N3);
         chat(a, c, () -> a.send(N2, "not for you"));
-        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n3");
-        assertThat(stranger.arrivals()).as("frames at the node of another cluster").isEmpty();
+        assertThat(a.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .containsExactly("+n3");
+        assertThat(stranger.arrivals())
+                .as("frames at the node of another cluster")
+                .isEmpty();
         TransportNode fellow = node(N1, "billing", freeAddress(), 1).start();
         connect(fellow, stranger); // A refusal has no effect on other nodes.
     }
@@ -229,8 +249,12 @@ public abstract class TransportContract extends ConnectionContract {
         a.transport().dial(Map.of(N2, c.hello().address(), N3, c.hello().address()));
         a.awaitConnected(N3);
         chat(a, c, () -> a.send(N2, "not for you"));
-        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n3");
-        assertThat(c.texts()).as("frames at a node with another name than the dialed one").doesNotContain("not for you");
+        assertThat(a.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .containsExactly("+n3");
+        assertThat(c.texts())
+                .as("frames at a node with another name than the dialed one")
+                .doesNotContain("not for you");
     }
 
     /** A directory and its copy can both be connected. A reply reaches the process that sent the request. */
@@ -243,8 +267,12 @@ public abstract class TransportContract extends ConnectionContract {
             b.awaitText(one.hello().address());
         }
         b.arrivals().forEach(arrival -> b.reply(arrival.from(), List.of(arrival.frame())));
-        assertThat(a.awaitArrivals(1).get(0).text()).as("the reply, which names the address of its receiver").isEqualTo(a.hello().address());
-        assertThat(copy.awaitArrivals(1).get(0).text()).as("the reply, which names the address of its receiver").isEqualTo(copy.hello().address());
+        assertThat(a.awaitArrivals(1).get(0).text())
+                .as("the reply, which names the address of its receiver")
+                .isEqualTo(a.hello().address());
+        assertThat(copy.awaitArrivals(1).get(0).text())
+                .as("the reply, which names the address of its receiver")
+                .isEqualTo(copy.hello().address());
         ByteBuffer largest = ByteBuffer.wrap(pattern(Transport.MAX_REPLY_BYTES));
         b.reply(a.hello(), List.of(largest, buffer("too large")));
         b.reply(a.hello(), List.of(largest));
@@ -277,8 +305,12 @@ public abstract class TransportContract extends ConnectionContract {
     /** The node at the address introduces itself, even if it is the node that probes. */
     @Test
     public void aProbeTellsWhoAnswers() throws Exception {
-        assertThat(probed(a, b.hello().address())).as("the answer to a probe of n2").isEqualTo(b.hello());
-        assertThat(probed(a, a.hello().address())).as("the answer to a probe of the own address").isEqualTo(a.hello());
+        assertThat(probed(a, b.hello().address()))
+                .as("the answer to a probe of n2")
+                .isEqualTo(b.hello());
+        assertThat(probed(a, a.hello().address()))
+                .as("the answer to a probe of the own address")
+                .isEqualTo(a.hello());
         assertThat(a.events()).as("a probe is no connection").isEmpty();
     }
 
@@ -287,18 +319,25 @@ public abstract class TransportContract extends ConnectionContract {
     public void aProbeDisturbsNoConnection() throws Exception {
         connect(a, b);
         connect(b, a);
-        assertThat(probed(a, b.hello().address())).as("the answer to a probe of n2").isEqualTo(b.hello());
+        assertThat(probed(a, b.hello().address()))
+                .as("the answer to a probe of n2")
+                .isEqualTo(b.hello());
         chat(a, b, () -> {});
         chat(b, a, () -> {});
-        assertThat(a.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n2");
-        assertThat(b.events()).as("the connections (+) and disconnections (-) of n2").containsExactly("+n1");
+        assertThat(a.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .containsExactly("+n2");
+        assertThat(b.events())
+                .as("the connections (+) and disconnections (-) of n2")
+                .containsExactly("+n1");
     }
 
     /** A probe fails where no node listens. */
     @Test
     public void aProbeOfNobodyFails() throws Exception {
         String nobody = freeAddress();
-        assertThatThrownBy(() -> probed(a, nobody), "a probe of an address without a listener").hasCauseInstanceOf(IOException.class);
+        assertThatThrownBy(() -> probed(a, nobody), "a probe of an address without a listener")
+                .hasCauseInstanceOf(IOException.class);
     }
 
     /** A silent listener neither blocks a probe for ever nor ends a connection. After a close, no probe completes. */
@@ -315,8 +354,10 @@ public abstract class TransportContract extends ConnectionContract {
         chat(impatient, b, () -> {});
         assertThat(probe.isDone()).as("a probe completes after the close").isEqualTo(isDone);
         // Two probes take longer than a transport waits for a sign of life from an idle node.
-        assertThatThrownBy(() -> probed(impatient, silent), "a probe of a listener that never answers").hasCauseInstanceOf(IOException.class);
-        assertThatThrownBy(() -> probed(impatient, silent), "a probe of a listener that never answers").hasCauseInstanceOf(IOException.class);
+        assertThatThrownBy(() -> probed(impatient, silent), "a probe of a listener that never answers")
+                .hasCauseInstanceOf(IOException.class);
+        assertThatThrownBy(() -> probed(impatient, silent), "a probe of a listener that never answers")
+                .hasCauseInstanceOf(IOException.class);
         sendUntilItArrives(impatient, b, "still here");
         assertStillConnected(impatient, begin, 14);
     }
@@ -325,7 +366,8 @@ public abstract class TransportContract extends ConnectionContract {
     @Test
     public void aProbeOfAnotherClusterFails() throws Exception {
         TransportNode stranger = node(N2, "billing", freeAddress(), 1).start();
-        assertThatThrownBy(() -> probed(a, stranger.hello().address()), "a probe of another cluster").hasCauseInstanceOf(IOException.class);
+        assertThatThrownBy(() -> probed(a, stranger.hello().address()), "a probe of another cluster")
+                .hasCauseInstanceOf(IOException.class);
     }
 
     /** A frame that was sent uses no memory any more. Otherwise, the limit would end the use of a long connection. */
@@ -407,6 +449,8 @@ public abstract class TransportContract extends ConnectionContract {
         a.send(N2, "question");
         b.awaitConnected(N1);
         a.awaitText("reply");
-        assertThat(probe.get(patience().toMillis(), TimeUnit.MILLISECONDS)).as("the answer to a probe that the receiver began").isEqualTo(a.hello());
+        assertThat(probe.get(patience().toMillis(), TimeUnit.MILLISECONDS))
+                .as("the answer to a probe that the receiver began")
+                .isEqualTo(a.hello());
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.testkit.contract;
 
-import org.junit.jupiter.api.Assumptions;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -24,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** The part of {@link TransportContract} about visitors and their {@link Dialer}. */
@@ -130,7 +130,8 @@ abstract class VisitContract extends TransportCase {
                     .isEmpty();
             visitor.say(buffer("a"));
             visitor.say(buffer(""));
-            assertThat(List.of(heard(visitor), heard(visitor), heard(visitor), heard(visitor))).as("the answers to the first visitor")
+            assertThat(List.of(heard(visitor), heard(visitor), heard(visitor), heard(visitor)))
+                    .as("the answers to the first visitor")
                     .containsExactly("first a", "second a", "first ", "second ");
         }
     }
@@ -143,8 +144,12 @@ abstract class VisitContract extends TransportCase {
                 Conversation other = visit(host)) {
             one.say(buffer("a"));
             other.say(buffer("b"));
-            assertThat(List.of(heard(one), heard(one))).as("the answers to the first visitor").containsExactly("first a", "second a");
-            assertThat(List.of(heard(other), heard(other))).as("the answers to the second visitor").containsExactly("first b", "second b");
+            assertThat(List.of(heard(one), heard(one)))
+                    .as("the answers to the first visitor")
+                    .containsExactly("first a", "second a");
+            assertThat(List.of(heard(other), heard(other)))
+                    .as("the answers to the second visitor")
+                    .containsExactly("first b", "second b");
         }
     }
 
@@ -154,10 +159,12 @@ abstract class VisitContract extends TransportCase {
         TransportNode host = host();
         try (Conversation greedy = visit(host);
                 Conversation modest = visit(host)) {
-            assertThatThrownBy(() -> {
-                        greedy.say(ByteBuffer.allocate(Reception.MAX_REQUEST_BYTES + 1));
-                        greedy.hear(patience());
-}, "a request over the limit")
+            assertThatThrownBy(
+                            () -> {
+                                greedy.say(ByteBuffer.allocate(Reception.MAX_REQUEST_BYTES + 1));
+                                greedy.hear(patience());
+                            },
+                            "a request over the limit")
                     .isInstanceOf(IOException.class);
             modest.say(buffer("a"));
             assertThat(heard(modest)).as("the answers to the second visitor").isEqualTo("first a");
@@ -184,14 +191,17 @@ abstract class VisitContract extends TransportCase {
         TransportNode host = host();
         try (Conversation visitor = visit(host)) {
             visitor.say(ByteBuffer.wrap(new byte[Reception.MAX_REQUEST_BYTES]));
-            assertThat(heard(visitor).length()).as("the size of the answer to the largest request")
+            assertThat(heard(visitor).length())
+                    .as("the size of the answer to the largest request")
                     .isEqualTo("first ".length() + Reception.MAX_REQUEST_BYTES);
             visitor.hear(patience());
             byte[] large = pattern(Reception.MAX_ANSWER_BYTES);
             assertThat(guests.last.answer(ByteBuffer.allocate(large.length + 1)))
                     .as("an answer over the limit is sent")
                     .isFalse();
-            assertThat(guests.last.answer(ByteBuffer.wrap(large))).as("the largest answer is accepted").isTrue();
+            assertThat(guests.last.answer(ByteBuffer.wrap(large)))
+                    .as("the largest answer is accepted")
+                    .isTrue();
             assertThat(visitor.hear(patience())).as("the largest answer").contains(ByteBuffer.wrap(large));
         }
     }
@@ -217,9 +227,15 @@ abstract class VisitContract extends TransportCase {
                 }
             });
         }
-        assertThat(host.texts()).as("the frames of peers, while a visitor sends x").doesNotContain("x");
-        assertThat(host.events()).as("the connections (+) and disconnections (-) of n1").containsExactly("+n2");
-        assertThat(peer.events()).as("the connections (+) and disconnections (-) of n2").containsExactly("+n1");
+        assertThat(host.texts())
+                .as("the frames of peers, while a visitor sends x")
+                .doesNotContain("x");
+        assertThat(host.events())
+                .as("the connections (+) and disconnections (-) of n1")
+                .containsExactly("+n2");
+        assertThat(peer.events())
+                .as("the connections (+) and disconnections (-) of n2")
+                .containsExactly("+n1");
     }
 
     /** A refused visitor receives the reason, and does not count as a visitor that left. Its connection ends. */
@@ -234,7 +250,9 @@ abstract class VisitContract extends TransportCase {
                     .hasMessageContaining("closed today");
         }
         awaitAtMost(before + 50);
-        assertThat(guests.left.availablePermits()).as("calls of Reception.left for refused visitors").isZero();
+        assertThat(guests.left.availablePermits())
+                .as("calls of Reception.left for refused visitors")
+                .isZero();
     }
 
     /** The node learns that a visitor left. A later answer to the visitor is lost without an error. */
@@ -265,7 +283,8 @@ abstract class VisitContract extends TransportCase {
             heard(visitor);
             heard(visitor);
             host.close();
-            assertThatThrownBy(() -> visitor.hear(patience()), "a wait for an answer of a closed node").isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> visitor.hear(patience()), "a wait for an answer of a closed node")
+                    .isInstanceOf(IOException.class);
             assertThatThrownBy(() -> visitor.hear(patience()))
                     .as("another call")
                     .isInstanceOf(IOException.class);
@@ -333,7 +352,10 @@ abstract class VisitContract extends TransportCase {
             within(
                     "a dial with a limit of 300 ms ends",
                     () -> failure.set(catchThrowable(() -> dialer.dial(address, Duration.ofMillis(300)))));
-            assertThat(failure.get()).as("the failure of a dial that gets no answer").isInstanceOf(IOException.class).isNotInstanceOf(RefusedException.class);
+            assertThat(failure.get())
+                    .as("the failure of a dial that gets no answer")
+                    .isInstanceOf(IOException.class)
+                    .isNotInstanceOf(RefusedException.class);
         }
     }
 }

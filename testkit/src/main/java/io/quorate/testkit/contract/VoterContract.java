@@ -59,7 +59,9 @@ abstract class VoterContract extends SafetyContract {
 
     private static void untilVotersAre(CoreCluster cluster, List<String> voters) {
         List<NodeId> wanted = voters.stream().map(NodeId::of).toList();
-        until(cluster, "the voters are " + voters, 
+        until(
+                cluster,
+                "the voters are " + voters,
                 () -> voters.stream()
                         .map(name -> current(cluster, name))
                         .allMatch(now -> !now.isJoint() && now.voterIds().equals(wanted)),
@@ -110,7 +112,9 @@ abstract class VoterContract extends SafetyContract {
                 cluster.crash(gone);
                 cluster.crash(voters.get(0));
                 propose(cluster, "b");
-                until(cluster, "the remaining voters decide", 
+                until(
+                        cluster,
+                        "the remaining voters decide",
                         () -> voters.stream()
                                 .skip(1)
                                 .allMatch(name -> cluster.decided(name).contains("b")),

@@ -486,7 +486,7 @@ public final class CoreCluster {
         return driver.nodes().stream().map(node -> node.id.text()).toList();
     }
 
-    /** Returns the last actions of the test, and the status of each node. */
+    /** Returns the last actions of the test and the status of each node. */
     @Override
     public String toString() {
         return driver.toString();

@@ -1,6 +1,5 @@
 package io.quorate.testkit.core;
 
-import java.util.stream.Collectors;
 import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.api.Member;
@@ -30,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Acts as the runtime. In each turn, a core gets one or several inputs. Then the driver executes the outputs of the
@@ -178,7 +178,7 @@ final class CoreDriver {
 
     void receive(CoreNode to, NodeId from, Message message) {
         trace.add(new ReceivedStep(to.id, from, message));
-step(to, core -> core.receive(from, message));
+        step(to, core -> core.receive(from, message));
     }
 
     Admission propose(CoreNode node, List<String> payloads) {

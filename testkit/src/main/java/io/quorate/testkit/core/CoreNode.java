@@ -1,6 +1,5 @@
 package io.quorate.testkit.core;
 
-import io.quorate.spi.Status;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -13,6 +12,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ProtocolSetup;
 import io.quorate.spi.ReadPermit;
 import io.quorate.spi.Ready;
+import io.quorate.spi.Status;
 import io.quorate.spi.WriteBatch;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
@@ -241,10 +241,12 @@ final class CoreNode {
 
     @Override
     public String toString() {
-        return id + ": " + lastStatus.filter(status -> running()).map(CoreNode::describe).orElse("down");
+        return id + ": "
+                + lastStatus.filter(status -> running()).map(CoreNode::describe).orElse("down");
     }
 
     private static String describe(Status status) {
-        return "%s in round %s, last index %d, durable %d, decided %d".formatted(status.role(), status.round(), status.last(), status.durable(), status.decided());
+        return "%s in round %s, last index %d, durable %d, decided %d"
+                .formatted(status.role(), status.round(), status.last(), status.durable(), status.decided());
     }
 }

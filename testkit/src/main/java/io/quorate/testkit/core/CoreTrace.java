@@ -1,10 +1,10 @@
 package io.quorate.testkit.core;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.LinkedBlockingDeque;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.concurrent.LinkedBlockingDeque;
+import java.util.stream.Collectors;
 
 /** The last steps, for the message of a failure. Repeated steps are only counted. */
 final class CoreTrace {

@@ -132,7 +132,8 @@ public record Mutant(String description, List<Patch> patches) {
     }
 
     /**
-     * Runs the tests of a contract one after the other, without JUnit.
+     * Runs the tests of a contract one after the other, without JUnit. A full heap or a class that cannot be loaded is
+     * not a failure of a clause, so this method throws such errors.
      *
      * @param contract an object of a contract's subclass, whose module may have a mistake
      * @return the name of the first test that fails; empty if all succeed
@@ -146,6 +147,9 @@ public record Mutant(String description, List<Patch> patches) {
             try {
                 clause.invoke(contract);
             } catch (InvocationTargetException e) {
+                if (e.getCause() instanceof Error error && !(error instanceof AssertionError)) {
+                    throw error;
+                }
                 return Optional.of(clause.getName());
             } catch (IllegalAccessException e) {
                 throw new IllegalStateException(clause + " must be public", e);

@@ -1,10 +1,10 @@
 package io.quorate.testkit.contract;
 
-import static org.assertj.core.api.Assertions.catchThrowable;
-import io.quorate.testkit.toy.ToyFactory;
-import io.quorate.spi.ProtocolFactory;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.toy.ToyFactory;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.NoSuchElementException;

@@ -1,8 +1,7 @@
 package io.quorate.testkit.contract;
 
-import java.io.IOException;
-import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
 import java.util.Optional;
 
 /** A transport without a flaw passes. */

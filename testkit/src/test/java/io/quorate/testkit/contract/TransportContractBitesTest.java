@@ -1,10 +1,10 @@
 package io.quorate.testkit.contract;
 
-import io.quorate.spi.plugin.Dialer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -35,8 +35,9 @@ final class TransportContractBitesTest {
     void everyClauseHasAFlawThatItCatches() {
         List<String> clauses = Arrays.stream(TransportContract.class.getMethods())
                 .filter(method -> method.isAnnotationPresent(Test.class))
-.map(Method::getName)
-.filter(name -> Arrays.stream(VisitContract.class.getMethods()).noneMatch(visit -> visit.getName().equals(name)))
+                .map(Method::getName)
+                .filter(name -> Arrays.stream(VisitContract.class.getMethods())
+                        .noneMatch(visit -> visit.getName().equals(name)))
                 .toList();
         assertThat(Arrays.stream(TransportFlaw.values()).map(TransportFlaw::clause))
                 .containsAll(clauses);
@@ -74,13 +75,13 @@ final class TransportContractBitesTest {
             return new MemoryTransport(network, Optional.of(flaw));
         }
 
-    @Override
-    protected Optional<Dialer> dialer() {
-        return Optional.empty();
-    }
+        @Override
+        protected Optional<Dialer> dialer() {
+            return Optional.empty();
+        }
 
-@Override
-protected int maxFrameBytes() {
+        @Override
+        protected int maxFrameBytes() {
             return MemoryTransport.MAX_FRAME_BYTES;
         }
 

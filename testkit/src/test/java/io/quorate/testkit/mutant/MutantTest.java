@@ -1,5 +1,7 @@
 package io.quorate.testkit.mutant;
 
+import io.quorate.testkit.contract.ReconfigurationPolicyContract;
+import io.quorate.spi.ReconfigurationPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -42,5 +44,16 @@ class MutantTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("does not compile")
                 .hasMessageContaining("Sample.java");
+    }
+
+    @Test
+    void aClassThatCannotBeLoadedCatchesNoMutant() {
+        Object contract = new ReconfigurationPolicyContract() {
+            @Override
+            protected ReconfigurationPolicy policy() {
+                throw new NoClassDefFoundError();
+            }
+        };
+        assertThatThrownBy(() -> Mutant.brokenClause(contract)).isInstanceOf(NoClassDefFoundError.class);
     }
 }

@@ -24,9 +24,9 @@ final class ProtocolContractBitesTest {
             "earlierEntriesAreDecidedInTheNewRound",
             "anElectionDoesNotWaitForADeadNode",
             "entriesThatReturnAfterACrashDoNotCount",
-"aReplacedLeaderStopsSendingEntries",
-"aTransferToADeadNodeDelaysNoProposal",
-"aFailedTransferLeavesTheLeaderInPlace",
+            "aReplacedLeaderStopsSendingEntries",
+            "aTransferToADeadNodeDelaysNoProposal",
+            "aFailedTransferLeavesTheLeaderInPlace",
             "aReplacedVoterHasNoRights",
             "aNewLeaderDecidesBeforeItChangesVoters",
             "learnersDoNotVote",
@@ -48,8 +48,8 @@ final class ProtocolContractBitesTest {
         ProtocolFactory flawed = new ToyFactory(name, setup -> new FlawedToy(setup, flaw));
         for (String clause : flaw.clauses()) {
             Throwable caught = catchThrowable(() -> ProtocolContract.class
-                            .getMethod(clause)
-                            .invoke(protocols(flawed, flaw == ProtocolFlaw.LEADS_FOR_EVER)));
+                    .getMethod(clause)
+                    .invoke(protocols(flawed, flaw == ProtocolFlaw.LEADS_FOR_EVER)));
             assertThat(caught)
                     .as("the failure of clause %s for a protocol that %s", clause, flaw)
                     .isInstanceOf(InvocationTargetException.class);
@@ -73,7 +73,6 @@ final class ProtocolContractBitesTest {
     @Test
     void everyClauseHasAFlawThatItCatches() {
         Stream<String> covered = Arrays.stream(ProtocolFlaw.values()).flatMap(flaw -> flaw.clauses().stream());
-        assertThat(Stream.concat(covered, ELSEWHERE.stream()))
-                .containsAll(clauses(ProtocolContract.class));
+        assertThat(Stream.concat(covered, ELSEWHERE.stream())).containsAll(clauses(ProtocolContract.class));
     }
 }

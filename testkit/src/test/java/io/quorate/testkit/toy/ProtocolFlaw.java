@@ -35,7 +35,10 @@ enum ProtocolFlaw {
     INSTALLS_WHATEVER_COMES("aSnapshotOfWhatIsDecidedIsRefused"),
     FORGETS_WHAT_IS_DECIDED("aRestartBehindASnapshotGoesOn", "aPublishedSnapshotIsDecidedAfterARestart"),
     REFUSES_EVERY_SNAPSHOT(
-            "whatWasRestoredOutlivesACrash", "aSnapshotBringsTheConfiguration", "aSnapshotKeepsTheEntriesAfterIt", "theEntriesAfterASnapshotFollowSoon"),
+            "whatWasRestoredOutlivesACrash",
+            "aSnapshotBringsTheConfiguration",
+            "aSnapshotKeepsTheEntriesAfterIt",
+            "theEntriesAfterASnapshotFollowSoon"),
     TAKES_COMMANDS_BEHIND_A_STOP_SIGN("aStopSignSealsTheLog", "aNewLeaderDecidesNothingAfterAStopSign"),
     STAYS_SEALED("aLostStopSignSealsNothing"),
     SWALLOWS_CHANGES("aChangeInPlaceIsDecidedByAll", "anImpossibleChangeIsRefused"),

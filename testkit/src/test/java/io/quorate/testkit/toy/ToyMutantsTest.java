@@ -195,18 +195,18 @@ final class ToyMutantsTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
-assertThat(Mutant.brokenClause(contract(mutant)))
+        assertThat(Mutant.brokenClause(contract(mutant)))
                 .as("the clause of the contract that detects a protocol that %s", mutant)
                 .isNotEmpty();
     }
 
-private static ProtocolContract contract(Mutant mutant) {
-ProtocolFactory wrong = mutant.load(Path.of("src/test/java"), ProtocolFactory.class, MakingToy.class);
-return new ToyContractTest() {
-@Override
-protected ProtocolFactory factory() {
-return wrong;
-}
-};
-}
+    private static ProtocolContract contract(Mutant mutant) {
+        ProtocolFactory wrong = mutant.load(Path.of("src/test/java"), ProtocolFactory.class, MakingToy.class);
+        return new ToyContractTest() {
+            @Override
+            protected ProtocolFactory factory() {
+                return wrong;
+            }
+        };
+    }
 }

@@ -1,6 +1,5 @@
 package io.quorate.transport.tcp;
 
-import java.io.IOException;
 import io.quorate.spi.plugin.Dialer;
 import java.util.Optional;
 

@@ -1,11 +1,11 @@
 package io.quorate.transport.tcp;
 
-import java.io.IOException;
-import io.quorate.spi.plugin.Dialer;
-import java.util.Optional;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
 import io.quorate.testkit.contract.TransportContract;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 class TcpTransportContractTest extends TransportContract {
     @Override

@@ -1,10 +1,10 @@
 package io.quorate.transport.tcp;
 
-import java.io.IOException;
-import io.quorate.spi.plugin.Dialer;
-import java.util.Optional;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the same contract over encrypted connections, while a thread of the caller does the work, as for replicas. */
