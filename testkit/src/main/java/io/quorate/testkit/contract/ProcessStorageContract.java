@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 
@@ -33,11 +32,14 @@ abstract class ProcessStorageContract extends StorageCase {
      */
     @Test
     public void aKilledProcessLeavesOnlyWholeWrites() throws Exception {
-        for (int millis = 1; millis < 20; millis = 2 * millis + 1) {
+        for (int eighths = 1; eighths < 8; eighths += 2) {
             long acknowledged;
             try (KilledWriter writer = new KilledWriter(this, root.resolve("n1"), Integer.MAX_VALUE)) {
-                acknowledged = writer.await(5);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+                writer.await(2);
+                long began = System.nanoTime();
+                acknowledged = writer.await(3);
+                // The kills are spread over the time of one write, however fast the disk is.
+                LockSupport.parkNanos((System.nanoTime() - began) / 3 * eighths / 8);
             }
             checkWrites(acknowledged);
         }

@@ -229,8 +229,9 @@ final class ToyStorage implements LogStorage {
 
     /** Also waits, so that a process is almost always killed here. */
     private void saveHalf() throws IOException {
+        long began = System.nanoTime();
         save();
-        LockSupport.parkNanos(50_000_000);
+        LockSupport.parkNanos(50_000_000 + 10 * (System.nanoTime() - began));
     }
 
     private void save() throws IOException {
