@@ -44,6 +44,8 @@
     <!-- The test classes of a module share the processor cores. False where tests measure. -->
     <tests.parallel>true</tests.parallel>
     <tests.heap>1g</tests.heap>
+    <!-- Tests are short, so the JVM optimizes less thoroughly. Otherwise its compiler takes a third of the time. Only Linux knows the huge pages. -->
+    <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.jvm>
     <errorprone>-Xplugin:ErrorProne</errorprone>
     <errorprone.tests>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF</errorprone.tests>
 
@@ -184,7 +186,7 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
               <configurationParameters>junit.jupiter.execution.timeout.default = 10 m

@@ -14,6 +14,7 @@
     <module.name>io.quorate.benchmarks</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <tests.parallel>false</tests.parallel>
+    <tests.jvm/>
     <!-- The profile peers uses another directory, so that a normal build never contains its classes. -->
     <classes>classes</classes>
     <!-- Error Prone skips the sources that JMH generates. -->
