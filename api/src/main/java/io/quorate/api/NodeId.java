@@ -47,6 +47,17 @@ public record NodeId(String text) implements Comparable<NodeId> {
         return new NodeId(text);
     }
 
+    /** Compares directly, because the generated method is slow until the JVM has fully optimized it. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof NodeId id && text.equals(id.text);
+    }
+
+    @Override
+    public int hashCode() {
+        return text.hashCode();
+    }
+
     @Override
     public int compareTo(NodeId other) {
         return text.compareTo(other.text);

@@ -89,10 +89,12 @@ public record Hello(
          * @return its random number; empty if the write is older than all remembered starts
          */
         public OptionalLong writer(long write) {
-            return writers.stream()
-                    .filter(writer -> writer.first <= write)
-                    .mapToLong(Writer::id)
-                    .reduce((earlier, later) -> later);
+            for (int i = writers.size() - 1; i >= 0; i--) {
+                if (writers.get(i).first <= write) {
+                    return OptionalLong.of(writers.get(i).id());
+                }
+            }
+            return OptionalLong.empty();
         }
     }
 

@@ -25,9 +25,14 @@ public record Ready(
         List<Behind> behind) {
     /** Copies the lists. */
     public Ready {
-        send = List.copyOf(send);
-        sendWhenDurable = List.copyOf(sendWhenDurable);
-        reads = List.copyOf(reads);
-        behind = List.copyOf(behind);
+        send = copy(send);
+        sendWhenDurable = copy(sendWhenDurable);
+        reads = copy(reads);
+        behind = copy(behind);
+    }
+
+    /** Creates no object for an empty list. Most lists of most turns are empty. */
+    private static <T> List<T> copy(List<T> list) {
+        return list.isEmpty() ? List.of() : List.copyOf(list);
     }
 }

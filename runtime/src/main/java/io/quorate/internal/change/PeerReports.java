@@ -368,8 +368,12 @@ public final class PeerReports {
     }
 
     private static Optional<String> missing(List<Member> voters, int needed, Predicate<Member> helps) {
-        List<NodeId> silent =
-                voters.stream().filter(helps.negate()).map(Member::id).toList();
+        List<NodeId> silent = new ArrayList<>();
+        for (Member voter : voters) {
+            if (!helps.test(voter)) {
+                silent.add(voter.id());
+            }
+        }
         int lacking = needed - voters.size() + silent.size();
         return voters.isEmpty() || lacking <= 0
                 ? Optional.empty()

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The directories of the members and their addresses, as far as this node knows them. Owned by the loop. */
 final class KnownMembers {
@@ -55,8 +54,8 @@ final class KnownMembers {
 
     /** True if the directories include enough voters to decide something, or to elect a leader. */
     boolean canDecide(Set<DirectoryId> together) {
-        Stream<Configuration> inForce = epoch.running().isPresent() ? running() : known.stream();
-        return inForce.anyMatch(configuration -> {
+        List<Configuration> inForce = epoch.running().isPresent() ? running() : known;
+        return inForce.stream().anyMatch(configuration -> {
             long voters = configuration.voters().stream()
                     .filter(voter -> together.contains(DirectoryId.of(voter)))
                     .count();
@@ -65,8 +64,10 @@ final class KnownMembers {
         });
     }
 
-    private Stream<Configuration> running() {
-        return epoch.running().stream().flatMap(now -> Stream.of(now.configuration(), now.decidedConfiguration()));
+    private List<Configuration> running() {
+        return epoch.running()
+                .map(now -> List.of(now.configuration(), now.decidedConfiguration()))
+                .orElse(List.of());
     }
 
     /**
@@ -74,9 +75,15 @@ final class KnownMembers {
      * lack the one that was known at the start.
      */
     private Optional<Member> member(DirectoryId directory) {
-        return Stream.concat(running(), known.stream())
-                .filter(configuration -> configuration.contains(directory.node(), directory.incarnation()))
-                .findFirst()
-                .flatMap(configuration -> configuration.member(directory.node()));
+        return member(directory, running()).or(() -> member(directory, known));
+    }
+
+    private static Optional<Member> member(DirectoryId directory, List<Configuration> configurations) {
+        for (Configuration configuration : configurations) {
+            if (configuration.contains(directory.node(), directory.incarnation())) {
+                return configuration.member(directory.node());
+            }
+        }
+        return Optional.empty();
     }
 }

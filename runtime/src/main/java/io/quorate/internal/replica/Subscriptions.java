@@ -178,12 +178,16 @@ final class Subscriptions {
 
     /** Returns the indexes after which subscribers need the log. It is of no use for those that have to read the state. */
     List<Long> keepAfter() {
-        return open.isEmpty()
-                ? List.of()
-                : open.stream()
-                        .map(one -> one.after)
-                        .filter(after -> after >= begin())
-                        .toList();
+        if (open.isEmpty()) {
+            return List.of();
+        }
+        List<Long> needed = new ArrayList<>(open.size());
+        for (Delivery one : open) {
+            if (one.after >= begin()) {
+                needed.add(one.after);
+            }
+        }
+        return needed;
     }
 
     /** Ends all subscriptions, because no more commands are applied. */

@@ -76,7 +76,8 @@ public final class ReadyBuilder {
      */
     public Ready take(ReplicaLog log) {
         WriteBatch writes = log.take();
-        List<Behind> peers = behind.stream().map(Behind::new).toList();
+        List<Behind> peers =
+                behind.isEmpty() ? List.of() : behind.stream().map(Behind::new).toList();
         Ready ready = new Ready(log.newestBatch(), writes, now, whenDurable, reads, peers);
         now.clear();
         whenDurable.clear();

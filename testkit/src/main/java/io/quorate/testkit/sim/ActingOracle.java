@@ -1,11 +1,8 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Configuration;
-import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
-import io.quorate.internal.data.Epoch;
-import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Invariant;
 import java.util.UUID;
@@ -23,13 +20,13 @@ record ActingOracle(Predicate<String> atOnce) {
     void acts(NodeId node, Status status, MemoryStorage disk) {
         Configuration acts = status.configuration();
         boolean now = atOnce.test(acts.protocol());
-        Configuration found = inForce(disk, now ? status.last() : status.decided());
+        Configuration found = disk.inForce(now ? status.last() : status.decided());
         Invariant.check(acts.equals(found), () -> node + " uses " + acts + ", but its log has " + found);
         if (status.role() == Role.CANDIDATE) {
             UUID me = disk.incarnation().orElseThrow();
             boolean undecided = now && acts.id() > status.decided();
             Invariant.check(
-                    isVoter(me, acts) || (undecided && isVoter(me, inForce(disk, acts.id() - 1))),
+                    isVoter(me, acts) || (undecided && isVoter(me, disk.inForce(acts.id() - 1))),
                     () -> node + " is a candidate, but no voter in " + acts);
         }
     }
@@ -37,18 +34,5 @@ record ActingOracle(Predicate<String> atOnce) {
     private static boolean isVoter(UUID incarnation, Configuration configuration) {
         return Stream.concat(configuration.voters().stream(), configuration.leaving().stream())
                 .anyMatch(voter -> voter.incarnation().equals(incarnation));
-    }
-
-    /** Returns the last configuration up to an index. If the log has none, returns the configuration of the epoch. */
-    private static Configuration inForce(MemoryStorage disk, long upTo) {
-        Epoch epoch = disk.epoch();
-        long index = upTo;
-        while (index > epoch.stopSignIndex() && disk.holds(index)) {
-            if (disk.entry(index).kind(0) == EntryKind.CONFIGURATION) {
-                return ConfigurationFormat.decode(disk.entry(index).payload(0));
-            }
-            index--;
-        }
-        return epoch.configuration();
     }
 }

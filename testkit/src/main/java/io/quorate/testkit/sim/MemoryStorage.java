@@ -1,8 +1,11 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Configuration;
+import io.quorate.api.EntryKind;
 import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
+import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.EntryRange.Run;
@@ -20,7 +23,9 @@ import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 
 /** The disk of a node in memory. All completed writes survive a crash. Each write takes some virtual time. */
@@ -31,6 +36,9 @@ final class MemoryStorage {
     private static final int HEAD_BYTES = 64;
 
     private final List<EntryBlock> entries = new ArrayList<>();
+    /** The decoded configurations among the entries, by index. */
+    private final NavigableMap<Long, Configuration> configurations = new TreeMap<>();
+
     private final Map<Cell, byte[]> cells = new EnumMap<>(Cell.class);
     final MemorySnapshots snapshots = new MemorySnapshots();
     private Mark base = Mark.NONE;
@@ -46,6 +54,7 @@ final class MemoryStorage {
     MemoryStorage image() {
         MemoryStorage image = new MemoryStorage();
         image.entries.addAll(entries);
+        image.configurations.putAll(configurations);
         cells.forEach((cell, content) -> image.cells.put(cell, content.clone()));
         image.snapshots.become(snapshots);
         image.base = base;
@@ -78,13 +87,21 @@ final class MemoryStorage {
         return index > base.index() && index <= last();
     }
 
-    /** Returns an entry that the log contains. */
+    /** True if the log contains this entry at an index. */
     boolean holds(long index, EntryBlock entry) {
         return holds(index) && entry(index).bytes().equals(entry.bytes());
     }
 
     EntryBlock entry(long index) {
         return entries.get((int) (index - base.index()) - 1);
+    }
+
+    /** Returns the last configuration up to an index. If the log has none, returns the configuration of the epoch. */
+    Configuration inForce(long upTo) {
+        Long index = configurations.floorKey(upTo);
+        return index != null && index > epoch().stopSignIndex() && holds(index)
+                ? configurations.get(index)
+                : epoch().configuration();
     }
 
     /** Notes a crash. Of an unsynced draft, any first part may remain. */
@@ -136,6 +153,7 @@ final class MemoryStorage {
         if (write.truncateFrom() != 0 && write.truncateFrom() <= last()) {
             entries.subList((int) (write.truncateFrom() - base.index()) - 1, entries.size())
                     .clear();
+            configurations.tailMap(write.truncateFrom()).clear();
         }
         if (write.base().index() != 0) {
             beginAfter(write.base());
@@ -147,6 +165,9 @@ final class MemoryStorage {
             EntryBlock copy = new EntryBlock.Builder().add(block).build();
             for (int i = 0; i < copy.count(); i++) {
                 entries.add(copy.slice(i, i + 1));
+                if (copy.kind(i) == EntryKind.CONFIGURATION) {
+                    configurations.put(last(), ConfigurationFormat.decode(copy.payload(i)));
+                }
             }
         }
         write.cells().forEach((cell, content) -> {

@@ -180,11 +180,13 @@ final class SimNetwork {
 
     /** Returns the strength of the worst present fault of a kind, or 0. */
     private int worst(Kind kind) {
-        return weather.stream()
-                .filter(fault -> fault.kind() == kind)
-                .mapToInt(Fault::strength)
-                .max()
-                .orElse(0);
+        int worst = 0;
+        for (Fault fault : weather) {
+            if (fault.kind() == kind) {
+                worst = Math.max(worst, fault.strength());
+            }
+        }
+        return worst;
     }
 
     /** Puts wrong numbers into some frames, or ends this. */
@@ -306,8 +308,11 @@ final class SimNetwork {
     }
 
     static ByteBuffer joined(List<ByteBuffer> parts) {
-        ByteBuffer frame = ByteBuffer.allocate(
-                parts.stream().mapToInt(ByteBuffer::remaining).sum());
+        int size = 0;
+        for (ByteBuffer part : parts) {
+            size += part.remaining();
+        }
+        ByteBuffer frame = ByteBuffer.allocate(size);
         parts.forEach(part -> frame.put(part.duplicate()));
         return frame.flip();
     }
