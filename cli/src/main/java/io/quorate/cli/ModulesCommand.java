@@ -1,5 +1,9 @@
 package io.quorate.cli;
 
+import io.quorate.internal.config.Plugins;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.Objects;
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.spi.plugin.Plugin;
 import java.nio.file.Path;
@@ -23,21 +27,26 @@ final class ModulesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<Plugin> plugins = ServiceLoader.load(Plugin.class).stream()
-                .map(ServiceLoader.Provider::get)
-                .sorted(Comparator.comparing(Plugin::role).thenComparing(Plugin::name))
-                .toList();
-        TextTable table = new TextTable("role", "name", "settings", "from");
-        plugins.forEach(plugin -> table.row(plugin.role().key(), plugin.name(), settings(plugin), source(plugin)));
+        Plugins found = Plugins.find(List.of(), Thread.currentThread().getContextClassLoader());
+List<Plugin> plugins = Stream.of(Plugin.Role.values()).flatMap(role -> found.of(role).stream()).toList();
+        TextTable table = new TextTable("role", "name", "version", "settings", "from");
+        plugins.forEach(plugin -> table.row(plugin.role().key(), plugin.name(), version(plugin), settings(plugin), source(plugin)));
         List<?> values = plugins.stream()
                 .map(plugin -> Map.of(
                         "role", plugin.role().key(),
                         "name", plugin.name(),
+"version", version(plugin),
                         "settings", settings(plugin),
                         "from", source(plugin)))
                 .toList();
-        return new AnswerPrinter(spec.commandLine(), json)
-                .print(new Answer(Outcome.DONE, false, table.toString(), Map.of("modules", values)));
+String text = table + found.unusable().stream().map(reason -> "cannot be used: " + reason + "\n").collect(Collectors.joining());
+return new AnswerPrinter(spec.commandLine(), json)
+                .print(new Answer(Outcome.DONE, false, text, Map.of("modules", values, "unusable", found.unusable())));
+    }
+
+    /** Only the manifest of a jar has a version. */
+    private static String version(Plugin plugin) {
+        return Objects.requireNonNullElse(plugin.getClass().getPackage().getImplementationVersion(), "unknown");
     }
 
     private static String settings(Plugin plugin) {
@@ -50,7 +59,7 @@ final class ModulesCommand implements Callable<Integer> {
                 .getCodeSource()
                 .getLocation()
                 .getPath());
-        return path.endsWith("classes")
+        return path.endsWith("target/classes") && path.getNameCount() > 2
                 ? path.getName(path.getNameCount() - 3).toString()
                 : path.getFileName().toString();
     }

@@ -1,5 +1,8 @@
 package io.quorate.cli;
 
+import io.quorate.spi.plugin.Plugin;
+import java.net.URLClassLoader;
+import java.net.URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -138,5 +141,26 @@ class ConfigCommandTest {
         assertThat(out.toString()).contains("complete -F _complete_quorate", "update-address", "--dry-run");
         assertThat(quorate("completion", "fish")).isEqualTo(ExitCode.UNUSABLE);
         assertThat(err.toString()).contains(List.of("bash or zsh, not fish"));
+    }
+
+    /** Has the name of another module. */
+    public static final class SecondTcpPlugin extends Plugin {
+        public SecondTcpPlugin() {
+            super(Role.TRANSPORT, "tcp", SPI_VERSION);
+        }
+    }
+
+    @Test
+    void modulesSaysWhyAPluginCannotBeUsed() throws IOException {
+        Path services = Files.createDirectories(directory.resolve("META-INF/services"));
+        Files.write(services.resolve(Plugin.class.getName()), List.of("no.Such", SecondTcpPlugin.class.getName()));
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, usual)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            assertThat(quorate("modules")).isEqualTo(ExitCode.OK);
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
+        assertThat(out.toString()).contains("version", "raft", "no.Such not found", "2 modules named 'tcp'");
     }
 }

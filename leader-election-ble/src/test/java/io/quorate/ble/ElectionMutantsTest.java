@@ -308,7 +308,7 @@ final class ElectionMutantsTest {
     }
 
     /**
-     * Changes that no client notices, with the reasons. If a new clause detects one, move it to the bugs. The contract
+     * Changes that make another valid election, with the reasons. If a new clause detects one, move it to the bugs. The contract
      * cannot know settings and limits of this election, so its own tests check them.
      */
     static Stream<Mutant> harmless() {

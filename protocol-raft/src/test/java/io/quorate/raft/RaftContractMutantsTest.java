@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Raft with one deliberate bug. The contract must detect every one, without the model of Raft and without its own
  * tests. So it also protects the authors of other protocols.
  *
- * <p>Not planted here: a follower that keeps the wrong end of its log after a snapshot. No user can notice it. The next
- * append replaces these entries, and until then they do not count. {@link WrongRaftTest} covers it.
+ * <p>{@code docs/extending.md} lists the bugs that the contract does not detect. {@link WrongRaftTest} covers them.
  */
 final class RaftContractMutantsTest {
     /** Creates the factory of the mutated protocol. */
@@ -121,7 +120,6 @@ final class RaftContractMutantsTest {
 
     private static Stream<Mutant> copies() {
         return Stream.of(
-                bug("expects whole messages", "Progress", "window.splits(match)", "false"),
                 bug(
                         "confirms before the write",
                         "RaftFollower",

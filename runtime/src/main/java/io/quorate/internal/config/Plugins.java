@@ -1,5 +1,6 @@
 package io.quorate.internal.config;
 
+import java.util.function.BiConsumer;
 import io.quorate.spi.plugin.Plugin;
 import io.quorate.spi.plugin.Plugin.Role;
 import io.quorate.spi.support.Nearest;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The available plugins, by role and name. A plugin that cannot be loaded is left out, with the reason. */
-final class Plugins {
+public final class Plugins {
     /** The number of loading failures after which the search ends. */
     private static final int PATIENCE = 100;
 
@@ -41,7 +42,7 @@ final class Plugins {
      * @param loader the class loader to search
      * @return all plugins
      */
-    static Plugins find(Collection<Plugin> given, ClassLoader loader) {
+    public static Plugins find(Collection<Plugin> given, ClassLoader loader) {
         Plugins plugins = new Plugins();
         given.forEach(plugins::add);
         Iterator<Plugin> services = ServiceLoader.load(Plugin.class, loader).iterator();
@@ -107,7 +108,7 @@ final class Plugins {
      * @param role the role
      * @return the plugins, sorted by name
      */
-    List<Plugin> of(Role role) {
+    public List<Plugin> of(Role role) {
         return byRole.get(role).values().stream()
                 .filter(named -> named.size() == 1)
                 .map(named -> named.get(0))
@@ -131,9 +132,24 @@ final class Plugins {
      * @param problems receives the problems
      */
     void reportDuplicates(Problems problems) {
+        duplicates(problems::add);
+    }
+
+    /**
+     * Returns the reasons for all plugins that {@link #of} does not list.
+     *
+     * @return sentences for people
+     */
+    public List<String> unusable() {
+        List<String> reasons = new ArrayList<>(leftOut);
+        duplicates((key, reason) -> reasons.add(key + ": " + reason));
+        return reasons;
+    }
+
+    private void duplicates(BiConsumer<String, String> report) {
         byRole.forEach((role, named) -> named.forEach((name, plugins) -> {
             if (plugins.size() > 1) {
-                problems.add(
+                report.accept(
                         key(role),
                         "there are " + plugins.size() + " modules named '" + name
                                 + "'; take all but one off the class path:"

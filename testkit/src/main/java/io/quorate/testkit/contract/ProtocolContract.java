@@ -217,6 +217,20 @@ public abstract class ProtocolContract extends ReconfigurationContract {
                 .isGreaterThanOrEqualTo(decided);
     }
 
+    /** The leader repeats the lost messages of a read, even if its followers keep answering other messages. */
+    @Test
+    public void aReadSurvivesALossUnderLoad() {
+        CoreCluster cluster = withOneDecided();
+        String leader = leader(cluster);
+        accepted(cluster, () -> cluster.readIndex(leader, 1));
+        cluster.dropAll();
+        for (int i = 0; i < 200 && cluster.permits(leader).isEmpty(); i++) {
+            cluster.propose(leader, "load");
+            cluster.run(1);
+        }
+        assertThat(cluster.permits(leader)).as("answers to a read, 200 ticks after its first messages were lost").hasSize(1);
+    }
+
     /**
      * A leader without a quorum grants no read, because another node may lead. All its accepted reads are answered in the
      * end.

@@ -348,6 +348,31 @@ abstract class SafetyContract extends RoundContract {
                 .containsExactly("a", "b", "c");
     }
 
+    /** If a protocol supports them, an accept quorum of one decides alone, and one of all nodes waits for each node. */
+    @Test
+    public void aQuorumCanBeOneNodeOrAll() {
+        for (Quorums quorums : List.of(new Quorums(3, 1), new Quorums(1, 3))) {
+            Configuration first = Configuration.genesis(factory().name(), CoreCluster.members(3), quorums);
+            if (factory().problems(first).isEmpty()) {
+                CoreCluster cluster = cluster(first, 1);
+                decide(cluster, "a");
+                String leader = leader(cluster);
+                boolean alone = quorums.accept() == 1;
+                List<String> dead = followers(cluster).subList(0, alone ? 2 : 1);
+                dead.forEach(cluster::crash);
+                propose(cluster, "b");
+                cluster.run(LONG);
+                assertThat(cluster.decided(leader).contains("b")).as("%s decides b without %s, with %s", leader, dead, quorums).isEqualTo(alone);
+                cluster.crash(leader);
+                dead.forEach(cluster::restart);
+                cluster.run(LONG);
+                cluster.restart(leader);
+                cluster.run(LONG);
+                decide(cluster, "c");
+            }
+        }
+    }
+
     /**
      * Random schedules with crashes, cut links, slow disks, snapshots, and lost, repeated and late messages break no
      * rule. When the faults end, the nodes decide new entries.

@@ -220,7 +220,7 @@ abstract class TransportCase {
         long deadline = System.nanoTime() + patience().toNanos();
         do {
             assertThat(System.nanoTime())
-                    .as("not within %s: %s", patience(), text)
+                    .withFailMessage("not within %s: the repeated frame '%s' arrives at %s", patience(), text, to.id())
                     .isLessThan(deadline);
             from.send(to.id(), text);
         } while (!to.hasText(text, Duration.ofMillis(50)));
@@ -256,7 +256,7 @@ abstract class TransportCase {
         long deadline = System.nanoTime() + patience().toNanos();
         for (long now = threadsAndFiles(); isAlone && now > most; now = threadsAndFiles()) {
             assertThat(System.nanoTime())
-                    .as("not within %s: at most %d threads and open files; there are %d", patience(), most, now)
+                    .withFailMessage("not within %s: at most %d threads and open files; there are %d", patience(), most, now)
                     .isLessThan(deadline);
             LockSupport.parkNanos(10_000_000);
         }

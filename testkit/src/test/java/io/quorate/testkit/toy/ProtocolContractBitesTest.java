@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each test of the contract fails for a protocol with the matching flaw. */
 final class ProtocolContractBitesTest {
     /**
-     * The toy protocol elects no other leader, and cannot change voters within an epoch. {@code RaftContractMutantsTest}
-     * and {@code PaxosContractMutantsTest} cover these clauses.
+     * The toy protocol elects no other leader, has no messages for reads, and cannot change voters within an epoch.
+     * {@code RaftContractMutantsTest} and {@code PaxosContractMutantsTest} cover these clauses.
      */
     private static final List<String> ELSEWHERE = List.of(
             "earlierEntriesAreDecidedInTheNewRound",
@@ -26,7 +26,8 @@ final class ProtocolContractBitesTest {
             "entriesThatReturnAfterACrashDoNotCount",
             "aReplacedLeaderStopsSendingEntries",
             "aTransferToADeadNodeDelaysNoProposal",
-            "aFailedTransferLeavesTheLeaderInPlace",
+            "aReadSurvivesALossUnderLoad",
+"aFailedTransferLeavesTheLeaderInPlace",
             "aReplacedVoterHasNoRights",
             "aNewLeaderDecidesBeforeItChangesVoters",
             "learnersDoNotVote",
