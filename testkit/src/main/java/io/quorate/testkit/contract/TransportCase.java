@@ -265,12 +265,13 @@ abstract class TransportCase {
     /** Returns the used heap after a garbage collection; 0 if this process cannot measure it. */
     static long usedHeap() {
         WeakReference<Object> garbage = new WeakReference<>(new Object());
-        for (int i = 0; i < 3; i++) {
+        long least = Long.MAX_VALUE;
+        // The serial collector may leave garbage in place, except in each fourth collection.
+        for (int i = 0; i < 4 && isAlone; i++) {
             ManagementFactory.getMemoryMXBean().gc();
+            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         }
-        return isAlone && garbage.refersTo(null)
-                ? ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed()
-                : 0;
+        return isAlone && garbage.refersTo(null) ? least : 0;
     }
 
     /** Fails if the heap has grown by several MiB. Correct transports differ by much less. */

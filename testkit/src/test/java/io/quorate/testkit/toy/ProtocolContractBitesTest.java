@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each test of the contract fails for a protocol with the matching flaw. */
 final class ProtocolContractBitesTest {
     /**
-     * The toy protocol elects no other leader, has no messages for reads, and cannot change voters within an epoch.
+     * The toy protocol elects no other leader, repeats all messages alike, and cannot change voters within an epoch.
      * {@code RaftContractMutantsTest} and {@code PaxosContractMutantsTest} cover these clauses.
      */
     private static final List<String> ELSEWHERE = List.of(
@@ -27,6 +27,7 @@ final class ProtocolContractBitesTest {
             "aReplacedLeaderStopsSendingEntries",
             "aTransferToADeadNodeDelaysNoProposal",
             "aReadSurvivesALossUnderLoad",
+"aRestartedFollowerCatchesUpSoon",
 "aFailedTransferLeavesTheLeaderInPlace",
             "aReplacedVoterHasNoRights",
             "aNewLeaderDecidesBeforeItChangesVoters",

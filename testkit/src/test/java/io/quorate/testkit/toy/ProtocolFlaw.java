@@ -20,7 +20,7 @@ enum ProtocolFlaw {
             "aLaggingNodeHoldsNobodyUp",
             "theNodeWithTheWholeLogLeadsTheLaggingOne"),
     LEADS_WITHOUT_A_QUORUM("aLeaderThatHearsNobodyGivesWay"),
-    SAYS_NOTHING_TWICE("lossIsRepaired", "aRestartedFollowerCatchesUpSoon"),
+    SAYS_NOTHING_TWICE("lossIsRepaired"),
     TRUNCATES_ON_EVERY_APPEND("duplicatesAndReorderingAreHarmless"),
     IGNORES_SHORT_MESSAGES("shortenedMessagesMakeSense", "theRestOfAShortenedMessageFollowsSoon"),
     PERMITS_READS_OF_THE_PAST("aPermittedReadSeesWhatWasDecided", "aNewLeaderMissesNoEarlierDecision"),
