@@ -112,11 +112,16 @@ public final class CertificateAuthority {
      * @return the files for the owner of the certificate
      */
     public PemFiles issue(CertifiedName name, Instant from, Instant until) {
+        return issue(name, from, until, new byte[0]);
+    }
+
+    /** Adds encoded extensions to the certificate, as other tools do. */
+    PemFiles issue(CertifiedName name, Instant from, Instant until, byte[] moreExtensions) {
         KeyPair pair = newKey();
         byte[] uri = der(URI, name.uri().getBytes(StandardCharsets.US_ASCII));
         byte[] extension = der(SEQUENCE, der(OBJECT_ID, ALTERNATIVE_NAMES), der(OCTET_STRING, der(SEQUENCE, uri)));
         X500Principal owner = new X500Principal("CN=" + name.name());
-        byte[] body = body(subject, owner, validity(from, until), pair.getPublic(), extension);
+        byte[] body = body(subject, owner, validity(from, until), pair.getPublic(), extension, moreExtensions);
         return new PemFiles(text, PemFiles.text("CERTIFICATE", signed(body, key)), keyText(pair.getPrivate()));
     }
 
@@ -136,7 +141,7 @@ public final class CertificateAuthority {
 
     /** Encodes the signed part of a certificate. */
     private static byte[] body(
-            X500Principal issuer, X500Principal owner, byte[] validity, PublicKey key, byte[] extension) {
+            X500Principal issuer, X500Principal owner, byte[] validity, PublicKey key, byte[]... extensions) {
         return der(
                 SEQUENCE,
                 der(VERSION, der(INTEGER, VERSION_3)),
@@ -146,7 +151,7 @@ public final class CertificateAuthority {
                 validity,
                 owner.getEncoded(),
                 key.getEncoded(),
-                der(EXTENSIONS, der(SEQUENCE, extension)));
+                der(EXTENSIONS, der(SEQUENCE, extensions)));
     }
 
     private static byte[] algorithm() {

@@ -15,7 +15,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.net.ssl.KeyManagerFactory;
@@ -25,6 +25,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
+import javax.security.auth.x500.X500Principal;
 
 /**
  * The certificate of a node or administrator, with its key and the accepted authorities. All of them fit together. A new
@@ -34,7 +35,7 @@ public final class Credentials {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
     private final List<X509Certificate> authorities;
-    private final X509Certificate certificate;
+    private final Instant until;
     private final CertifiedName name;
     private final SSLContext context;
 
@@ -47,7 +48,9 @@ public final class Credentials {
     public Credentials(PemFiles files) throws IOException {
         this.authorities = files.authorityList();
         List<X509Certificate> chain = files.chain();
-        this.certificate = chain.get(0);
+        X509Certificate certificate = chain.get(0);
+        this.until = Collections.min(
+                chain.stream().map(one -> one.getNotAfter().toInstant()).toList());
         this.name = CertifiedName.of(certificate)
                 .orElseThrow(() -> new IOException("cert.pem has no name of the form quorate://CLUSTER/node/NAME or"
                         + " quorate://CLUSTER/admin/NAME among its URIs"));
@@ -101,16 +104,28 @@ public final class Credentials {
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(store);
-        ((X509TrustManager) trust.getTrustManagers()[0]).checkClientTrusted(chain, key.getAlgorithm());
+        checkOwn(chain, (X509TrustManager) trust.getTrustManagers()[0]);
         store.setKeyEntry("own", key, new char[0], chain);
         KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         keys.init(store, new char[0]);
         SSLContext made = SSLContext.getInstance(PROTOCOLS[0]);
         made.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
-        // A resumed session would skip the check of the certificate.
+        // A resumed session skips the check of the certificate. One second is the shortest lifetime; 0 means forever.
         made.getServerSessionContext().setSessionTimeout(1);
         made.getClientSessionContext().setSessionTimeout(1);
         return made;
+    }
+
+    /** Checks the own certificate as the other ends will. Only nodes accept connections. */
+    private void checkOwn(X509Certificate[] chain, X509TrustManager trust) throws CertificateException {
+        String keyExchange = "UNKNOWN"; // Java uses this name for TLS 1.3.
+        trust.checkClientTrusted(chain, keyExchange);
+        if (name.role() == CertifiedName.Role.NODE) {
+            trust.checkServerTrusted(chain, keyExchange);
+        }
+        if (!accepts(chain)) {
+            throw new CertificateException("each certificate must be followed by the one that has signed it");
+        }
     }
 
     /**
@@ -123,12 +138,12 @@ public final class Credentials {
     }
 
     /**
-     * Returns the end of the own certificate. After it, other nodes refuse new connections.
+     * Returns the earliest end of the certificates in {@code cert.pem}. After it, other nodes refuse new connections.
      *
      * @return the end
      */
     public Instant until() {
-        return certificate.getNotAfter().toInstant();
+        return until;
     }
 
     /**
@@ -149,7 +164,7 @@ public final class Credentials {
     }
 
     /**
-     * Does the same for a connection that this program has opened, and that blocks.
+     * Encrypts a blocking connection that this program has opened, with the same rules as {@link #engine}.
      *
      * @param connected the connection; closed with the result
      * @return the encrypted connection
@@ -170,10 +185,21 @@ public final class Credentials {
      * @return false if all authorities of the certificate were removed
      */
     public boolean accepts(Certificate... chain) {
-        return Arrays.stream(chain).anyMatch(one -> authorities.stream().anyMatch(by -> isSigned(one, by)));
+        // The other end can append any certificate. One counts only if it has signed the previous one.
+        for (int i = 0; i < chain.length && (i == 0 || isSigned(chain[i - 1], chain[i])); i++) {
+            Certificate link = chain[i];
+            if (authorities.stream().anyMatch(authority -> isSigned(link, authority))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isSigned(Certificate certificate, Certificate authority) {
+        X500Principal issuer = ((X509Certificate) certificate).getIssuerX500Principal();
+        if (!issuer.equals(((X509Certificate) authority).getSubjectX500Principal())) {
+            return false;
+        }
         try {
             certificate.verify(authority.getPublicKey());
             return true;

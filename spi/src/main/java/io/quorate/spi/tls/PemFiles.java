@@ -128,7 +128,7 @@ public record PemFiles(String authorities, String certificate, String key) {
         }
         if (!text.group(1).isEmpty()) {
             throw new IOException(KEY + " contains an '" + text.group(1)
-                    + "PRIVATE KEY'. Convert it with: openssl pkcs8" + " -topk8 -nocrypt -in " + KEY);
+                    + "PRIVATE KEY'. Convert it with: openssl pkcs8 -topk8 -nocrypt -in " + KEY);
         }
         try {
             byte[] encoded = Base64.getMimeDecoder().decode(text.group(2));
@@ -144,5 +144,11 @@ public record PemFiles(String authorities, String certificate, String key) {
         return "-----BEGIN " + type + "-----\n"
                 + Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(encoded) + "\n-----END " + type
                 + "-----\n";
+    }
+
+    /** Returns a text without the private key. */
+    @Override
+    public String toString() {
+        return "PemFiles[" + certificate + "]";
     }
 }

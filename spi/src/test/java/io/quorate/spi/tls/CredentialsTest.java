@@ -9,15 +9,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class CredentialsTest {
     private static final CertifiedName N1 = CertifiedName.node("orders", NodeId.of("n1"));
+    /** The encoded extension "basic constraints". */
+    private static final String IS_AUTHORITY = "300c0603551d13040530030101ff";
+    /** The encoded extension "extended key usage". */
+    private static final String ONLY_FOR_CLIENTS = "30130603551d25040c300a06082b06010505070302";
 
     private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     private final Instant later = now.plus(Duration.ofDays(90));
@@ -100,5 +106,57 @@ final class CredentialsTest {
         PemFiles expired = authority.issue(N1, now.minusSeconds(60), now.minusSeconds(30));
         assertThat(both.accepts(expired.chain().get(0))).isTrue();
         assertThat(new Credentials(fresh).accepts(expired.chain().get(0))).isFalse();
+    }
+
+    /** The certificate of the new authority is public, and a handshake ignores certificates that it does not need. */
+    @Test
+    void anAppendedCertificateDoesNotKeepARemovedAuthorityAccepted() throws IOException {
+        PemFiles old = issue(N1);
+        PemFiles fresh = CertificateAuthority.create(now).issue(N1, now, later);
+        PemFiles padded = new PemFiles(
+                old.authorities() + fresh.authorities(), old.certificate() + fresh.authorities(), old.key());
+        X509Certificate[] chain = padded.chain().toArray(new X509Certificate[0]);
+        assertThat(new Credentials(padded).accepts(chain)).isTrue();
+        assertThat(new Credentials(fresh).accepts(chain)).isFalse();
+    }
+
+    @Test
+    void anIntermediateAuthorityIsAcceptedAndItsEndCounts(@TempDir Path directory) throws IOException {
+        Instant soon = now.plus(Duration.ofDays(5));
+        CertifiedName name = CertifiedName.node("orders", NodeId.of("intermediate"));
+        PemFiles middle = authority.issue(name, now, soon, HexFormat.of().parseHex(IS_AUTHORITY));
+        middle.write(directory);
+        PemFiles own = CertificateAuthority.read(directory).issue(N1, now, later);
+        PemFiles files = new PemFiles(middle.authorities(), own.certificate() + middle.certificate(), own.key());
+        assertThat(new Credentials(files).until()).isEqualTo(soon);
+    }
+
+    /** No other node could connect to a node with such a certificate. */
+    @Test
+    void aCertificateOnlyForClientsFitsAnAdministratorButNoNode() throws IOException {
+        byte[] usage = HexFormat.of().parseHex(ONLY_FOR_CLIENTS);
+        CertifiedName anna = new CertifiedName("orders", Role.ADMIN, "anna");
+        assertThat(new Credentials(authority.issue(anna, now, later, usage)).name())
+                .isEqualTo(anna);
+        assertRefused(authority.issue(N1, now, later, usage), "TLS server");
+    }
+
+    @Test
+    void halfWrittenFilesAreRefusedByName() {
+        PemFiles good = issue(N1);
+        for (int end = 0; end < 120; end += 7) {
+            assertRefused(new PemFiles(good.authorities().substring(0, end), good.certificate(), good.key()), "ca.pem");
+            assertRefused(
+                    new PemFiles(good.authorities(), good.certificate().substring(0, end), good.key()), "cert.pem");
+            assertRefused(
+                    new PemFiles(
+                            good.authorities(), good.certificate(), good.key().substring(0, end)),
+                    "key.pem");
+        }
+    }
+
+    @Test
+    void theKeyIsNeverPrinted() {
+        assertThat(issue(N1).toString()).doesNotContain("PRIVATE KEY");
     }
 }
