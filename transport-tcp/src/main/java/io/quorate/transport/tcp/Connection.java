@@ -17,8 +17,10 @@ import io.quorate.spi.tls.Credentials;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
+import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +28,6 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +52,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     private int piecesLeft;
     private int partialBytes;
     /** Interprets the received bytes. */
-    private Consumer<ByteBuf> inflow = new HandshakeReader(this::introduced)::read;
+    private Consumer<ByteBuf> inflow = new HandshakeReader(this::introducedIfTrusted)::read;
 
     private FrameReader frames;
     /** The frames for the other end. Null before the end of the handshake. */
@@ -63,6 +64,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
 
     /** Encrypts the connection; null without TLS. */
     private SslHandler tls;
+    /** The certificates of the other end, its own first. Null without a finished handshake of TLS. */
+    private Certificate[] chain;
     /** The name in the certificate of the other end. */
     private Optional<CertifiedName> certified = Optional.empty();
 
@@ -108,14 +111,14 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
      * Encrypts the connection. Called before it carries any bytes.
      *
      * @param dials true at the end that opens the connection
-     * @param crowd the number of unfinished handshakes with the same host
+     * @param rank handshakes with a lower rank are computed first
      */
-    final void protect(TransportTls by, boolean dials, int crowd) {
-        tls = by.handler(channel, dials, crowd);
+    final void encrypt(TransportTls by, boolean dials, int rank) {
+        tls = by.handler(channel, dials, rank);
         channel.pipeline().addFirst(tls);
     }
 
-    final boolean isProtected() {
+    final boolean isEncrypted() {
         return tls != null;
     }
 
@@ -126,18 +129,27 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
 
     /** Returns the reason why the certificate does not belong to a name; empty if it does, or without TLS. */
     final Optional<String> mismatch(CertifiedName expected) {
-        return isProtected() ? TransportTls.mismatch(certified, expected) : Optional.empty();
+        return isEncrypted() ? TransportTls.mismatch(certified, expected) : Optional.empty();
     }
 
-    /** Closes the connection if all authorities of its certificate were removed. */
-    final void checkAgain(Credentials now) {
-        try {
-            if (isProtected() && !now.accepts(tls.engine().getSession().getPeerCertificates())) {
-                giveUp("authority", "ca.pem does not contain the authority of its certificate any more");
-            }
-        } catch (SSLPeerUnverifiedException e) {
-            // The handshake has not finished, and will use the new authorities or fail.
-            LOG.debug("no certificate yet", e);
+    /** True if the certificate of the other end has expired since the handshake. */
+    final boolean hasExpired() {
+        return chain != null
+                && ((X509Certificate) chain[0]).getNotAfter().toInstant().isBefore(Instant.now());
+    }
+
+    /** Closes the connection if the authority of its certificate was removed. */
+    final void closeIfUntrusted() {
+        if (chain != null && !transport.tls().orElseThrow().credentials().accepts(chain)) {
+            giveUp("authority", "ca.pem does not contain the authority of its certificate any more");
+        }
+    }
+
+    /** Checks the authority again, because TLS has used the authorities from the start of the connection. */
+    private void introducedIfTrusted(int format, byte[] body) {
+        closeIfUntrusted();
+        if (channel.isOpen()) {
+            introduced(format, body);
         }
     }
 
@@ -313,8 +325,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
         if (event instanceof SslHandshakeCompletionEvent handshake) {
             if (handshake.isSuccess()) {
-                certified = CertifiedName.of(
-                        (X509Certificate) tls.engine().getSession().getPeerCertificates()[0]);
+                chain = tls.engine().getSession().getPeerCertificates();
+                certified = CertifiedName.of((X509Certificate) chain[0]);
             } else if (handshake.cause() instanceof ClosedChannelException && ending == null) {
                 ending = "the connection has ended during the TLS handshake; perhaps the other node runs without TLS";
             }
@@ -325,7 +337,7 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (reason instanceof SSLException) {
-            insecure("no TLS: " + ForeignText.line(Credentials.reason(reason)));
+            tlsFailed("TLS has failed: " + ForeignText.line(Credentials.reason(reason)));
             return;
         } else if (!(reason instanceof IOException)) {
             LOG.error("closing the connection with {} because of a bug", other(), cause);
@@ -333,8 +345,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         close(SocketError.reason(reason));
     }
 
-    /** Called when the handshake of TLS has failed. */
-    void insecure(String why) {
+    /** Called when TLS has failed, for instance because one end refuses the certificate of the other. */
+    void tlsFailed(String why) {
         close(why);
     }
 }

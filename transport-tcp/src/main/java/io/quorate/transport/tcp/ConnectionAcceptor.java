@@ -5,9 +5,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
-import io.quorate.spi.tls.Credentials;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.ToIntFunction;
 
 /**
  * Accepts connections and decides which nodes may stay connected. Each start of a directory keeps only its newest
@@ -25,9 +27,11 @@ final class ConnectionAcceptor {
     /** The memory of all unfinished frames, in frames of the largest size. */
     static final int MAX_PARTIAL_FRAMES = 4;
 
+    private static final int FREE_HANDSHAKES_OF_PEERS = 4;
+
     private final TransportContext transport;
     /** Connections without a finished handshake, oldest first. */
-    private final Set<IncomingConnection> strangers = new LinkedHashSet<>();
+    private final Set<IncomingConnection> handshakes = new LinkedHashSet<>();
 
     private final Map<Identity, IncomingConnection> known = new LinkedHashMap<>();
 
@@ -60,33 +64,44 @@ final class ConnectionAcceptor {
     }
 
     /**
-     * Registers a new connection. If too many connections have no finished handshake, closes the oldest one of the host
-     * with the most. An honest peer therefore gets through, even if another host opens connections all the time.
+     * Registers a new connection. If too many connections have no finished handshake, closes the oldest one of the highest
+     * {@link #rank}. A peer therefore gets through, even if other hosts open connections all the time.
      */
     void opened(IncomingConnection connection) {
-        strangers.add(connection);
-        if (strangers.size() > transport.settings().maxHandshakes()) {
+        handshakes.add(connection);
+        if (handshakes.size() > transport.settings().maxHandshakes()) {
             transport.warn(
                     "crowd",
                     () -> "more than " + transport.settings().maxHandshakes()
                             + " connections have no finished handshake; closing one of the host with the most");
             transport.counters().broken.increment();
-            IncomingConnection oldest = ConnectionLimits.oldestOfLargestOwner(strangers);
-            strangers.remove(oldest);
+            IncomingConnection oldest = Collections.max(handshakes, Comparator.comparingInt(ranks()));
+            handshakes.remove(oldest);
             oldest.close("closed to accept newer connections");
         }
     }
 
-    /** Returns the number of unfinished handshakes with a host. */
-    int unfinished(String host) {
-        return ConnectionLimits.count(strangers, host);
+    /**
+     * Returns the rank of an unfinished handshake: the number of those with the same owner. Lower ranks are preferred. The
+     * first few handshakes from the host of a peer do not count, because an attacker may have many addresses.
+     */
+    int rank(IncomingConnection connection) {
+        return ranks().applyAsInt(connection);
+    }
+
+    private ToIntFunction<IncomingConnection> ranks() {
+        Map<String, Integer> counts = ConnectionLimits.countByOwner(handshakes);
+        return one -> {
+            int free = one.isFromHostOfPeer() ? FREE_HANDSHAKES_OF_PEERS : 0;
+            return Math.max(TlsWorker.FIRST, counts.getOrDefault(one.owner(), 0) - free);
+        };
     }
 
     /** Closes all connections whose certificates are not accepted any more. */
-    void checkAgain(Credentials now) {
+    void closeUntrusted() {
         List<IncomingConnection> open = new ArrayList<>(known.values());
         open.addAll(visits.present());
-        open.forEach(connection -> connection.checkAgain(now));
+        open.forEach(Connection::closeIfUntrusted);
     }
 
     /**
@@ -123,7 +138,7 @@ final class ConnectionAcceptor {
     }
 
     void admitted(IncomingConnection connection, Hello hello) {
-        strangers.remove(connection);
+        handshakes.remove(connection);
         IncomingConnection former = known.put(Identity.of(hello), connection);
         if (former != null) {
             former.close("replaced by a newer connection");
@@ -151,18 +166,18 @@ final class ConnectionAcceptor {
     }
 
     void visited(IncomingConnection visitor) {
-        strangers.remove(visitor);
+        handshakes.remove(visitor);
         visits.opened(visitor);
     }
 
     void closed(IncomingConnection connection) {
-        strangers.remove(connection);
+        handshakes.remove(connection);
         visits.left(connection);
         connection.peer().map(Identity::of).ifPresent(identity -> known.remove(identity, connection));
     }
 
     void close() {
-        List.copyOf(strangers).forEach(connection -> connection.close("closing"));
+        List.copyOf(handshakes).forEach(connection -> connection.close("closing"));
         List.copyOf(known.values()).forEach(connection -> connection.close("closing"));
         visits.close();
     }

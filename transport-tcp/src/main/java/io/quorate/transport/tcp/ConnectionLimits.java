@@ -42,10 +42,16 @@ record ConnectionLimits(TransportContext transport) {
                 connections.stream().filter(one -> one.owner().equals(owner)).count();
     }
 
-    /** Finds the owner with the most connections, and returns the first of them. */
-    static IncomingConnection oldestOfLargestOwner(Collection<IncomingConnection> connections) {
+    /** Returns the number of connections of each owner. */
+    static Map<String, Integer> countByOwner(Collection<IncomingConnection> connections) {
         Map<String, Integer> byOwner = new TreeMap<>();
         connections.forEach(one -> byOwner.merge(one.owner(), 1, Integer::sum));
+        return byOwner;
+    }
+
+    /** Finds the owner with the most connections, and returns the first of them. */
+    private static IncomingConnection oldestOfLargestOwner(Collection<IncomingConnection> connections) {
+        Map<String, Integer> byOwner = countByOwner(connections);
         return connections.stream()
                 .max(Comparator.comparing(one -> byOwner.get(one.owner())))
                 .orElseThrow();

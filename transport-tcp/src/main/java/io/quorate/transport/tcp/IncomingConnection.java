@@ -37,7 +37,8 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     /** The node at the other end; empty for a visitor. */
     private Optional<Hello> peer = Optional.empty();
 
-    private boolean hasArrived;
+    private boolean hasReadFirstByte;
+    private boolean isFromHostOfPeer;
 
     IncomingConnection(TransportContext transport, ConnectionAcceptor acceptor) {
         super(transport);
@@ -79,19 +80,26 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     @Override
     void opened() {
+        isFromHostOfPeer = channel().remoteAddress() instanceof InetSocketAddress from
+                && transport().links().values().stream().anyMatch(link -> link.isAt(from.getAddress()));
         acceptor.opened(this);
+    }
+
+    /** True if this node dials a peer on the machine that has opened this connection. */
+    boolean isFromHostOfPeer() {
+        return isFromHostOfPeer;
     }
 
     /** The first byte tells if the other end uses TLS. */
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        boolean isFirst = !hasArrived;
-        hasArrived = true;
+        boolean isFirst = !hasReadFirstByte;
+        hasReadFirstByte = true;
         if (isFirst
                 && transport().tls().isPresent()
                 && bytes.getByte(bytes.readerIndex()) == HandshakeReader.TLS_HANDSHAKE) {
-            protect(transport().tls().get(), false, acceptor.unfinished(host()));
+            encrypt(transport().tls().get(), false, acceptor.rank(this));
             context.pipeline().fireChannelRead(message);
         } else {
             super.channelRead(context, message);
@@ -99,22 +107,20 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     }
 
     @Override
-    void insecure(String why) {
+    void tlsFailed(String why) {
         transport().counters().refused.increment();
-        giveUp("insecure", why);
+        giveUp("tls", why);
     }
 
     @Override
     void introduced(int format, byte[] body) {
-        if (!isProtected()
-                && transport().tls().filter(tls -> !tls.acceptsPlain()).isPresent()) {
-            refuse(
-                    RefusalReason.NOT_CERTIFIED,
-                    "it accepts only connections with TLS: "
-                            + (format == Handshake.VISIT_FORMAT
-                                            && Handshake.knock(body).stays()
-                                    ? "add --tls and the directory with your certificate"
-                                    : "set quorate.transport-tcp.tls.directory in the file of the other node"));
+        if (!isEncrypted() && !transport().acceptsPlain()) {
+            boolean isVisitor =
+                    format == Handshake.VISIT_FORMAT && Handshake.knock(body).stays();
+            String advice = isVisitor
+                    ? "add --tls and the directory with your certificate"
+                    : "set quorate.transport-tcp.tls.directory in the file of the other node";
+            refuse(RefusalReason.NOT_CERTIFIED, "it accepts only connections with TLS: " + advice);
         } else if (format == Handshake.VISIT_FORMAT) {
             knocked(Handshake.knock(body));
         } else if (format != Handshake.FORMAT) {
@@ -143,9 +149,9 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     private void knocked(Handshake.Knock knock) {
         String cluster = transport().self().cluster();
-        if (isProtected() && !certified().map(CertifiedName::cluster).equals(Optional.of(cluster))) {
+        if (isEncrypted() && !certified().map(CertifiedName::cluster).equals(Optional.of(cluster))) {
             refuse(RefusalReason.NOT_CERTIFIED, "the certificate is not for its cluster");
-        } else if (isProtected() && knock.stays() && administrator().isEmpty()) {
+        } else if (isEncrypted() && knock.stays() && administrator().isEmpty()) {
             refuse(
                     RefusalReason.NO_VISITOR,
                     "only administrators may administer it, with a certificate for quorate://" + cluster
@@ -199,6 +205,8 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
         if (peer.isPresent()) {
             transport().counters().received.increment();
             transport().receiver().received(peer.get(), frame);
+        } else if (hasExpired()) {
+            giveUp("expired", "the certificate of " + owner() + " has expired; renew it");
         } else {
             acceptor.visits().asked(this, frame);
         }

@@ -28,6 +28,7 @@ final class OutgoingConnection extends Connection {
     private final InetSocketAddress address;
     private final boolean isPlain;
     private boolean hasOpened;
+    private boolean hasTlsFailed;
     private Hello other;
 
     /**
@@ -46,19 +47,26 @@ final class OutgoingConnection extends Connection {
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
         super.handlerAdded(context);
-        transport().tls().filter(tls -> !isPlain).ifPresent(tls -> protect(tls, true, 0));
+        transport().tls().filter(tls -> !isPlain).ifPresent(tls -> encrypt(tls, true, TlsWorker.FIRST));
     }
 
     InetSocketAddress address() {
         return address;
     }
 
-    /** True if the next attempt can do without TLS, because the peer answers but did not finish the handshake of TLS. */
+    /**
+     * True if the next attempt can do without TLS, because the peer did not answer the handshake of TLS. A refused
+     * certificate is no such reason: a plain connection would hide the mistake until the end of the switch.
+     */
     boolean canBePlain() {
-        return isProtected()
-                && hasOpened
-                && certified().isEmpty()
-                && transport().tls().filter(TransportTls::acceptsPlain).isPresent();
+        boolean peerSpeaksTls = hasTlsFailed || certified().isPresent();
+        return transport().acceptsPlain() && isEncrypted() && hasOpened && !peerSpeaksTls;
+    }
+
+    @Override
+    void tlsFailed(String why) {
+        hasTlsFailed = true;
+        super.tlsFailed(why);
     }
 
     void open() {

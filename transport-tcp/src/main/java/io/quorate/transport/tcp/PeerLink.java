@@ -5,7 +5,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.support.HostPort;
-import io.quorate.spi.tls.Credentials;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -21,6 +21,8 @@ import org.slf4j.LoggerFactory;
  */
 final class PeerLink {
     private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    /** Without this limit, a peer could cause handshakes and log lines as fast as it can connect. */
+    private static final int MAX_SKIPPED_PAUSES = 8;
 
     private final TransportContext transport;
     private final NodeId peer;
@@ -30,6 +32,9 @@ final class PeerLink {
     private List<InetSocketAddress> places = List.of();
 
     private int attempts;
+    /** The pauses that {@link #hurry} has ended since the last lasting connection. */
+    private int skippedPauses;
+
     private boolean closed;
     /** The present attempt to open a connection; null between attempts. */
     private OutgoingConnection attempt;
@@ -81,10 +86,21 @@ final class PeerLink {
         transport.resolver().resolve(place, found -> transport.loop().execute(() -> resolved(place, found)));
     }
 
-    /** Opens a new connection with the present certificate. The previous one stays until then, if it is still accepted. */
-    void renew(Credentials now) {
+    /** True if the name of the peer had this address at the last lookup. */
+    boolean isAt(InetAddress host) {
+        return places.stream().anyMatch(place -> host.equals(place.getAddress()));
+    }
+
+    /** Closes the connection if the authority of the peer's certificate was removed. */
+    void closeIfUntrusted() {
+        if (open != null) {
+            open.closeIfUntrusted();
+        }
+    }
+
+    /** Opens a new connection with the present certificate. The previous connection stays until then. */
+    void renew() {
         if (open != null && attempt == null && !closed) {
-            open.checkAgain(now);
             dial();
         }
     }
@@ -125,7 +141,7 @@ final class PeerLink {
         establishedAt = System.nanoTime();
         confirmed = Optional.of(hello);
         open = connection;
-        String protection = connection.isProtected() ? "with TLS" : "without TLS";
+        String protection = connection.isEncrypted() ? "with TLS" : "without TLS";
         LOG.info("connected to {} at {} {}", peer, ForeignText.cut(address), protection);
         transport.receiver().connected(hello);
     }
@@ -137,6 +153,7 @@ final class PeerLink {
             if (System.nanoTime() - establishedAt
                     > transport.settings().redialMax().toNanos()) {
                 backoff.reset();
+                skippedPauses = 0;
             }
             disconnect();
             LOG.info("the connection to {} has ended: {}", peer, why);
@@ -170,7 +187,8 @@ final class PeerLink {
 
     /** Dials without further delay, because the peer has just connected to this node. */
     void hurry() {
-        if (redial != null && redial.cancel(false)) {
+        if (skippedPauses < MAX_SKIPPED_PAUSES && redial != null && redial.cancel(false)) {
+            skippedPauses++;
             dial();
         }
     }

@@ -5,7 +5,7 @@ import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.spi.support.HostPort;
 import io.quorate.transport.tcp.Handshake.Knock;
-import io.quorate.transport.tcp.TcpConversation.InsecureException;
+import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -62,8 +62,8 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
         try {
             return TcpConversation.open(
                     address, knock, patience, transport.tls().map(TransportTls::credentials));
-        } catch (InsecureException e) {
-            if (transport.tls().filter(TransportTls::acceptsPlain).isPresent()) {
+        } catch (TlsFailedException e) {
+            if (transport.acceptsPlain()) {
                 return TcpConversation.open(address, knock, patience, Optional.empty());
             }
             throw e;

@@ -64,11 +64,13 @@ final class TcpConversation implements Conversation {
             TcpConversation conversation = new TcpConversation(
                     credentials.isPresent() ? credentials.get().over(socket) : socket);
             conversation.knock(knock, deadline);
-            conversation.checkName();
+            if (credentials.isPresent()) {
+                conversation.checkName(credentials.get().name().cluster());
+            }
             return conversation;
         } catch (SSLException e) {
             socket.close();
-            throw new InsecureException(e);
+            throw new TlsFailedException(e);
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -76,23 +78,22 @@ final class TcpConversation implements Conversation {
     }
 
     /** Thrown if the node answers, but the handshake of TLS fails. */
-    static final class InsecureException extends IOException {
+    static final class TlsFailedException extends IOException {
         private static final long serialVersionUID = 1;
 
-        InsecureException(SSLException cause) {
-            super("no TLS: " + Credentials.reason(cause), cause);
+        TlsFailedException(SSLException cause) {
+            super("TLS has failed: " + Credentials.reason(cause), cause);
         }
     }
 
-    /** Compares the certificate of the node with its introduction. */
-    private void checkName() throws IOException {
-        if (socket instanceof SSLSocket tls) {
-            X509Certificate certificate = (X509Certificate) tls.getSession().getPeerCertificates()[0];
-            CertifiedName expected = CertifiedName.node(host().cluster(), host().node());
-            Optional<String> mismatch = TransportTls.mismatch(CertifiedName.of(certificate), expected);
-            if (mismatch.isPresent()) {
-                throw new IOException(mismatch.get());
-            }
+    /** Checks that the certificate is for the node that has introduced itself, in the cluster of this program. */
+    private void checkName(String cluster) throws IOException {
+        X509Certificate certificate =
+                (X509Certificate) ((SSLSocket) socket).getSession().getPeerCertificates()[0];
+        CertifiedName expected = CertifiedName.node(cluster, host().node());
+        Optional<String> mismatch = TransportTls.mismatch(CertifiedName.of(certificate), expected);
+        if (mismatch.isPresent()) {
+            throw new IOException(mismatch.get());
         }
     }
 

@@ -4,7 +4,7 @@ import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.Credentials;
-import io.quorate.transport.tcp.TcpConversation.InsecureException;
+import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
@@ -44,7 +44,7 @@ public final class TcpDialer implements Dialer {
         }
         try {
             return TcpConversation.open(there, Handshake.Knock.VISIT, patience, credentials);
-        } catch (InsecureException e) {
+        } catch (TlsFailedException e) {
             throw new RefusedException(e.getMessage());
         }
     }

@@ -108,7 +108,7 @@ public final class TcpTransport implements Transport {
         succeeded(transport, place, bound);
         LOG.info("{} listens at {}", self.node(), place);
         tls.ifPresent(present -> transport.loop().execute(() -> watch(running, present)));
-        if (tls.map(TransportTls::acceptsPlain).orElse(true)) {
+        if (transport.acceptsPlain()) {
             ListenAddress.risk(place).ifPresent(LOG::warn);
         }
     }
@@ -116,16 +116,17 @@ public final class TcpTransport implements Transport {
     /** Looks for a new certificate every second, until the loop ends. */
     private void watch(Running now, TransportTls tls) {
         TransportLoop loop = now.transport().loop();
-        tls.refresh(now.listening(), () -> loop.execute(() -> renew(now, tls)));
+        tls.refresh(now.listening(), () -> loop.execute(() -> renew(now)));
         var unused = loop.later(() -> watch(now, tls), PAUSE_NANOS);
     }
 
     /** Opens the connections again, with a pause between the peers, so that a majority stays connected. */
-    private void renew(Running now, TransportTls tls) {
-        now.acceptor().checkAgain(tls.credentials());
+    private void renew(Running now) {
+        now.acceptor().closeUntrusted();
+        links.values().forEach(PeerLink::closeIfUntrusted);
         long pause = 0;
         for (PeerLink link : links.values()) {
-            var unused = now.transport().loop().later(() -> link.renew(tls.credentials()), pause);
+            var unused = now.transport().loop().later(link::renew, pause);
             pause += PAUSE_NANOS;
         }
     }

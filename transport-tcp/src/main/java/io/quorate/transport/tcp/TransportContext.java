@@ -34,6 +34,11 @@ record TransportContext(
         return link != null && link.confirmed().filter(hello::isSameStart).isPresent();
     }
 
+    /** True if connections without TLS are allowed: this node has no certificate, or the cluster is being switched. */
+    boolean acceptsPlain() {
+        return settings.tls().map(TcpSettings.Tls::acceptsPlain).orElse(true);
+    }
+
     /** Logs a warning, at most one line a minute for each kind. */
     void warn(String kind, Supplier<String> line) {
         warnings.warn(kind, line);

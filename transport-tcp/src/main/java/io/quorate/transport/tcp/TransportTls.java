@@ -2,7 +2,6 @@ package io.quorate.transport.tcp;
 
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.quorate.spi.Hello;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.tls.CertifiedName;
@@ -11,17 +10,13 @@ import io.quorate.spi.tls.PemFiles;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.PriorityBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Protects the connections of one transport with TLS. It has a thread of its own for the costly part of handshakes, and
- * for the files of the certificate. The event loop calls all methods, unless stated otherwise.
+ * The certificate of one transport. Encrypts connections with it, and replaces it when its files change. The event loop
+ * calls all methods, unless stated otherwise.
  */
 final class TransportTls implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
@@ -31,14 +26,14 @@ final class TransportTls implements AutoCloseable {
     private final TcpSettings.Tls settings;
     private final CertifiedName self;
     private final WarningLimiter warnings;
-    private final ThreadPoolExecutor thread;
-    private long tasks;
+    private final TlsWorker worker;
 
     private volatile Credentials credentials;
-    /** The files of the present credentials. Only the own thread uses this field and the next one. */
+    /** The files of the present credentials. Only the worker uses this field and the following ones. */
     private PemFiles files;
-
+    /** The reason why the files were unusable at the last look; empty if they were usable. */
     private String problem = "";
+
     private long daysLeft = Long.MAX_VALUE;
 
     /** Reads the certificate. Blocks. */
@@ -48,53 +43,17 @@ final class TransportTls implements AutoCloseable {
         this.warnings = warnings;
         this.files = PemFiles.read(settings.directory());
         this.credentials = read(files);
-        this.thread = new ThreadPoolExecutor(
-                1,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new PriorityBlockingQueue<>(),
-                new DefaultThreadFactory("quorate-tcp-" + hello.node() + "-tls", true),
-                new ThreadPoolExecutor.DiscardPolicy());
-        thread.allowCoreThreadTimeOut(true);
-    }
-
-    /**
-     * A part of a handshake. Hosts with few unfinished handshakes come first, so that one host cannot delay the others.
-     */
-    private record Task(int crowd, long number, Channel channel, Runnable work) implements Runnable, Comparable<Task> {
-        private static final Comparator<Task> ORDER =
-                Comparator.comparingInt(Task::crowd).thenComparingLong(Task::number);
-
-        @Override
-        public int compareTo(Task other) {
-            return ORDER.compare(this, other);
-        }
-
-        @Override
-        public void run() {
-            if (channel.isOpen()) {
-                work.run();
-            }
-        }
+        this.worker = new TlsWorker("quorate-tcp-" + hello.node() + "-tls");
     }
 
     /**
      * Creates the handler that encrypts a connection.
      *
      * @param dials true at the end that opens the connection
-     * @param crowd the number of unfinished handshakes with the same host
+     * @param rank handshakes with a lower rank are computed first
      */
-    SslHandler handler(Channel channel, boolean dials, int crowd) {
-        SslHandler handler = new SslHandler(
-                credentials.engine(dials), work -> thread.execute(new Task(crowd, tasks++, channel, work)));
-        handler.setHandshakeTimeoutMillis(0); // The connection itself limits the time.
-        return handler;
-    }
-
-    /** True while a running cluster is switched to TLS. */
-    boolean acceptsPlain() {
-        return settings.acceptsPlain();
+    SslHandler handler(Channel channel, boolean dials, int rank) {
+        return new BoundedTlsHandler(credentials.engine(dials), work -> worker.execute(rank, channel, work));
     }
 
     /** Any thread may call it. */
@@ -108,12 +67,12 @@ final class TransportTls implements AutoCloseable {
      * @param renewed called by another thread after a change
      */
     void refresh(Channel listening, Runnable renewed) {
-        thread.execute(new Task(0, tasks++, listening, () -> {
-            if (hasChanged()) {
+        worker.execute(TlsWorker.FIRST, listening, () -> {
+            if (reload()) {
                 renewed.run();
             }
             warnOnceADay();
-        }));
+        });
     }
 
     private void warnOnceADay() {
@@ -127,7 +86,8 @@ final class TransportTls implements AutoCloseable {
         daysLeft = days;
     }
 
-    private boolean hasChanged() {
+    /** Returns true if new files have replaced the credentials. */
+    private boolean reload() {
         try {
             PemFiles now = PemFiles.read(settings.directory());
             boolean changed = !now.equals(files);
@@ -174,6 +134,6 @@ final class TransportTls implements AutoCloseable {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        worker.close();
     }
 }

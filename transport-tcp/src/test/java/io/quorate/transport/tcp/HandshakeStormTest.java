@@ -1,14 +1,26 @@
 package io.quorate.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.buffer.Unpooled;
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.quorate.spi.Hello;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -22,8 +34,8 @@ final class HandshakeStormTest extends TcpCase {
     /** Records a ClientHello, which costs the attacker nothing to repeat. */
     private static byte[] clientHello(Credentials stranger) throws IOException {
         var engine = stranger.engine(true);
-        var target = java.nio.ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
-        engine.wrap(java.nio.ByteBuffer.allocate(0), target);
+        var target = ByteBuffer.allocate(engine.getSession().getPacketBufferSize());
+        engine.wrap(ByteBuffer.allocate(0), target);
         byte[] hello = new byte[target.flip().remaining()];
         target.get(hello);
         return hello;
@@ -65,6 +77,87 @@ final class HandshakeStormTest extends TcpCase {
         assertThat(begun.get()).isGreaterThan(100);
     }
 
+    @Test
+    void aWaitingHandshakeKeepsFewBytes() throws IOException {
+        Credentials own = Credentials.read(new TlsCase(directory).node("n1"));
+        EmbeddedChannel channel = new EmbeddedChannel(new BoundedTlsHandler(own.engine(false), neverRun -> {}));
+        channel.writeInbound(Unpooled.wrappedBuffer(clientHello(own)));
+        assertThatThrownBy(() -> {
+                    for (int i = 0; i < 1_000; i++) {
+                        channel.writeInbound(Unpooled.wrappedBuffer(new byte[16 << 10]));
+                    }
+                })
+                .hasMessageContaining("the handshake exceeds");
+        var unused = channel.pipeline().firstContext().close();
+    }
+
+    @Test
+    void aBusyWorkerForgetsClosedConnectionsAndPrefersLowRanks() {
+        CompletableFuture<Void> busy = new CompletableFuture<>();
+        List<Integer> done = new CopyOnWriteArrayList<>();
+        try (TlsWorker worker = new TlsWorker("busy")) {
+            worker.execute(TlsWorker.FIRST, new EmbeddedChannel(), busy::join);
+            for (int i = 0; i < 10; i++) {
+                EmbeddedChannel closed = new EmbeddedChannel();
+                worker.execute(64, closed, () -> {});
+                closed.finish();
+            }
+            List.of(2, 1).forEach(rank -> worker.execute(rank, new EmbeddedChannel(), () -> done.add(rank)));
+            assertThat(worker.waiting()).isEqualTo(2);
+            busy.complete(null);
+            await("both tasks", () -> done.size() == 2);
+            assertThat(done).containsExactly(1, 2);
+        }
+    }
+
+    /** Each address of the attacker has only one handshake, and that of the peer is the oldest. */
+    @Test
+    void manyHostsDoNotInterruptTheHandshakeOfAPeer() throws IOException {
+        Settings settings = new Settings();
+        settings.maxHandshakes = 2;
+        TransportNode node = start(N1, settings);
+        node.dial(start(N2, new Settings()));
+        node.awaitConnected(N2);
+        String address = node.hello().address();
+        List<RawSocket> strangers = new ArrayList<>();
+        try (RawSocket peer = RawSocket.dial(address)) {
+            for (int host = 2; host < 6; host++) {
+                strangers.add(RawSocket.dial(address, "127.0.0." + host));
+            }
+            strangers.get(1).awaitClosed();
+            peer.enter(RawSocket.hello("orders", "n2", 1), "n1");
+        } finally {
+            strangers.forEach(HandshakeStormTest::close);
+        }
+    }
+
+    /** Each connection that this node opens costs a handshake and two log lines. */
+    @Test
+    void aNodeThatConnectsAllTheTimeIsNotDialedAllTheTime() throws IOException {
+        Settings settings = new Settings();
+        settings.redialMin = LONG;
+        settings.redialMax = LONG;
+        TransportNode node = start(N1, settings);
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            server.setSoTimeout(300);
+            node.transport().dial(Map.of(N2, "127.0.0.1:" + server.getLocalPort()));
+            assertThatThrownBy(() -> {
+                        for (int i = 0; i < 20; i++) {
+                            closeAndConnectBack(server, node);
+                        }
+                    })
+                    .isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    private static void closeAndConnectBack(ServerSocket server, TransportNode node) throws IOException {
+        Hello n2 = RawSocket.hello("orders", "n2", 1);
+        try (RawSocket dialed = new RawSocket(server.accept())) {
+            dialed.welcome(n2).finish();
+        }
+        RawSocket.dial(node.hello().address()).enter(n2, "n1").close();
+    }
+
     /** Keeps the last connections open, so that the node must choose. */
     private static void attack(String address, byte[] hello, AtomicBoolean isOver, AtomicInteger begun) {
         List<RawSocket> open = new ArrayList<>();
@@ -87,7 +180,7 @@ final class HandshakeStormTest extends TcpCase {
         try {
             socket.close();
         } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            throw new UncheckedIOException(e);
         }
     }
 }

@@ -16,14 +16,20 @@ import io.quorate.spi.tls.Credentials;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,7 +137,7 @@ final class TlsTest extends TcpCase {
     }
 
     @Test
-    void anExpiredCertificateIsRefusedWithThisReason() throws IOException {
+    void anExpiredAdministratorIsRefusedOnOpenAndNewConnections() throws IOException {
         TransportNode node = certified(N1, false);
         Path place = certificates.administrator("anna");
         Instant end = Instant.now().plusSeconds(3);
@@ -140,8 +146,11 @@ final class TlsTest extends TcpCase {
                 .issue(Credentials.read(place).name(), end.minusSeconds(60), end)
                 .write(place);
         var dialer = new TcpDialer().certified(place);
-        dialer.dial(node.hello().address(), PATIENCE).close();
-        await("the certificate has expired", () -> Instant.now().isAfter(end.plusSeconds(1)));
+        try (Conversation open = dialer.dial(node.hello().address(), PATIENCE)) {
+            await("the certificate has expired", () -> Instant.now().isAfter(end.plusSeconds(1)));
+            open.say(ByteBuffer.allocate(1));
+            assertThatThrownBy(() -> open.hear(PATIENCE)).isInstanceOf(IOException.class);
+        }
         assertThatThrownBy(() -> dialer.dial(node.hello().address(), PATIENCE))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("refuses the certificate");
@@ -162,6 +171,10 @@ final class TlsTest extends TcpCase {
         assertThatThrownBy(() -> new TcpDialer().dial(address, PATIENCE))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("--tls");
+        Path foreign = certificates.certified(new CertifiedName("billing", CertifiedName.Role.ADMIN, "ben"));
+        assertThatThrownBy(() -> new TcpDialer().certified(foreign).dial(address, PATIENCE))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("not for its cluster");
         assertThat(guests.administrators).containsExactly(Optional.of("anna"));
     }
 
@@ -238,12 +251,59 @@ final class TlsTest extends TcpCase {
         TransportNode node =
                 node(N1, FreePorts.address(), new Settings().tls(place, false).build());
         node.start();
-        try (RawSocket removed = dial(node, certificates.node("n4"))) {
+        Path old = certificates.node("n4");
+        try (RawSocket removed = dial(node, old);
+                RawSocket late = dial(node, old)) {
             removed.enter(RawSocket.hello("orders", "n4", 1), "n1");
+            // This connection finishes the handshake of TLS before the change, and its introduction afterwards.
+            byte[] greeting = RawSocket.greeting(RawSocket.hello("orders", "n4", 2), "n1");
+            late.send(Arrays.copyOf(greeting, 1));
             TlsCase next = new TlsCase(directory);
             TlsCase.write(next.authority, CertifiedName.node("orders", N1), place);
             removed.awaitClosed();
+            late.sendUntilClosed(Arrays.copyOfRange(greeting, 1, greeting.length));
+            assertThatThrownBy(late::answer).isInstanceOf(IOException.class);
         }
+    }
+
+    /** Otherwise, the operator would notice the wrong certificate only when the second round splits the cluster. */
+    @Test
+    void aWrongCertificateDoesNotLeadToAPlainConnectionDuringTheSwitch() throws IOException {
+        TransportNode node = certified(N1, true);
+        TransportNode other = start(N2, new Settings().tls(new TlsCase(directory).node("n2"), true));
+        node.dial(other);
+        await(
+                "three attempts",
+                () -> counters(other).refused.sum() > 2 || !node.events().isEmpty());
+        assertThat(node.events()).isEmpty();
+    }
+
+    /** The program at the address has a certificate of the same authority, and claims to be n2. */
+    @Test
+    void theEndThatDialsChecksTheCertificateToo() throws Exception {
+        TransportNode node = certified(N1, false);
+        var anna = new TcpDialer().certified(certificates.administrator("anna"));
+        Credentials foreign = Credentials.read(certificates.certified(CertifiedName.node("billing", N2)));
+        try (ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            String address = "127.0.0.1:" + server.getLocalPort();
+            FutureTask<Conversation> visit = new FutureTask<>(() -> anna.dial(address, PATIENCE));
+            new Thread(visit, "anna").start();
+            try (RawSocket impostor = accept(server, foreign)) {
+                impostor.welcome(RawSocket.hello("billing", "n2", 1));
+                assertThatThrownBy(visit::get).hasMessageContaining("not for quorate://orders/node/n2");
+            }
+            node.transport().dial(Map.of(N2, address));
+            try (RawSocket impostor = accept(server, Credentials.read(certificates.node("n3")))) {
+                impostor.welcome(RawSocket.hello("orders", "n2", 1)).awaitClosed();
+            }
+            assertThat(node.events()).isEmpty();
+        }
+    }
+
+    private static RawSocket accept(ServerSocket server, Credentials certificate) throws IOException {
+        SSLSocket socket = certificate.over(server.accept());
+        socket.setUseClientMode(false);
+        return new RawSocket(socket);
     }
 
     /** A running cluster is switched in two rounds: first, all nodes accept both, and then only TLS. */

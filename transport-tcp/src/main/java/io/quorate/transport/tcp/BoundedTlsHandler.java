@@ -1,0 +1,38 @@
+package io.quorate.transport.tcp;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.ssl.SslHandler;
+import java.util.concurrent.Executor;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+/**
+ * Encrypts one connection, and limits the size of its handshake. While a handshake waits for the {@link TlsWorker}, Netty
+ * keeps all bytes that arrive.
+ */
+final class BoundedTlsHandler extends SslHandler {
+    /** Java accepts at most 32 KiB of certificates. */
+    static final int MAX_HANDSHAKE_BYTES = 64 << 10;
+
+    private long handshakeBytes;
+
+    BoundedTlsHandler(SSLEngine engine, Executor worker) {
+        super(engine, worker);
+        setHandshakeTimeoutMillis(0); // The connection itself limits the time.
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+        ByteBuf bytes = (ByteBuf) message;
+        if (!handshakeFuture().isSuccess()) {
+            handshakeBytes += bytes.readableBytes();
+        }
+        if (handshakeBytes > MAX_HANDSHAKE_BYTES) {
+            bytes.release();
+            context.fireExceptionCaught(new SSLException("the handshake exceeds " + MAX_HANDSHAKE_BYTES + " bytes"));
+        } else {
+            super.channelRead(context, bytes);
+        }
+    }
+}
