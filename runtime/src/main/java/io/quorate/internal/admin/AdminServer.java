@@ -82,6 +82,12 @@ public final class AdminServer implements Reception {
                             + "; use the release that it runs"));
             return;
         }
+        if (request instanceof AdminRequest.Part part && !part.mark().equals(copied.get(visitor))) {
+            tell(
+                    visitor,
+                    new Result.Refused("this connection has not begun a backup of this snapshot; begin one first"));
+            return;
+        }
         if (!busy.add(visitor)) {
             tell(visitor, new Result.Refused("one request at a time: the previous one has not ended yet"));
             return;

@@ -188,4 +188,15 @@ class AdminServerTest {
         ask(visitor, new AdminRequest.Snapshot());
         assertThat(visitor.answers).containsExactly(new Result.Refused("takes no part"));
     }
+
+    /** Only the request for a backup is logged, so there must be no other way to the data. */
+    @Test
+    void aClientReadsOnlyTheSnapshotOfItsOwnBackup() {
+        Mark mark = new Mark(7, 1);
+        FakeVisitor other = new FakeVisitor(true);
+        ask(other, new AdminRequest.Backup());
+        office.backup.complete(new Snapshot(mark, 0, 0));
+        ask(visitor, new AdminRequest.Part(mark, 0));
+        assertThat(visitor.answers).singleElement().isInstanceOf(Result.Refused.class);
+    }
 }

@@ -12,13 +12,16 @@ import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class MonitoringServerTest extends ConfCase {
+    private final List<Socket> sockets = new ArrayList<>();
     private MonitoringServer server;
 
     private void serve(Replica<?> replica) throws IOException {
@@ -33,7 +37,10 @@ class MonitoringServerTest extends ConfCase {
     }
 
     @AfterEach
-    void closeTheServer() {
+    void closeTheServer() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
         if (server != null) {
             server.close();
         }
@@ -135,6 +142,46 @@ class MonitoringServerTest extends ConfCase {
             assertThat(get("/health/ready")).startsWith("503 halted: ");
             assertThat(get("/health/live")).startsWith("503 halted: ").contains("the disk is broken");
             assertThat(get("/")).startsWith("404 ");
+        }
+    }
+
+    private Socket send(String text) throws IOException {
+        Socket socket =
+                new Socket(server.address().getAddress(), server.address().getPort());
+        sockets.add(socket);
+        socket.setSoTimeout(8_000);
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.UTF_8));
+        return socket;
+    }
+
+    private String answer(String request) throws IOException {
+        return new String(send(request).getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Kubernetes kills a node that does not answer, and a replica without file descriptors halts. */
+    @Test
+    void slowClientsNeitherBlockTheProbesNorKeepTheirSockets() throws IOException {
+        try (Replica<Sum> replica = start(withLines())) {
+            serve(replica);
+            Socket silent = send("");
+            for (int i = 0; i < 40; i++) {
+                send("GET /metr");
+            }
+            assertThat(answer("GET /health/live HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 200 ");
+            assertThat(silent.getInputStream().read()).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void unusualRequestsAreAnswered() throws IOException {
+        try (Replica<Sum> replica = start(withLines())) {
+            serve(replica);
+            assertThat(answer("HEAD /health/live?verbose HTTP/1.0\r\n\r\n"))
+                    .startsWith("HTTP/1.1 200 ")
+                    .endsWith("\r\n\r\n");
+            assertThat(answer("GET http://n1:9401/metrics HTTP/1.0\n\n")).startsWith("HTTP/1.1 200 ");
+            assertThat(answer("nonsense\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+            assertThat(answer("x".repeat(16 << 10))).startsWith("HTTP/1.1 400 ");
         }
     }
 
