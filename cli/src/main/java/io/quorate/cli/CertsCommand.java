@@ -68,7 +68,7 @@ final class CertsCommand implements Callable<Integer> {
         UsageException.check(days >= 1 && days <= MAX_DAYS, "--days must be 1 to " + MAX_DAYS + ", not " + days);
         Map<String, CertifiedName> present = present();
         Map<String, CertifiedName> wanted = wanted(present);
-        CertificateAuthority authority = authority();
+        CertificateAuthority authority = authority(present.isEmpty());
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Instant end = now.plus(Duration.ofDays(days));
         for (Map.Entry<String, CertifiedName> one : wanted.entrySet()) {
@@ -129,11 +129,15 @@ final class CertsCommand implements Callable<Integer> {
         return AdminCommand.node(name).text();
     }
 
-    private CertificateAuthority authority() throws IOException {
+    private CertificateAuthority authority(boolean isFirstRun) throws IOException {
         Path place = directory.resolve(AUTHORITY);
         if (Files.exists(place)) {
             return CertificateAuthority.read(place);
         }
+        UsageException.check(
+                isFirstRun,
+                place
+                        + " is missing, and the nodes would refuse certificates of a new authority. Put it back, or make a new authority in another directory (docs/tls.md)");
         CertificateAuthority made = CertificateAuthority.create(Instant.now().minus(SLOW_CLOCK));
         made.write(place);
         spec.commandLine()

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.Socket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,6 +94,15 @@ final class CertsTest {
                 .contains("the new authority", "quorate://orders/node/n1", "quorate://orders/admin/ben");
         assertThat(certs(2, "n1", "--cluster", "other")).contains("has the certificates of cluster 'orders'");
         assertThat(certs(0, "anna")).contains("quorate://orders/admin/anna").doesNotContain("n1", "the new authority");
+    }
+
+    /** The nodes would refuse each other while the certificates of a new authority are copied to them. */
+    @Test
+    void aRenewalNeedsTheAuthority() throws IOException {
+        certs(0, "n1", "--cluster", "orders");
+        Files.move(directory.resolve("certs/authority"), directory.resolve("safe"));
+        assertThat(certs(2)).contains("authority is missing");
+        assertThat(directory.resolve("certs/n1/ca.pem")).hasSameTextualContentAs(directory.resolve("safe/ca.pem"));
     }
 
     /** Everything that an operator does with certificates, while clients use the cluster. */
