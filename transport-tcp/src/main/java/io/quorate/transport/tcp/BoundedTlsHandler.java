@@ -30,9 +30,30 @@ final class BoundedTlsHandler extends SslHandler {
         }
         if (handshakeBytes > MAX_HANDSHAKE_BYTES) {
             bytes.release();
-            context.fireExceptionCaught(new SSLException("the handshake exceeds " + MAX_HANDSHAKE_BYTES + " bytes"));
+            exceptionCaught(context, new SSLException("the handshake exceeds " + MAX_HANDSHAKE_BYTES + " bytes"));
         } else {
             super.channelRead(context, bytes);
+        }
+    }
+
+    /**
+     * Does not close the engine of an unfinished handshake. The worker may hold its lock, so the event loop would wait for
+     * the cryptography of strangers. An engine of the JDK holds nothing but heap memory.
+     */
+    @Override
+    public void channelInactive(ChannelHandlerContext context) throws Exception {
+        if (handshakeFuture().isDone()) {
+            super.channelInactive(context);
+        } else {
+            context.fireChannelInactive();
+        }
+    }
+
+    /** Ignores errors of a task that ends after its connection. Netty would log each of them. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) throws Exception {
+        if (!context.isRemoved()) {
+            super.exceptionCaught(context, cause);
         }
     }
 }

@@ -16,7 +16,6 @@ import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.Credentials;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.ClosedChannelException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -318,18 +317,17 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     public void channelInactive(ChannelHandlerContext context) {
         timer.cancel(false);
         dropUnread();
-        ended(ending == null ? "closed by the other end" : ending);
+        String byOtherEnd = isEncrypted() && chain == null
+                ? "the connection has ended during the TLS handshake; perhaps the other node runs without TLS"
+                : "closed by the other end";
+        ended(ending == null ? byOtherEnd : ending);
     }
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) throws Exception {
-        if (event instanceof SslHandshakeCompletionEvent handshake) {
-            if (handshake.isSuccess()) {
-                chain = tls.engine().getSession().getPeerCertificates();
-                certified = CertifiedName.of((X509Certificate) chain[0]);
-            } else if (handshake.cause() instanceof ClosedChannelException && ending == null) {
-                ending = "the connection has ended during the TLS handshake; perhaps the other node runs without TLS";
-            }
+        if (event instanceof SslHandshakeCompletionEvent handshake && handshake.isSuccess()) {
+            chain = tls.engine().getSession().getPeerCertificates();
+            certified = CertifiedName.of((X509Certificate) chain[0]);
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -77,18 +78,47 @@ final class HandshakeStormTest extends TcpCase {
         assertThat(begun.get()).isGreaterThan(100);
     }
 
+    /** A connection whose handshake waits for the worker. */
+    private record Waiting(SSLEngine engine, EmbeddedChannel channel, Runnable task) {
+        void close() {
+            var unused = channel.pipeline().firstContext().close();
+            channel.runPendingTasks();
+        }
+
+        /** Throws the errors that no handler takes. Netty would log each of them. */
+        void finishTask() {
+            task.run();
+            channel.runPendingTasks();
+            channel.checkException();
+        }
+    }
+
+    private Waiting waitingHandshake() throws IOException {
+        Credentials own = Credentials.read(new TlsCase(directory).node("n1"));
+        SSLEngine engine = own.engine(false);
+        List<Runnable> tasks = new ArrayList<>();
+        EmbeddedChannel channel = new EmbeddedChannel(new BoundedTlsHandler(engine, tasks::add));
+        channel.writeInbound(Unpooled.wrappedBuffer(clientHello(own)));
+        return new Waiting(engine, channel, tasks.get(0));
+    }
+
     @Test
     void aWaitingHandshakeKeepsFewBytes() throws IOException {
-        Credentials own = Credentials.read(new TlsCase(directory).node("n1"));
-        EmbeddedChannel channel = new EmbeddedChannel(new BoundedTlsHandler(own.engine(false), neverRun -> {}));
-        channel.writeInbound(Unpooled.wrappedBuffer(clientHello(own)));
-        assertThatThrownBy(() -> {
-                    for (int i = 0; i < 1_000; i++) {
-                        channel.writeInbound(Unpooled.wrappedBuffer(new byte[16 << 10]));
-                    }
-                })
+        Waiting waiting = waitingHandshake();
+        byte[] more = new byte[BoundedTlsHandler.MAX_HANDSHAKE_BYTES];
+        assertThatThrownBy(() -> waiting.channel.writeInbound(Unpooled.wrappedBuffer(more)))
                 .hasMessageContaining("the handshake exceeds");
-        var unused = channel.pipeline().firstContext().close();
+        waiting.close();
+        waiting.finishTask();
+    }
+
+    /** The worker holds the lock of the engine while it computes, so the event loop would wait for it. */
+    @Test
+    void theEndOfAnUnfinishedHandshakeDoesNotUseTheEngine() throws IOException {
+        Waiting waiting = waitingHandshake();
+        waiting.close();
+        assertThat(waiting.engine.isInboundDone()).isFalse();
+        waiting.finishTask();
     }
 
     @Test
