@@ -17,6 +17,18 @@
     <netty.version>4.2.18.Final</netty.version>
   </properties>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-bom</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -25,7 +37,19 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-starter</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+    </dependency>
+    <!-- Only for metrics. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-metrics-micrometer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
   </dependencies>
 

@@ -12,6 +12,18 @@
   <artifactId>spring-boot-4</artifactId>
   <version>1</version>
 
+  <dependencyManagement>
+    <dependencies>
+      <dependency>
+        <groupId>io.quorate</groupId>
+        <artifactId>quorate-bom</artifactId>
+        <version>0.1.0-SNAPSHOT</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+    </dependencies>
+  </dependencyManagement>
+
   <dependencies>
     <dependency>
       <groupId>org.springframework.boot</groupId>
@@ -20,7 +32,19 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-starter</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+    </dependency>
+    <!-- Only for metrics. -->
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-metrics-micrometer</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
     </dependency>
   </dependencies>
 

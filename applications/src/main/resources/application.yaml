@@ -1,4 +1,5 @@
 server.port: 8081
+management.endpoints.web.exposure.include: prometheus
 
 quorate:
   cluster: counter

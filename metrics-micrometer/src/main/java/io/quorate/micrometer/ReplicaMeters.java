@@ -16,15 +16,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Binds the {@linkplain Metric metrics} of a replica to a registry of Micrometer. Spring Boot does this for each bean of
- * this type. In Prometheus, the metrics have the same names as without Micrometer.
- *
- * <pre>
- * &#64;Bean
- * MeterBinder orders(Replica&lt;Orders&gt; replica) {
- *     return new ReplicaMeters(replica);
- * }
- * </pre>
+ * Binds the {@linkplain Metric metrics} of a replica to a registry of Micrometer. In Prometheus, the metrics have
+ * the same names as without Micrometer. Spring Boot needs no code for this: see {@link ReplicaBeanMeters}.
  */
 public final class ReplicaMeters implements MeterBinder {
     private final Replica<?> replica;

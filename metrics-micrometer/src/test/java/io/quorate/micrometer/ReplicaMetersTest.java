@@ -2,17 +2,22 @@ package io.quorate.micrometer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.micrometer.core.instrument.Tag;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.DurationHistogram;
 import io.quorate.api.Metric;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Reads the metrics as Prometheus gets them from an application with Micrometer. */
@@ -72,5 +77,33 @@ class ReplicaMetersTest {
                         "quorate_has_leader{cluster=\"sums\"} 1.0",
                         "quorate_peer_reachable{cluster=\"sums\",peer=\"n2\"} 1.0",
                         "quorate_proposals_failed_total{cluster=\"sums\",outcome=\"dropped\"} 0.0");
+    }
+
+    /** {@code scripts/applications} runs Spring Boot itself. */
+    @Test
+    void theClassForSpringBootBindsEachReplica() {
+        assertThat(Path.of(
+                        "src/main/resources/META-INF/spring",
+                        "org.springframework.boot.autoconfigure.AutoConfiguration.imports"))
+                .hasContent(ReplicaBeanMeters.class.getName());
+        new ReplicaBeanMeters(Map.of("orders", replica, "locks", cluster.replica("n2"))).bindTo(registry);
+        replica.propose(new Add(1)).join().orThrow();
+        assertThat(scrape())
+                .contains(
+                        "quorate_proposals_applied_total{name=\"orders\"} 1.0",
+                        "quorate_proposals_applied_total{name=\"locks\"} 0.0");
+    }
+
+    @Test
+    void aCommandNeedsNoMemoryInMicrometer() {
+        new ReplicaMeters(replica).bindTo(registry);
+        DurationHistogram times = replica.metrics().histogram(Metric.COMMIT_DURATION);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        times.record(1);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < 100_000; i++) {
+            times.record(i * 1_000L);
+        }
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000);
     }
 }
