@@ -30,6 +30,8 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-ble</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

@@ -36,6 +36,10 @@ final class QuorateNode implements Node {
                 machine.machine());
     }
 
+    Replica<?> replica() {
+        return replica;
+    }
+
     private Transport counted(Transport plain) {
         if (plain instanceof TcpTransport tcp) {
             transport.set(tcp.counters());

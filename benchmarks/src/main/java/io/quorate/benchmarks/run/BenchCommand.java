@@ -40,7 +40,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "The candidates to measure; 'ideal' is always added. All without TLS by default.")
+            description =
+                    "The candidates to measure; 'ideal' is always added. All without TLS and Micrometer by default.")
     private List<String> only = List.of();
 
     @Option(names = "--rounds", description = "Number of rounds; 9 by default, 3 with --quick.")

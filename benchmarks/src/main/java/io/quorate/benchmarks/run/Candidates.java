@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.cluster.EncryptedQuorates;
+import io.quorate.benchmarks.cluster.MonitoredQuorates;
 import io.quorate.benchmarks.cluster.Quorates;
 import io.quorate.benchmarks.ideal.Ideal;
 import io.quorate.benchmarks.trial.Candidate;
@@ -18,6 +19,8 @@ final class Candidates {
             new Quorates("raft"),
             new EncryptedQuorates("omnipaxos"),
             new EncryptedQuorates("raft"),
+            new MonitoredQuorates("omnipaxos"),
+            new MonitoredQuorates("raft"),
             new Ideal());
 
     static List<Candidate> all() {
@@ -30,10 +33,11 @@ final class Candidates {
         return all().stream().map(Candidate::name).toList();
     }
 
-    /** Returns the candidates of a run that names none: all without TLS. */
+    /** Returns the candidates of a run that names none: all without TLS and Micrometer. */
     static List<String> usual() {
         return all().stream()
-                .filter(candidate -> !(candidate instanceof EncryptedQuorates))
+                .filter(candidate ->
+                        !(candidate instanceof EncryptedQuorates || candidate instanceof MonitoredQuorates))
                 .map(Candidate::name)
                 .toList();
     }

@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Writes one HTML page with tables and plots, without external resources. */
 final class HtmlReport {
@@ -40,7 +39,7 @@ final class HtmlReport {
             page.append("<table>").append(row("th", Table.HEAD));
             Table.rows(summary, cell).forEach(row -> page.append(row("td", row)));
             page.append("</table>\n");
-            Stream.concat(Table.reads(summary, cell).stream(), Table.growth(summary, cell).stream())
+            Table.comparisons(summary, cell)
                     .forEach(line -> page.append("<p>").append(escaped(line)).append("</p>\n"));
         }
         voids.forEach(reason ->

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.stream.Stream;
 
 /** Formats the rows of a cell, for Markdown and HTML. */
 final class Table {
@@ -57,8 +58,29 @@ final class Table {
         return rows;
     }
 
+    /** Returns the sentences below the table. */
+    static List<String> comparisons(Summary summary, Cell cell) {
+        return Stream.of(variants(summary, cell), reads(summary, cell), growth(summary, cell))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Compares the throughput of a variant such as {@code raft-tls} with that of its protocol, one sentence each. */
+    private static List<String> variants(Summary summary, Cell cell) {
+        List<String> lines = new ArrayList<>();
+        for (Summary.Key key : summary.keys(cell)) {
+            String plain = key.candidate().split("-", 2)[0];
+            if (!plain.equals(key.candidate())) {
+                summary.ratio(cell, key, new Summary.Key(plain, key.load()), Measurement.OPS)
+                        .ifPresent(ratio -> lines.add(key.candidate() + ", "
+                                + key.load().label() + ": " + text(ratio) + " of the throughput of " + plain));
+            }
+        }
+        return lines;
+    }
+
     /** Compares the throughput of reads and commands of the same candidate, one sentence each. */
-    static List<String> reads(Summary summary, Cell cell) {
+    private static List<String> reads(Summary summary, Cell cell) {
         List<String> lines = new ArrayList<>();
         for (Summary.Key key : summary.keys(cell)) {
             Summary.Key commands =
@@ -74,7 +96,7 @@ final class Table {
     }
 
     /** Compares the cell with the otherwise equal cell that has the fewest replicas, one sentence per row. */
-    static List<String> growth(Summary summary, Cell cell) {
+    private static List<String> growth(Summary summary, Cell cell) {
         Cell fewest = summary.cells().stream()
                 .filter(other -> other.withReplicas(cell.replicas()).equals(cell))
                 .min(Comparator.comparingInt(Cell::replicas))

@@ -89,6 +89,16 @@ class ReportsTest {
     }
 
     @Test
+    void aVariantIsComparedWithItsProtocol() {
+        List<Round> rounds = new ArrayList<>(summary().rounds());
+        rounds.add(round(1, "raft-metrics", 5400, 200));
+        rounds.add(round(2, "raft-metrics", 540, 2000));
+        assertThat(MarkdownReport.of(new Summary(rounds), List.of()).lines())
+                .filteredOn(line -> line.contains("of the throughput"))
+                .containsExactly("raft-metrics, W=16: 0.90 [0.90, 0.90] of the throughput of raft");
+    }
+
+    @Test
     void csvHasEveryRound() {
         List<String> lines = CsvReport.of(summary()).lines().toList();
         assertThat(lines).hasSize(6);
