@@ -20,6 +20,14 @@ groups:
       - alert: QuorateOverload
         expr: increase(quorate_proposals_failed_total{outcome="overloaded"}[1m]) > 0
         annotations: { summary: "{{ $labels.instance }} refuses commands, because too many wait" }
+      - alert: QuorateNodeDown
+        expr: up{job="quorate"} == 0
+        for: 5m
+        annotations: { summary: "{{ $labels.instance }} does not answer" }
+      - alert: QuorateCannotServe
+        expr: quorate_can_serve == 0
+        for: 5m
+        annotations: { summary: "{{ $labels.instance }} serves no clients. Its status gives the reason" }
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_days < 14
         annotations: { summary: "the certificate of {{ $labels.instance }} expires soon" }

@@ -70,9 +70,12 @@ spec:
           resources:
             requests: { cpu: "1", memory: 2Gi }
             limits: { memory: 2Gi }
+          # The pages exist only when the node has read its log. This gives a large log ten minutes.
+          startupProbe:
+            httpGet: { path: /health/live, port: monitoring }
+            failureThreshold: 60
           livenessProbe:
             httpGet: { path: /health/live, port: monitoring }
-            initialDelaySeconds: 30
           readinessProbe:
             httpGet: { path: /health/ready, port: monitoring }
             periodSeconds: 5

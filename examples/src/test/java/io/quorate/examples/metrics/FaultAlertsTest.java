@@ -21,13 +21,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Injects five faults into simulated clusters. Each must cause its own alert and no other. The alerts are those of
+ * Injects faults into simulated clusters. Each must cause its own alert and no other. The alerts are those of
  * {@code examples/conf/alerts.yml}, and see only what Prometheus sees.
  */
 class FaultAlertsTest {
     private static final Path ALERTS = Path.of("conf/alerts.yml");
     private static final int PATIENCE_MILLIS = 60_000;
-    private static final int FAULT_MILLIS = 150_000;
+    private static final int FAULT_MILLIS = 400_000;
 
     private SimCluster cluster;
     private int proposed;
@@ -51,21 +51,29 @@ class FaultAlertsTest {
         }
     }
 
+    /** Takes samples without any commands, so that no member lags. */
+    private void watchIdle(int seconds) {
+        for (int second = 0; second < seconds; second += AlertRule.SECONDS) {
+            cluster.runFor(AlertRule.SECONDS * 1_000);
+            cluster.names().forEach(this::scrape);
+        }
+    }
+
     /** Proposes a command. The simulator refuses equal ones. */
     private void propose(String node, String ballast) {
         cluster.propose(node, ++proposed + ballast);
     }
 
     private void scrape(String node) {
-        cluster.replica(node).ifPresent(replica -> {
-            Map<String, Double> sample = new HashMap<>();
-            PrometheusText.of(replica.metrics())
-                    .lines()
-                    .filter(line -> !line.startsWith("#"))
-                    .map(line -> line.split(" "))
-                    .forEach(line -> sample.put(line[0], Double.valueOf(line[1])));
-            history.computeIfAbsent(node, name -> new ArrayList<>()).add(sample);
-        });
+        Map<String, Double> sample = new HashMap<>();
+        sample.put("up{job=\"quorate\"}", cluster.isUp(node) ? 1.0 : 0.0);
+        cluster.replica(node)
+                .ifPresent(replica -> PrometheusText.of(replica.metrics())
+                        .lines()
+                        .filter(line -> !line.startsWith("#"))
+                        .map(line -> line.split(" "))
+                        .forEach(line -> sample.put(line[0], Double.valueOf(line[1]))));
+        history.computeIfAbsent(node, name -> new ArrayList<>()).add(sample);
     }
 
     private void inject(Kind kind, int strength, String... nodes) {
@@ -91,7 +99,7 @@ class FaultAlertsTest {
         start(protocol);
         watch(80);
         assertThat(alerts()).isEmpty();
-        assertThat(AlertRule.read(ALERTS)).hasSize(6);
+        assertThat(AlertRule.read(ALERTS)).hasSize(8);
     }
 
     @Test
@@ -145,5 +153,22 @@ class FaultAlertsTest {
             watch(10);
         }
         assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
+    }
+
+    @Test
+    void aDeadFollowerOfAnIdleCluster() throws IOException {
+        start("raft");
+        cluster.crash(follower());
+        watchIdle(310);
+        assertThat(alerts()).containsExactly("QuorateNodeDown");
+    }
+
+    @Test
+    void aHangingStateMachineOfAnIdleCluster() throws IOException {
+        start("raft");
+        inject(Kind.HANG_STATE_MACHINE, 0, follower());
+        watch(10);
+        watchIdle(310);
+        assertThat(alerts()).containsExactly("QuorateCannotServe");
     }
 }

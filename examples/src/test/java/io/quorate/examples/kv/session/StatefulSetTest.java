@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,6 +84,20 @@ class StatefulSetTest {
         }
     }
 
+    /** Returns the HTTP status for a probe of {@code kv.yaml}. */
+    private static int probe(String kind, String ip) throws IOException {
+        Matcher path = Pattern.compile(kind + "Probe:\\s+httpGet: \\{ path: (\\S+), port: monitoring")
+                .matcher(Files.readString(FILES.resolve("kv.yaml")));
+        assertThat(path.find()).as("there is a %s probe", kind).isTrue();
+        var page = (HttpURLConnection)
+                URI.create("http://" + ip + ":9400" + path.group(1)).toURL().openConnection(Proxy.NO_PROXY);
+        try {
+            return page.getResponseCode();
+        } finally {
+            page.disconnect();
+        }
+    }
+
     @Test
     void podsFindEachOtherByNamesAndMoveToOtherAddresses() throws IOException, InterruptedException {
         Files.createFile(hosts());
@@ -89,12 +106,17 @@ class StatefulSetTest {
         start("kv-2", "127.74.0.12");
         await().atMost(PATIENCE)
                 .until(() -> pods.values().stream().allMatch(pod -> pod.output().contains("serves Redis clients")));
+        // A pod that waits for the others gets no clients, and is not restarted.
+        assertThat(probe("startup", "127.74.0.10")).isEqualTo(200);
+        assertThat(probe("liveness", "127.74.0.10")).isEqualTo(200);
+        assertThat(probe("readiness", "127.74.0.10")).isEqualTo(503);
         resolve("kv-0", "127.74.0.10");
         resolve("kv-1", "127.74.0.11");
         resolve("kv-2", "127.74.0.12");
         for (String pod : pods.keySet()) {
             await().atMost(PATIENCE).until(() -> serves(pod));
         }
+        await().atMost(PATIENCE).until(() -> probe("readiness", "127.74.0.10") == 200);
         pods.get("kv-1").terminate();
         pods.get("kv-1").exitCode();
         start("kv-1", "127.74.0.21");
