@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.internal.admin.BackupFile;
+import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.BiConsumer;
@@ -14,7 +15,7 @@ final class BackupText {
     /** Returns the content of a backup in one line. */
     static String of(BackupFile backup) {
         return "cluster " + backup.cluster() + " up to index "
-                + backup.snapshot().mark().index() + ", taken by " + backup.node() + " at " + backup.time() + ", "
+                + backup.snapshot().mark().index() + ", taken by " + backup.node() + " at " + time(backup) + ", "
                 + backup.snapshot().length() + " bytes";
     }
 
@@ -23,10 +24,14 @@ final class BackupText {
         values.put("cluster", backup.cluster());
         values.put("index", backup.snapshot().mark().index());
         values.put("node", backup.node().text());
-        values.put("time", backup.time().toString());
+        values.put("time", time(backup));
         values.put("bytes", backup.snapshot().length());
         values.put("checksum", Integer.toHexString(backup.snapshot().checksum()));
         return values;
+    }
+
+    private static String time(BackupFile backup) {
+        return backup.time().truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
     /** Prints the progress of a copy, at most ten times. */

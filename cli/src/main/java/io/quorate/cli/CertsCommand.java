@@ -63,6 +63,9 @@ final class CertsCommand implements Callable<Integer> {
             description = "The number of days for which the certificates are valid. Default: 365.")
     private int days;
 
+    @Option(names = "--json", description = "Prints one JSON object per line.")
+    private boolean json;
+
     @Override
     public Integer call() throws IOException {
         UsageException.check(days >= 1 && days <= MAX_DAYS, "--days must be 1 to " + MAX_DAYS + ", not " + days);
@@ -71,12 +74,20 @@ final class CertsCommand implements Callable<Integer> {
         CertificateAuthority authority = authority();
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Instant end = now.plus(Duration.ofDays(days));
+        StringBuilder text = new StringBuilder();
+        List<Map<String, String>> made = new ArrayList<>();
         for (Map.Entry<String, CertifiedName> one : wanted.entrySet()) {
             Path place = directory.resolve(one.getKey());
             authority.issue(one.getValue(), now.minus(SLOW_CLOCK), end).write(place);
-            spec.commandLine().getOut().println(place + ": " + one.getValue() + ", valid until " + end);
+            text.append(place + ": " + one.getValue() + ", valid until " + end + "\n");
+            made.add(
+                    Map.of("directory", place.toString(), "name", one.getValue().uri(), "until", end.toString()));
         }
-        return ExitCode.OK;
+        return printer().print(new Answer(Answer.Outcome.DONE, false, text.toString(), Map.of("certificates", made)));
+    }
+
+    private AnswerPrinter printer() {
+        return new AnswerPrinter(spec.commandLine(), json);
     }
 
     /** Reads the names of all certificates, by their directories. */
@@ -136,9 +147,10 @@ final class CertsCommand implements Callable<Integer> {
         }
         CertificateAuthority made = CertificateAuthority.create(Instant.now().minus(SLOW_CLOCK));
         made.write(place);
-        spec.commandLine()
-                .getOut()
-                .println(place + ": the new authority. Keep its key secret, and not on the machine of a node");
+        printer()
+                .progress(
+                        "created",
+                        place + ", the new authority. Keep its key secret, and not on the machine of a node");
         return made;
     }
 }

@@ -121,12 +121,13 @@ final class RecoverCommand implements Callable<Integer> {
         if (!yes && !isConfirmed(content, newest)) {
             return Answer.failed(Outcome.REFUSED, "not confirmed; nothing has changed");
         }
+        String voters = newest.members().voterIds().stream().map(NodeId::text).collect(Collectors.joining(","));
         newest.recover();
         return Answer.done(
                 newest.node() + " is the only member of cluster " + newest.cluster() + " now. " + content
                         + ".\nStart " + newest.node()
                         + ". Then start the other nodes with empty directories, and add them:\n  "
-                        + AdminHint.at(newest.address(), "reconfigure --voters " + newest.node() + ",..."),
+                        + AdminHint.at(newest.address(), "reconfigure --voters " + voters),
                 values);
     }
 

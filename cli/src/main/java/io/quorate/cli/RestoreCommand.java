@@ -69,7 +69,7 @@ final class RestoreCommand implements Callable<Integer> {
             }
             return printer.print(Answer.done(
                     "the directories begin with " + BackupText.of(backup) + ". The new cluster has the members "
-                            + members + ". Restore each of them from this backup, and then start them",
+                            + members + ". Start them when each one is restored from this backup",
                     BackupText.values(backup)));
         } catch (IOException e) {
             return printer.print(Answer.failed(Outcome.REFUSED, e.getMessage()));

@@ -184,9 +184,9 @@ class AdminTest {
         refused("n9 is not a voter; the voters are [n1, n2, n3]", "n2", "transfer", "n9");
         refused("n2 is not a learner", "n1", "remove-learner", "n2");
         refused("n2 is already a voter", "n1", "add-learner", "n2");
-        String replace = "./quorate admin --connect " + nodes.address("n1") + " reconfigure --replace n2";
+        String replace = "quorate admin --connect " + nodes.address("n1") + " reconfigure --replace n2";
         refused(replace, "n1", "add-learner", "n2");
-        String retain = "./quorate admin --connect " + nodes.address("n1") + " reconfigure --voters n1,n2 --retain";
+        String retain = "quorate admin --connect " + nodes.address("n1") + " reconfigure --voters n1,n2 --retain";
         refused(retain, "n1", "reconfigure", "--learners", "n3");
         refused("protocol pbft is not available", "n1", "reconfigure", "--protocol", "pbft");
         refused("did you mean 'raft'?", "n1", "reconfigure", "--protocol", "rafft");

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -113,6 +114,30 @@ class ConfigCommandTest {
         assertThat(json(ExitCode.UNUSABLE, "unusable", "admin", "--json", "statsu")
                         .getString("reason"))
                 .contains("did you mean 'status'?");
+    }
+
+    @Test
+    void everyCommandAcceptsJson() {
+        assertThat(withoutJson(Main.commandLine())).containsExactlyInAnyOrder("help", "completion");
+    }
+
+    private static Stream<String> withoutJson(CommandLine command) {
+        if (command.getSubcommands().isEmpty() && command.getCommandSpec().findOption("--json") == null) {
+            return Stream.of(command.getCommandName());
+        }
+        return command.getSubcommands().values().stream().flatMap(ConfigCommandTest::withoutJson);
+    }
+
+    @Test
+    void newCertificatesAreListedAsJson() {
+        assertThat(quorate("certs", directory.toString(), "n1", "--cluster", "orders", "--json"))
+                .isZero();
+        List<Config> lines =
+                out.toString().lines().map(ConfigFactory::parseString).toList();
+        assertThat(lines).hasSize(2);
+        assertThat(lines.get(1).getConfigList("certificates"))
+                .extracting(made -> made.getString("name"))
+                .containsExactly("quorate://orders/node/n1");
     }
 
     /** Commands of other modules may throw such an exception. */

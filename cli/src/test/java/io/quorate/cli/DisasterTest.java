@@ -75,7 +75,8 @@ class DisasterTest {
             assertThat(ends(ExitCode.UNUSABLE, "admin", "--connect", old.address("n3"), "backup", file)
                             .err())
                     .contains("--force");
-            assertThat(ends(ExitCode.OK, "restore", file, "--inspect").out()).contains("is good: cluster orders");
+            assertThat(ends(ExitCode.OK, "restore", file, "--inspect").out())
+                    .contains("is good: cluster orders", backup.result().getString("time"));
 
             assertThat(ends(ExitCode.UNUSABLE, "restore", file, "--config", old.file("n1"))
                             .err())
@@ -116,7 +117,7 @@ class DisasterTest {
             assertThat(plan.getLong("last")).isGreaterThanOrEqualTo(plan.getLong("decided"));
             assertThat(ends(ExitCode.OK, "recover", "-c", nodes.file("n3"), "--yes")
                             .out())
-                    .contains("n3 is the only member of cluster orders now");
+                    .contains("n3 is the only member of cluster orders now", "reconfigure --voters n1,n2,n3\n");
             assertThat(ends(ExitCode.OK, "recover", "-c", nodes.file("n3"), "-c", nodes.file("n1"), "--yes")
                             .out())
                     .contains("nothing to recover");

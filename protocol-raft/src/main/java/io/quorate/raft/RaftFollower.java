@@ -140,7 +140,7 @@ final class RaftFollower extends RaftRole {
                 () -> "the decided log contradicts that of the leader: equal up to index " + (fresh.first() - 1)
                         + ", different at index " + fresh.first() + ", while " + server.decided()
                         + " entries are decided here; keep all directories, and compare the entries of both: "
-                        + "./quorate log entries DIR --from " + fresh.first());
+                        + "quorate log entries DIR --from " + fresh.first());
         server.log.truncate(fresh.first());
         server.log.append(fresh);
         server.reconfigured();

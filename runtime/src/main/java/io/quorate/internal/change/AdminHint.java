@@ -18,7 +18,7 @@ public final class AdminHint {
      * @return the whole command line
      */
     public static String at(String address, String command) {
-        return "./quorate admin --connect " + address + " " + command;
+        return "quorate admin --connect " + address + " " + command;
     }
 
     /**

@@ -1,15 +1,19 @@
 package io.quorate.internal.config;
 
 import com.typesafe.config.Config;
+import io.quorate.api.NodeId;
 import io.quorate.api.Problem;
 import io.quorate.internal.replica.InitialCluster;
 import io.quorate.spi.support.HostPort;
+import io.quorate.spi.tls.CertifiedName;
+import io.quorate.spi.tls.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** Finds settings that are valid, and useful for tests, but dangerous in production. */
@@ -82,19 +86,34 @@ final class ProductionRisks {
                     "only nodes on the same machine reach a loopback address such as 127.0.0.1; use addresses that all"
                             + " machines reach");
         }
-        checkCertificate(local == 0);
+        checkCertificate(CertifiedName.node(cluster.cluster(), NodeId.of(config.getString("node"))), local == 0);
     }
 
-    private void checkCertificate(boolean isRemote) {
+    private void checkCertificate(CertifiedName self, boolean isRemote) {
         String key = "transport-tcp.tls.directory";
         String directory = config.hasPath(key) ? config.getString(key) : "";
         if (!directory.isEmpty() && Files.notExists(Path.of(directory, "cert.pem"))) {
             add(key, "there is no cert.pem in this directory on this machine; a node does not start without it");
-        } else if (directory.isEmpty() && isRemote && config.hasPath(key)) {
+        } else if (!directory.isEmpty()) {
+            certificateProblem(Path.of(directory), self)
+                    .ifPresent(text -> add(key, "the node would not start: " + text));
+        } else if (isRemote && config.hasPath(key)) {
             add(
                     key,
                     "without TLS, every program that reaches the node can read and change all data; docs/tls.md"
                             + " explains how to make certificates");
+        }
+    }
+
+    private static Optional<String> certificateProblem(Path directory, CertifiedName self) {
+        try {
+            CertifiedName found = Credentials.read(directory).name();
+            return found.equals(self)
+                    ? Optional.empty()
+                    : Optional.of("the certificate is for " + found + ", but this node is " + self
+                            + "; make one with quorate certs");
+        } catch (IOException e) {
+            return Optional.of(e.getMessage());
         }
     }
 

@@ -205,7 +205,7 @@ final class StateComparison {
     private Optional<String> describe() {
         return differences(logs)
                 .map(text -> "the decided log of " + self + " contradicts that of " + text
-                        + "; keep all directories, and compare the entries of both: ./quorate log entries DIR --from "
+                        + "; keep all directories, and compare the entries of both: quorate log entries DIR --from "
                         + (firstEqual() + 1))
                 .or(
                         () -> differences(states)

@@ -66,7 +66,7 @@ class NodeDiagnosticsTest {
 
     @Test
     void anOutdatedListOfMembersIsCalledOutdated() {
-        String other = "ask another node: ./quorate admin --connect n2:7400 members";
+        String other = "ask another node: quorate admin --connect n2:7400 members";
         assertThat(look("n1:7400", status("n2", Health.State.REMOVED)).notes())
                 .singleElement()
                 .asString()
@@ -86,7 +86,7 @@ class NodeDiagnosticsTest {
         assertThat(look("here:1").notes())
                 .hasSize(2)
                 .anyMatch(note -> note.contains("n1 says that it listens at here:1, but the others dial it at n1:7400"))
-                .anyMatch(note -> note.endsWith("./quorate admin --connect n2:7400 update-address n1 here:1"))
-                .anyMatch(note -> note.endsWith("./quorate admin --connect here:1 update-address n2 moved:1"));
+                .anyMatch(note -> note.endsWith("quorate admin --connect n2:7400 update-address n1 here:1"))
+                .anyMatch(note -> note.endsWith("quorate admin --connect here:1 update-address n2 moved:1"));
     }
 }

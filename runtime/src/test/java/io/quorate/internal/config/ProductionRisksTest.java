@@ -7,9 +7,12 @@ import com.typesafe.config.ConfigFactory;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.internal.replica.InitialCluster;
+import io.quorate.spi.tls.CertificateAuthority;
+import io.quorate.spi.tls.CertifiedName;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ProductionRisksTest {
     private static final String SOUND = """
+            node = n1
             storage = file
             storage-file.directory = /var/lib/orders
             admin.insecure = false
@@ -49,7 +53,22 @@ class ProductionRisksTest {
 
     @BeforeEach
     void addCertificate() throws IOException {
-        Files.createFile(certificates.resolve("cert.pem"));
+        certify("orders", Duration.ofDays(3));
+    }
+
+    /** Writes a certificate for n1 that began two days ago. */
+    private void certify(String cluster, Duration life) throws IOException {
+        Instant begin = Instant.now().minus(Duration.ofDays(2));
+        CertificateAuthority.create(begin)
+                .issue(CertifiedName.node(cluster, NodeId.of("n1")), begin, begin.plus(life))
+                .write(certificates);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"other, P3D, is for quorate://other/node/n1", "orders, P1D, has expired"})
+    void anUnusableCertificateIsNamed(String cluster, Duration life, String risk) throws IOException {
+        certify(cluster, life);
+        assertThat(risks("", 2, "a:1", "b:1", "c:1")).singleElement().asString().contains(risk);
     }
 
     @ParameterizedTest

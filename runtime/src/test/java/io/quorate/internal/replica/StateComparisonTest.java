@@ -76,7 +76,7 @@ class StateComparisonTest {
                 .startsWith(
                         "the decided log of n1 contradicts that of n2 (equal up to index 120, different at index 140)")
                 .contains("keep all directories")
-                .endsWith("./quorate log entries DIR --from 121");
+                .endsWith("quorate log entries DIR --from 121");
     }
 
     /** A single defective node must not halt the others, but the others must halt a single defective node. */

@@ -9,9 +9,9 @@ import java.io.IOException;
 public final class DamagedLogException extends IOException {
     /** The advice that ends every message about damage. */
     static final String REMEDY = " A crash cannot cause this, so nothing was changed. Do not repair it by"
-            + " hand: './quorate log inspect DIR' shows the content. While the other members serve clients, replace this"
+            + " hand: 'quorate log inspect DIR' shows the content. While the other members serve clients, replace this"
             + " node: move this directory away, start the node again, and run on the machine of another member:"
-            + " ./quorate admin --connect HOST:PORT reconfigure --replace NODE";
+            + " quorate admin --connect HOST:PORT reconfigure --replace NODE";
 
     /**
      * Creates the exception.

@@ -82,7 +82,7 @@ public final class LogInspection {
         if (state.segments.isEmpty() && disk.list().contains(RealDisk.LOCK)) {
             throw new IOException(disk.path() + ": a replica has used this directory, but there is no segment of the"
                     + " log. If the node was a member, its log was deleted: restore the directory, or replace the node."
-                    + " For that, run on the machine of another member: ./quorate admin --connect HOST:PORT reconfigure"
+                    + " For that, run on the machine of another member: quorate admin --connect HOST:PORT reconfigure"
                     + " --replace NODE");
         }
     }

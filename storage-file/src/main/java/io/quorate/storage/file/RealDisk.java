@@ -142,8 +142,8 @@ public final class RealDisk implements Disk {
             ByteBuffer holder = ByteBuffer.allocate(32);
             lock.read(holder, 0);
             String process = new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII).trim();
-            throw new IOException(
-                    directory + " is in use by another process" + (process.isEmpty() ? "" : ", " + process));
+            throw new IOException(directory + " is in use by another process"
+                    + (process.isEmpty() ? "" : ", " + process) + "; stop that process first");
         }
         try {
             lock.truncate(0);

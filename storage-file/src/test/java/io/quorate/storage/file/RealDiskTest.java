@@ -67,7 +67,8 @@ final class RealDiskTest {
             try (FileLogStorage refused = storage()) {
                 assertThatThrownBy(refused::recover)
                         .isInstanceOf(IOException.class)
-                        .hasMessage(directory + " is in use by another process, " + holder.pid());
+                        .hasMessage(directory + " is in use by another process, " + holder.pid()
+                                + "; stop that process first");
             }
         } finally {
             holder.destroyForcibly().waitFor();

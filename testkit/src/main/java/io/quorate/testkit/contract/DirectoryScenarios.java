@@ -122,7 +122,7 @@ public abstract class DirectoryScenarios extends ClusterScenarios {
         assertThat(directories().haltReason(witness).orElseThrow())
                 .containsPattern("the decided log .*contradicts that of")
                 .containsPattern("different at index \\d+")
-                .contains("./quorate log entries DIR --from");
+                .contains("quorate log entries DIR --from");
         Image old = before.get(witness);
         Image now = directories().image(witness);
         assertThat(seed > 8 ? old.hasEntriesOf(now, Long.MAX_VALUE) : now.hasEntriesOf(old, decided))
