@@ -31,13 +31,15 @@ class BenchCommandTest {
         return new Answer(exitCode, err.toString());
     }
 
-    private static void isOneSentence(Answer answer, String why) {
+    private static void isOneSentence(List<String> args, String why) {
+        Answer answer = bench(args);
+        String command = args.get(0).equals("life") ? "bench life" : "bench";
         assertThat(answer.exitCode()).as("%s", answer).isEqualTo(2);
         assertThat(answer.err().lines()).hasSize(2);
         assertThat(answer.err())
                 .startsWith("quorate: ")
                 .contains(why)
-                .contains("quorate bench --help lists all options")
+                .contains("quorate " + command + " --help lists all options")
                 .doesNotContain("Exception", "hardcoded");
     }
 
@@ -66,7 +68,7 @@ class BenchCommandTest {
     void aMistakeIsOneSentence(String command, String why) throws IOException {
         List<String> args = new ArrayList<>(List.of(command.split(" ")));
         args.add("--directory=" + directory.resolve("data"));
-        isOneSentence(bench(args), why);
+        isOneSentence(args, why);
         assertThat(directory.resolve("data")).as("nothing has begun").doesNotExist();
     }
 
@@ -83,7 +85,7 @@ class BenchCommandTest {
                 "--out=" + directory.resolve("out"));
         try (Claim held = Claim.on(directory).orElseThrow()) {
             assertThat(held.directory()).isEqualTo(directory);
-            isOneSentence(bench(brief), "another run measures in " + directory);
+            isOneSentence(brief, "another run measures in " + directory);
             assertThat(directory.resolve("out")).doesNotExist();
         }
         try (Claim next = Claim.on(directory).orElseThrow()) {
