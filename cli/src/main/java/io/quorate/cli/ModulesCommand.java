@@ -1,17 +1,15 @@
 package io.quorate.cli;
 
-import io.quorate.internal.config.Plugins;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import java.util.Objects;
 import io.quorate.cli.Answer.Outcome;
+import io.quorate.internal.config.Plugins;
 import io.quorate.spi.plugin.Plugin;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.ServiceLoader;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -28,19 +26,30 @@ final class ModulesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Plugins found = Plugins.find(List.of(), Thread.currentThread().getContextClassLoader());
-List<Plugin> plugins = Stream.of(Plugin.Role.values()).flatMap(role -> found.of(role).stream()).toList();
+        List<Plugin> plugins = Stream.of(Plugin.Role.values())
+                .flatMap(role -> found.of(role).stream())
+                .toList();
         TextTable table = new TextTable("role", "name", "version", "settings", "from");
-        plugins.forEach(plugin -> table.row(plugin.role().key(), plugin.name(), version(plugin), settings(plugin), source(plugin)));
+        plugins.forEach(plugin ->
+                table.row(plugin.role().key(), plugin.name(), version(plugin), settings(plugin), source(plugin)));
         List<?> values = plugins.stream()
                 .map(plugin -> Map.of(
-                        "role", plugin.role().key(),
-                        "name", plugin.name(),
-"version", version(plugin),
-                        "settings", settings(plugin),
-                        "from", source(plugin)))
+                        "role",
+                        plugin.role().key(),
+                        "name",
+                        plugin.name(),
+                        "version",
+                        version(plugin),
+                        "settings",
+                        settings(plugin),
+                        "from",
+                        source(plugin)))
                 .toList();
-String text = table + found.unusable().stream().map(reason -> "cannot be used: " + reason + "\n").collect(Collectors.joining());
-return new AnswerPrinter(spec.commandLine(), json)
+        String text = table
+                + found.unusable().stream()
+                        .map(reason -> "cannot be used: " + reason + "\n")
+                        .collect(Collectors.joining());
+        return new AnswerPrinter(spec.commandLine(), json)
                 .print(new Answer(Outcome.DONE, false, text, Map.of("modules", values, "unusable", found.unusable())));
     }
 

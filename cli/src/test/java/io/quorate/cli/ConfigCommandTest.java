@@ -1,17 +1,17 @@
 package io.quorate.cli;
 
-import io.quorate.spi.plugin.Plugin;
-import java.net.URLClassLoader;
-import java.net.URL;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.api.ConfigurationException;
 import io.quorate.api.Problem;
+import io.quorate.spi.plugin.Plugin;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -180,7 +180,8 @@ class ConfigCommandTest {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.write(services.resolve(Plugin.class.getName()), List.of("no.Such", SecondTcpPlugin.class.getName()));
         ClassLoader usual = Thread.currentThread().getContextClassLoader();
-        try (URLClassLoader loader = new URLClassLoader(new URL[] {directory.toUri().toURL()}, usual)) {
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {directory.toUri().toURL()}, usual)) {
             Thread.currentThread().setContextClassLoader(loader);
             assertThat(quorate("modules")).isEqualTo(ExitCode.OK);
         } finally {

@@ -1,6 +1,5 @@
 package io.quorate.internal.config;
 
-import java.util.function.BiConsumer;
 import io.quorate.spi.plugin.Plugin;
 import io.quorate.spi.plugin.Plugin.Role;
 import io.quorate.spi.support.Nearest;
@@ -17,6 +16,7 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** The available plugins, by role and name. A plugin that cannot be loaded is left out, with the reason. */

@@ -228,7 +228,9 @@ public abstract class ProtocolContract extends ReconfigurationContract {
             cluster.propose(leader, "load");
             cluster.run(1);
         }
-        assertThat(cluster.permits(leader)).as("answers to a read, 200 ticks after its first messages were lost").hasSize(1);
+        assertThat(cluster.permits(leader))
+                .as("answers to a read, 200 ticks after its first messages were lost")
+                .hasSize(1);
     }
 
     /**

@@ -362,7 +362,9 @@ abstract class SafetyContract extends RoundContract {
                 dead.forEach(cluster::crash);
                 propose(cluster, "b");
                 cluster.run(LONG);
-                assertThat(cluster.decided(leader).contains("b")).as("%s decides b without %s, with %s", leader, dead, quorums).isEqualTo(alone);
+                assertThat(cluster.decided(leader).contains("b"))
+                        .as("%s decides b without %s, with %s", leader, dead, quorums)
+                        .isEqualTo(alone);
                 cluster.crash(leader);
                 dead.forEach(cluster::restart);
                 cluster.run(LONG);

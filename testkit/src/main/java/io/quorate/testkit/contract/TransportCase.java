@@ -256,7 +256,8 @@ abstract class TransportCase {
         long deadline = System.nanoTime() + patience().toNanos();
         for (long now = threadsAndFiles(); isAlone && now > most; now = threadsAndFiles()) {
             assertThat(System.nanoTime())
-                    .withFailMessage("not within %s: at most %d threads and open files; there are %d", patience(), most, now)
+                    .withFailMessage(
+                            "not within %s: at most %d threads and open files; there are %d", patience(), most, now)
                     .isLessThan(deadline);
             LockSupport.parkNanos(10_000_000);
         }
@@ -269,7 +270,9 @@ abstract class TransportCase {
         // The serial collector may leave garbage in place, except in each fourth collection.
         for (int i = 0; i < 4 && isAlone; i++) {
             ManagementFactory.getMemoryMXBean().gc();
-            least = Math.min(least, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+            least = Math.min(
+                    least,
+                    ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
         }
         return isAlone && garbage.refersTo(null) ? least : 0;
     }

@@ -1,10 +1,10 @@
 package io.quorate.testkit.mutant;
 
-import io.quorate.testkit.contract.ReconfigurationPolicyContract;
-import io.quorate.spi.ReconfigurationPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.spi.ReconfigurationPolicy;
+import io.quorate.testkit.contract.ReconfigurationPolicyContract;
 import io.quorate.testkit.mutant.sample.Making;
 import java.nio.file.Path;
 import java.util.function.LongUnaryOperator;

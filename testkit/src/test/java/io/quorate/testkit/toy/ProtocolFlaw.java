@@ -12,7 +12,11 @@ enum ProtocolFlaw {
     HIDES_ITS_ROLE(
             "theRoleSaysWhoTakesProposals", "aReturningNodeLeavesTheLeaderInPlace", "allNodesAgreeOnALostChange"),
     ACKNOWLEDGES_BEFORE_THE_DISK("nothingIsDecidedBeforeItIsDurable", "nobodyBeginsToLeadWithoutDisks"),
-    DECIDES_ALONE("aMinorityDecidesNothing", "aDecisionNeedsAQuorumOfDisks", "eachQuorumHasItsSize", "aQuorumCanBeOneNodeOrAll"),
+    DECIDES_ALONE(
+            "aMinorityDecidesNothing",
+            "aDecisionNeedsAQuorumOfDisks",
+            "eachQuorumHasItsSize",
+            "aQuorumCanBeOneNodeOrAll"),
     FORGETS_ITS_LOG("whatWasDecidedOutlivesARestartOfAll"),
     LEADS_FOR_EVER(
             "anotherTakesOver",
