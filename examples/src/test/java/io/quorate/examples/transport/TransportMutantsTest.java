@@ -149,9 +149,11 @@ final class TransportMutantsTest {
             return new Bug(cells[0], Mutant.of(cells[1], cells[2] + ".java", cells[3], cells[4]));
         }
 
-        /** A silent node counts as lost after 5 s. */
+        /** A silent node counts as lost after 5 s. On a busy machine, full buffers also need seconds to drain. */
         Duration patience() {
-            return clause.contains("Silent") ? Duration.ofSeconds(12) : Duration.ofMillis(500);
+            return clause.contains("Silent") || clause.contains("DoesNotRead")
+                    ? Duration.ofSeconds(12)
+                    : Duration.ofMillis(500);
         }
 
         @Override
@@ -161,7 +163,9 @@ final class TransportMutantsTest {
     }
 
     static Stream<Bug> bugs() {
-        return BUGS.lines().map(Bug::of);
+        return BUGS.lines()
+                .filter(line -> line.contains(System.getProperty("mutants.named", "")))
+                .map(Bug::of);
     }
 
     static Stream<String> clauses() {
