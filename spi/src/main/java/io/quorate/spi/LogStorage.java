@@ -6,7 +6,8 @@ import java.io.IOException;
  * Stores a replica's log: entries, and a few small cells. When {@link #write} has returned, its data survives any
  * crash. After a crash during {@link #write}, all of its data is there or none.
  *
- * <p>One thread at a time calls the methods, so implementations need no locks. Methods may block. An
+ * <p>One thread at a time calls the methods, so implementations need no locks. It is not always the same thread.
+ * Methods may block. An
  * {@link IOException} from any of them halts the replica. It never retries an operation on a file in an unknown state.
  */
 public interface LogStorage extends AutoCloseable {

@@ -18,7 +18,13 @@ public final class MvTables implements Tables {
      */
     public MvTables(Path directory) {
         String file = directory.resolve("log.mv").toString();
-        store = new MVStore.Builder().fileName(file).autoCommitDisabled().open();
+        // With a buffer size, MVStore would commit in the middle of a large write.
+        store = new MVStore.Builder()
+                .fileName(file)
+                .autoCommitDisabled()
+                .autoCommitBufferSize(0)
+                .open();
+        store.setRetentionTime(0); // Each commit is synced, so old space can be used again at once.
         cells = store.openMap("cells");
         entries = store.openMap("entries");
     }
@@ -58,6 +64,6 @@ public final class MvTables implements Tables {
 
     @Override
     public void close() {
-        store.close();
+        store.closeImmediately(); // close() would commit the first part of a failed write.
     }
 }

@@ -14,19 +14,23 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.CRC32C;
 
 /**
- * Keeps the log in an embedded database, and snapshots in files beside it. Adds a checksum to each entry, because many
- * databases do not check the content of their values.
+ * Keeps the log in an embedded database, and snapshots in files beside it. Adds a checksum to each entry and cell, because
+ * many databases do not check the content of their values.
  */
 public final class TableStorage implements LogStorage {
     /** The name of the cell with the beginning of the log and its last index. So a missing entry is found. */
     private static final String RANGE = "RANGE";
+    /** The open directories of this process. Some databases refuse only other processes. */
+    private static final Map<Path, TableStorage> USERS = new ConcurrentHashMap<>();
 
     private final Path directory;
     private final Tables.Opening opening;
@@ -59,9 +63,13 @@ public final class TableStorage implements LogStorage {
     }
 
     private Tables openTables() throws IOException {
+        if (USERS.putIfAbsent(directory.toRealPath(), this) != null) {
+            throw new IOException(directory + " is in use in this process; give each node its own directory");
+        }
         try {
             return opening.open(directory);
         } catch (Exception e) {
+            close();
             throw new IOException(
                     "the database in " + directory + " cannot be opened; perhaps another process uses it: " + e, e);
         }
@@ -72,12 +80,12 @@ public final class TableStorage implements LogStorage {
         for (Cell cell : Cell.values()) {
             byte[] content = open.cell(cell.name());
             if (content != null) {
-                cells.put(cell, content);
+                cells.put(cell, verified("cell " + cell, content));
             }
         }
         byte[] range = open.cell(RANGE);
         if (range != null) {
-            ByteBuffer numbers = ByteBuffer.wrap(range);
+            ByteBuffer numbers = ByteBuffer.wrap(verified("cell " + RANGE, range));
             base = new Mark(numbers.getLong(), numbers.getLong());
             last = numbers.getLong();
         }
@@ -131,23 +139,35 @@ public final class TableStorage implements LogStorage {
         }
         EntryBlock added = EntryBlock.joined(write.blocks());
         for (int i = 0; i < added.count(); i++) {
-            ByteBuffer entry = added.slice(i, i + 1).bytes();
-            ByteBuffer content = ByteBuffer.allocate(entry.remaining() + Integer.BYTES);
-            open.putEntry(++last, content.putInt(checksum(entry)).put(entry).array());
+            open.putEntry(++last, withChecksum(added.slice(i, i + 1).bytes()));
         }
         for (Map.Entry<Cell, byte[]> cell : write.cells().entrySet()) {
-            open.putCell(cell.getKey().name(), cell.getValue().clone());
+            open.putCell(cell.getKey().name(), withChecksum(ByteBuffer.wrap(cell.getValue())));
         }
-        open.putCell(RANGE, range());
+        open.putCell(RANGE, withChecksum(range()));
         open.commit();
         if (removed > 0 && open.entry(removed) != null) {
             throw new IOException("removeEntries has left entry " + removed + " in " + directory);
         }
     }
 
-    private byte[] range() {
+    private ByteBuffer range() {
         ByteBuffer numbers = ByteBuffer.allocate(3 * Long.BYTES);
-        return numbers.putLong(base.index()).putLong(base.round()).putLong(last).array();
+        return numbers.putLong(base.index()).putLong(base.round()).putLong(last).flip();
+    }
+
+    private static byte[] withChecksum(ByteBuffer bytes) {
+        ByteBuffer stored = ByteBuffer.allocate(Integer.BYTES + bytes.remaining());
+        return stored.putInt(checksum(bytes)).put(bytes).array();
+    }
+
+    /** Returns stored bytes without their checksum. */
+    private byte[] verified(String name, byte[] stored) throws IOException {
+        ByteBuffer content = ByteBuffer.wrap(stored);
+        if (stored.length < Integer.BYTES || content.getInt() != checksum(content)) {
+            throw new IOException(name + " in " + directory + " is damaged; replace this node by a new member");
+        }
+        return Arrays.copyOfRange(stored, Integer.BYTES, stored.length);
     }
 
     private static int checksum(ByteBuffer bytes) {
@@ -162,12 +182,7 @@ public final class TableStorage implements LogStorage {
             throw new IOException("entry " + index + " is not in " + directory + ", which has the entries "
                     + (base.index() + 1) + " to " + last);
         }
-        ByteBuffer content = ByteBuffer.wrap(found);
-        if (content.getInt() != checksum(content)) {
-            throw new IOException(
-                    "entry " + index + " in " + directory + " is damaged; replace this node by a new member");
-        }
-        return EntryBlock.parse(content);
+        return EntryBlock.parse(ByteBuffer.wrap(verified("entry " + index, found)));
     }
 
     @Override
@@ -192,11 +207,14 @@ public final class TableStorage implements LogStorage {
 
     @Override
     public void close() throws IOException {
-        snapshots.close();
         Optional<Tables> open = tables;
         tables = Optional.empty();
-        if (open.isPresent()) {
-            open.get().close();
+        try (snapshots) {
+            if (open.isPresent()) {
+                open.get().close();
+            }
+        } finally {
+            USERS.values().remove(this);
         }
     }
 }

@@ -71,12 +71,14 @@ public interface Tables extends AutoCloseable {
 
     /**
      * Makes all changes since the last call durable, in their order. After a crash, all of them are there or none. Reads need
-     * not see a change before this call, so a database may collect the changes in a batch and write it here.
+     * not see a change before this call, so a database may collect the changes in a batch and write it here. The
+     * database must never commit by itself, even if the changes are large.
      *
      * @throws Exception if durability is not certain
      */
     void commit() throws Exception;
 
+    /** Closes the database, and discards all changes since the last {@link #commit}. */
     @Override
     void close() throws IOException;
 }

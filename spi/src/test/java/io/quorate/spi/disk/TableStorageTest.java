@@ -90,4 +90,12 @@ class TableStorageTest {
                     .hasMessageContaining("removeEntries has left entry 2");
         }
     }
+
+    @Test
+    void aSecondStorageOfThisProcessIsRefused() throws IOException {
+        TableStorage first = opened();
+        assertThatThrownBy(this::opened).hasMessageContaining("is in use in this process");
+        first.close();
+        opened().close();
+    }
 }

@@ -14,20 +14,34 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 
 /**
- * Writes to a storage until its process is killed. Write number n replaces the last entry, adds many others, and sets two
+ * Writes to a storage until its process is killed. Write number n replaces the last entry, adds others, and sets two
  * cells to n. So the content shows if a write is complete.
  */
 final class KilledWriter implements AutoCloseable {
     private static final int CELL_BYTES = 1_000;
-    /** The growth of the log by each write. Many entries take time, so the process is often killed between them. */
-    private static final int GROWTH = 2_000;
+
+    /** The entries by which each write extends the log. */
+    enum Shape {
+        /** The process is often killed between two syncs. */
+        SMALL(1, Long.BYTES),
+        /** The process is often killed between two entries. */
+        MANY(2_000, Long.BYTES),
+        /** More than a database usually buffers. */
+        LARGE(6_000, 4 << 10);
+
+        private final int growth;
+        private final int entryBytes;
+
+        Shape(int growth, int entryBytes) {
+            this.growth = growth;
+            this.entryBytes = entryBytes;
+        }
+    }
 
     private final Process process;
     private final BufferedReader lines;
@@ -35,8 +49,9 @@ final class KilledWriter implements AutoCloseable {
     private long last;
 
     /** Starts the process. It writes so many times, and then waits. */
-    KilledWriter(StorageCase test, Path directory, int writes) throws IOException {
-        process = StorageProcess.start(KilledWriter.class, test, directory, writes);
+    KilledWriter(StorageCase test, Shape shape, int writes) throws IOException {
+        process = StorageProcess.start(
+                KilledWriter.class, test, test.root.resolve(shape.name()), writes, "-Dshape=" + shape);
         lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
     }
 
@@ -56,16 +71,22 @@ final class KilledWriter implements AutoCloseable {
         return last;
     }
 
-    /** Lets every further write to a file fail, as on a full disk. Returns false if this system cannot do that. */
-    boolean fillDisk() throws InterruptedException {
+    /** Lets writes beyond an offset of a file fail, as on a full disk. Returns false if this system cannot do that. */
+    boolean fillDisk(long offset) throws InterruptedException {
         try {
-            return new ProcessBuilder("prlimit", "--pid", Long.toString(process.pid()), "--fsize=0")
+            return new ProcessBuilder("prlimit", "--pid", Long.toString(process.pid()), "--fsize=" + offset)
                             .start()
                             .waitFor()
                     == 0;
         } catch (IOException e) {
             return false; // There is no such program.
         }
+    }
+
+    /** Lets the waiting process write once more. */
+    void writeAgain() throws IOException {
+        process.getOutputStream().write(1);
+        process.getOutputStream().flush();
     }
 
     /** Kills the process. */
@@ -83,28 +104,31 @@ final class KilledWriter implements AutoCloseable {
     public static void main(String[] args) throws Exception {
         LogStorage storage = StorageProcess.storage(args);
         try {
-            long first = check(storage) + 1;
-            for (long number = first; number < first + Integer.parseInt(args[2]); number++) {
-                write(storage, number);
+            Shape shape = Shape.valueOf(System.getProperty("shape"));
+            long first = check(storage, shape) + 1;
+            for (long number = first; number < first + Integer.parseInt(args[2]) || System.in.read() >= 0; number++) {
+                write(storage, shape, number);
                 System.out.println("written " + number);
             }
-            new CountDownLatch(1).await();
+            Runtime.getRuntime().halt(0);
         } catch (IOException e) {
             System.out.println(e);
             Runtime.getRuntime().halt(1);
         }
     }
 
-    private static void write(LogStorage storage, long number) throws IOException {
+    private static void write(LogStorage storage, Shape shape, long number) throws IOException {
         byte[] content = content(number);
         EntryBlock.Builder entries = new EntryBlock.Builder();
-        for (int i = 0; i <= GROWTH; i++) {
+        for (int i = 0; i <= shape.growth; i++) {
             entries.add(
                     EntryKind.COMMAND,
                     Optional.empty(),
-                    ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+                    ByteBuffer.wrap(LargeData.noise(i, shape.entryBytes))
+                            .putLong(number)
+                            .array());
         }
-        long from = GROWTH * (number - 1) + 1;
+        long from = shape.growth * (number - 1) + 1;
         storage.write(new LogWrite(
                 number == 1 ? 0 : from,
                 Mark.NONE,
@@ -118,19 +142,22 @@ final class KilledWriter implements AutoCloseable {
     }
 
     /** Recovers a storage. Returns the number of the last write, or 0. Fails if a part of it is missing. */
-    static long check(LogStorage storage) throws IOException {
+    static long check(LogStorage storage, Shape shape) throws IOException {
         Recovery found = storage.recover();
         long last = number(found, Cell.PROTOCOL);
-        assertThat(number(found, Cell.EPOCH)).as("the number in the other cell").isEqualTo(last);
+        assertThat(number(found, Cell.EPOCH))
+                .as("each write sets two cells to its number, atomically: EPOCH, compared with PROTOCOL")
+                .isEqualTo(last);
         assertThat(found.log().last())
-                .as("the last entry after write %d", last)
-                .isEqualTo(last == 0 ? 0 : GROWTH * last + 1);
-        for (long index = Math.max(1, GROWTH * (last - 1)); index <= found.log().last(); ) {
+                .as("a write is atomic, and the cells are of write %d: the index of the last entry", last)
+                .isEqualTo(last == 0 ? 0 : shape.growth * last + 1);
+        for (long index = Math.max(1, shape.growth * (last - 1));
+                index <= found.log().last(); ) {
             EntryBlock block = storage.read(index, found.log().last(), 1 << 20);
             for (int i = 0; i < block.count(); i++, index++) {
                 assertThat(block.payload(i).getLong())
-                        .as("the write of entry %d", index)
-                        .isEqualTo(Math.min(last, (index - 1) / GROWTH + 1));
+                        .as("a write is atomic, and the cells are of write %d: the write of entry %d", last, index)
+                        .isEqualTo(Math.min(last, (index - 1) / shape.growth + 1));
             }
         }
         return last;

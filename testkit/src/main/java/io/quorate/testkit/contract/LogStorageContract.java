@@ -1,7 +1,6 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.EntryKind;
 import io.quorate.spi.EntryBlock;
@@ -9,8 +8,8 @@ import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
+import io.quorate.spi.support.Invariant;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -111,7 +110,7 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
         Arrays.fill(large, (byte) 7);
         large[large.length - 1] = 8;
         EntryBlock.Builder many = new EntryBlock.Builder();
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < 70_000; i++) {
             many.add(EntryKind.COMMAND, Optional.empty(), bytes("entry " + i));
         }
         useAndReopen(storage -> {
@@ -128,7 +127,9 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
     @Test
     public void aCellHoldsWhatWasLastWrittenToItAndOthersAreLeftAlone() throws Exception {
         useAndReopen(storage -> {
-            storage.write(LogWrite.of(Cell.IDENTITY, bytes("me")));
+            for (Cell cell : Cell.values()) {
+                storage.write(LogWrite.of(cell, bytes(cell.name())));
+            }
             storage.write(LogWrite.of(Cell.PROTOCOL, bytes("first vote, a long one")));
             storage.write(LogWrite.of(Cell.EPOCH, new byte[0]));
             storage.write(LogWrite.of(Cell.PROTOCOL, bytes("second")));
@@ -164,6 +165,8 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
             written.readAll(storage);
             storage.write(replace(4, 4, 3, "d"));
             written.readAll(storage);
+            storage.write(replace(4, 4, 4, "the same range again"));
+            written.readAll(storage);
         });
     }
 
@@ -178,7 +181,7 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
             storage.write(append(1, 1, "a", "b"));
             storage.write(append(3, 1, "c", "d"));
             storage.write(truncate(2));
-            assertThatThrownBy(() -> storage.read(1, 2, 100)).isInstanceOf(IOException.class);
+            mustFail("a read of the truncated entry 2", () -> storage.read(1, 2, 100));
         });
         useAndReopen(storage -> storage.write(append(2, 2, "B")));
     }
@@ -230,11 +233,36 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
             storage.write(append(2, 1, "b"));
             storage.write(append(3, 1, "c"));
         }
-        assertThat(damaged(bytes(payload))).as("files with the payload").isPositive();
+        recoverDamaged(payload);
+    }
+
+    /**
+     * A cell with one wrong byte is never returned, because a replica could then vote twice.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aDamagedCellIsNeverReturned() throws Exception {
+        String vote = "the disk will change one byte of this vote";
+        try (LogStorage storage = opened()) {
+            storage.write(LogWrite.of(Cell.PROTOCOL, bytes(vote)));
+            storage.write(append(1, 1, "a"));
+            storage.write(append(2, 1, "b"));
+        }
+        recoverDamaged(vote);
+    }
+
+    private void recoverDamaged(String text) throws Exception {
+        assertThat(damaged(bytes(text))).as("files with the text").isPositive();
         try (LogStorage storage = written.check(storage())) {
             storage.recover();
         } catch (IOException e) {
             assertThat(e).as("the damage").hasMessageNotContaining("in use");
+        } catch (Invariant.Violation e) {
+            throw new AssertionError(
+                    "one byte of the first of three writes was changed on the disk. Expected an IOException, but "
+                            + e.getMessage() + ". Use checksums, and do not let the database drop damaged data",
+                    e);
         }
     }
 
@@ -268,9 +296,11 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
             storage.write(replace(5, 5, 3, "EEEEE", "ffffff"));
             for (int from = 1; from <= 6; from++) {
                 for (int to = from; to <= 6; to++) {
-                    for (int budget : new int[] {1, 40, 80, 120, 1000}) {
+                    for (int budget : new int[] {1, 40, 80, 120, 1000, Integer.MAX_VALUE}) {
                         EntryBlock block = storage.read(from, to, budget);
-                        assertThat(block.count()).isBetween(1, to - from + 1);
+                        assertThat(block.count())
+                                .as("entries of read(%d, %d, %d)", from, to, budget)
+                                .isBetween(1, to - from + 1);
                         assertThat(block.count() == 1 || block.size() <= budget)
                                 .as("%d bytes for a budget of %d", block.size(), budget)
                                 .isTrue();
@@ -290,23 +320,24 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
         try (LogStorage storage = opened()) {
             storage.write(append(1, 1, "x".repeat(10_000), "y"));
             EntryBlock block = storage.read(1, 2, 10);
-            assertThat(block.count()).isEqualTo(1);
+            assertThat(block.count()).as("entries of read(1, 2, 10)").isEqualTo(1);
         }
     }
 
     /**
-     * The log of an old cluster has indexes that do not fit into 32 bits.
+     * The log of an old cluster has indexes and rounds that do not fit into 32 bits.
      *
      * @throws Exception fails the test
      */
     @Test
     public void largeIndexesAreIndexesLikeAnyOther() throws Exception {
         long base = (1L << 33) - 2;
+        long round = 1L << 60;
         useAndReopen(storage -> {
-            storage.write(beginAfter(base, 1));
-            storage.write(append(base + 1, 1, "a", "b", "c", "d"));
+            storage.write(beginAfter(base, round));
+            storage.write(append(base + 1, round, "a", "b", "c", "d"));
             written.readAll(storage);
-            storage.write(replace(base + 3, base + 3, 2, "C"));
+            storage.write(replace(base + 3, base + 3, round + 1, "C"));
         });
     }
 
@@ -333,49 +364,6 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
     }
 
     /**
-     * Reads leave no files open. Otherwise, a replica fails after some days.
-     *
-     * @throws Exception fails the test
-     */
-    @Test
-    public void readsLeaveNoFilesOpen() throws Exception {
-        int reads = 300;
-        try (LogStorage storage = opened()) {
-            storage.write(append(1, 1, "a", "b"));
-            storage.read(1, 2, 100);
-            long before = openFiles();
-            for (int i = 0; i < reads; i++) {
-                storage.read(1, 2, 100);
-            }
-            assertThat(openFiles() - before)
-                    .as("files that stay open after %d reads", reads)
-                    .isLessThan(reads / 2);
-        }
-    }
-
-    /** Returns the number of open files in the directory of the test, or 0 where the system does not tell it. */
-    private long openFiles() throws IOException {
-        Path all = Path.of("/proc/self/fd");
-        long count = 0;
-        if (Files.isDirectory(all)) {
-            try (DirectoryStream<Path> files = Files.newDirectoryStream(all)) {
-                for (Path file : files) {
-                    count += isOurs(file) ? 1 : 0;
-                }
-            }
-        }
-        return count;
-    }
-
-    private boolean isOurs(Path file) {
-        try {
-            return Files.readSymbolicLink(file).startsWith(root.toRealPath());
-        } catch (IOException e) {
-            return false; // Another test has just closed it.
-        }
-    }
-
-    /**
      * A read outside the log fails. It never returns fewer entries instead.
      *
      * @throws Exception fails the test
@@ -387,9 +375,9 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
             try (LogStorage storage = open(directory)) {
                 storage.recover();
                 storage.write(append(1, 1, "a", "b", "c"));
-                assertThatThrownBy(() -> storage.read(range[0], range[1], 100))
-                        .as("entries %d to %d of 3", range[0], range[1])
-                        .isInstanceOf(IOException.class);
+                mustFail(
+                        "a read of entries " + range[0] + " to " + range[1] + " of 3",
+                        () -> storage.read(range[0], range[1], 100));
             }
         }
     }
@@ -421,7 +409,9 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
         try (LogStorage storage = opened();
                 LogStorage other = open(root.resolve("n2"))) {
             storage.write(append(1, 1, "mine"));
-            assertThat(other.recover().log().isEmpty()).isTrue();
+            assertThat(other.recover().log().isEmpty())
+                    .as("a new directory has an empty log")
+                    .isTrue();
             other.write(append(1, 7, "not mine", "nor this"));
             other.write(LogWrite.of(Cell.IDENTITY, bytes("another")));
         }
@@ -438,7 +428,7 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
         useAndReopen(storage -> {
             for (int i = 1; i <= 3; i++) {
                 try (LogStorage second = storage()) {
-                    assertThatThrownBy(second::recover).isInstanceOf(IOException.class);
+                    mustFail("recover of a second storage on this directory, in the same process,", second::recover);
                 }
                 storage.write(append(i, 1, "still mine"));
             }
@@ -457,8 +447,8 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
         written.check(storage).write(append(1, 1, "a"));
         storage.close();
         storage.close();
-        assertThatThrownBy(() -> storage.write(append(2, 1, "b"))).isInstanceOf(Exception.class);
-        assertThatThrownBy(() -> storage.read(1, 1, 100)).isInstanceOf(Exception.class);
+        mustFail("a write after close", Exception.class, () -> storage.write(append(2, 1, "b")));
+        mustFail("a read after close", Exception.class, () -> storage.read(1, 1, 100));
         opened().close();
     }
 
@@ -471,6 +461,40 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
     public void aStorageThatWasNeverRecoveredCanBeClosed() throws Exception {
         try (LogStorage unused = storage()) {
             assertThat(unused).isNotNull();
+        }
+        opened().close();
+    }
+
+    /**
+     * The name of a directory may contain characters that have a meaning in a URL.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aDirectoryMayHaveAnyName() throws Exception {
+        Path directory = root.resolve("my data #1 %41");
+        try (LogStorage storage = written.check(open(directory))) {
+            storage.recover();
+            storage.write(append(1, 1, "a"));
+        }
+        Files.move(directory, root.resolve("n1"));
+        opened().close();
+    }
+
+    /**
+     * One thread at a time calls the storage, but not always the same one. Bind no transaction or lock to a thread.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void eachCallMayComeFromAnotherThread() throws Exception {
+        try (LogStorage storage = elsewhere(this::opened)) {
+            storage.write(append(1, 1, "a"));
+            elsewhere(() -> storage.read(1, 1, 100));
+            elsewhere(() -> {
+                storage.write(append(2, 1, "b"));
+                return null;
+            });
         }
         opened().close();
     }

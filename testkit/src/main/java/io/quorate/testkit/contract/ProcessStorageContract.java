@@ -1,28 +1,23 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.spi.LogStorage;
-import io.quorate.spi.LogWrite;
-import io.quorate.spi.Mark;
-import java.io.IOException;
+import io.quorate.testkit.contract.KilledWriter.Shape;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
-/** The part of {@link LogStorageContract} about processes that end, disks that fail, and resources that run out. */
-abstract class ProcessStorageContract extends StorageCase {
-    private static final int READS = 200_000;
-    private static final int WRITES = 50;
-
-    private void checkWrites(long acknowledged) throws Exception {
-        try (LogStorage storage = storage()) {
-            assertThat(KilledWriter.check(storage)).as("the last write").isGreaterThanOrEqualTo(acknowledged);
+/** The part of {@link LogStorageContract} about processes that end and disks that fail. */
+abstract class ProcessStorageContract extends ResourceStorageContract {
+    private void checkWrites(Shape shape, long acknowledged) throws Exception {
+        try (LogStorage storage = open(root.resolve(shape.name()))) {
+            assertThat(KilledWriter.check(storage, shape))
+                    .as("the last recovered write; %d were acknowledged, so they must be on the disk", acknowledged)
+                    .isGreaterThanOrEqualTo(acknowledged);
         }
     }
 
@@ -32,15 +27,22 @@ abstract class ProcessStorageContract extends StorageCase {
      * @throws Exception fails the test
      */
     @Test
+    @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts six processes.
     public void aKilledProcessLeavesOnlyWholeWrites() throws Exception {
-        for (int millis = 1; millis < 20; millis = 2 * millis + 1) {
-            long acknowledged;
-            try (KilledWriter writer = new KilledWriter(this, root.resolve("n1"), Integer.MAX_VALUE)) {
-                acknowledged = writer.await(5);
-                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
-            }
-            checkWrites(acknowledged);
+        for (int millis : new int[] {1, 3, 7, 15}) {
+            killAfter(millis, Shape.SMALL);
         }
+        killAfter(3, Shape.MANY);
+        killAfter(15, Shape.MANY);
+    }
+
+    private void killAfter(int millis, Shape shape) throws Exception {
+        long acknowledged;
+        try (KilledWriter writer = new KilledWriter(this, shape, Integer.MAX_VALUE)) {
+            acknowledged = writer.await(2);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
+        checkWrites(shape, acknowledged);
     }
 
     /**
@@ -52,17 +54,17 @@ abstract class ProcessStorageContract extends StorageCase {
     @Test
     public void aWriteSurvivesAFailureOfThePower() throws Exception {
         assumeTrue(PowerFailure.isPossible(root), "this system does not tell which bytes are on the disk");
-        Path directory = root.resolve("n1");
-        try (KilledWriter writer = new KilledWriter(this, directory, 2)) {
+        Path directory = root.resolve(Shape.MANY.name());
+        try (KilledWriter writer = new KilledWriter(this, Shape.MANY, 2)) {
             writer.await(2);
         }
         PowerFailure failure = new PowerFailure(directory, root.resolve("synced"));
         long acknowledged;
-        try (KilledWriter writer = new KilledWriter(this, directory, 3)) {
+        try (KilledWriter writer = new KilledWriter(this, Shape.MANY, 3)) {
             acknowledged = writer.await(3);
         }
         failure.strike();
-        checkWrites(acknowledged);
+        checkWrites(Shape.MANY, acknowledged);
     }
 
     /**
@@ -73,13 +75,19 @@ abstract class ProcessStorageContract extends StorageCase {
      */
     @Test
     public void aWriteFailsIfTheDiskIsFull() throws Exception {
+        fillDisk(Shape.SMALL);
+        fillDisk(Shape.MANY);
+    }
+
+    private void fillDisk(Shape shape) throws Exception {
         long acknowledged;
-        try (KilledWriter writer = new KilledWriter(this, root.resolve("n1"), Integer.MAX_VALUE)) {
+        try (KilledWriter writer = new KilledWriter(this, shape, 2)) {
             writer.await(2);
-            assumeTrue(writer.fillDisk(), "this system has no program prlimit");
-            acknowledged = writer.await(10);
+            assumeTrue(writer.fillDisk(0), "this system has no program prlimit");
+            writer.writeAgain();
+            acknowledged = writer.await(1);
         }
-        checkWrites(acknowledged);
+        checkWrites(shape, acknowledged);
     }
 
     /**
@@ -89,52 +97,39 @@ abstract class ProcessStorageContract extends StorageCase {
      */
     @Test
     public void aDirectoryThatAnotherProcessUsesIsRefused() throws Exception {
-        try (KilledWriter writer = new KilledWriter(this, root.resolve("n1"), 1);
-                LogStorage second = storage()) {
+        try (KilledWriter writer = new KilledWriter(this, Shape.MANY, 1);
+                LogStorage second = open(root.resolve(Shape.MANY.name()))) {
             writer.await(1);
-            assertThatThrownBy(second::recover).isInstanceOf(IOException.class);
+            mustFail("recover of a directory that another process uses", second::recover);
         }
     }
 
     /**
-     * Reads keep no memory, also not outside of the heap. Otherwise, a replica fails after some days. Close all objects of
-     * the database that a read creates.
+     * A vote, a truncation, a beginning and a snapshot need a sync, as new entries do. The power fails after each.
      *
      * @throws Exception fails the test
      */
     @Test
-    public void readsKeepNoMemory() throws Exception {
-        assertThat(RepeatedReader.growth(this, root.resolve("n1"), READS))
-                .as("bytes that %d reads keep", READS)
-                .isLessThan(READS * 50L);
+    public void everyKindOfChangeIsSynced() throws Exception {
+        assumeTrue(PowerFailure.isPossible(root), "this system does not tell which bytes are on the disk");
+        LastChange.checkAll(this);
     }
 
     /**
-     * A write does not repeat earlier writes. If the log keeps its length, then a later write costs the disk as much as an
-     * early one.
+     * The disk is full near the end of the second write of 24 MiB. No part of that write remains. Some databases commit
+     * by themselves when their buffer is full; switch that off.
      *
      * @throws Exception fails the test
      */
     @Test
-    public void aWriteCostsTheSameAfterManyOthers() throws Exception {
-        try (LogStorage storage = opened()) {
-            long first = bytesOfWrites(storage, 1);
-            bytesOfWrites(storage, 1 + WRITES);
-            bytesOfWrites(storage, 1 + 2 * WRITES);
-            bytesOfWrites(storage, 1 + 3 * WRITES);
-            assertThat(bytesOfWrites(storage, 1 + 4 * WRITES))
-                    .as("bytes of %d writes after %d others; the first ones took %d", WRITES, 4 * WRITES, first)
-                    .isLessThanOrEqualTo(4 * first);
+    public void aLargeWriteIsAtomic() throws Exception {
+        long acknowledged;
+        try (KilledWriter writer = new KilledWriter(this, Shape.LARGE, 1)) {
+            writer.await(1);
+            assumeTrue(writer.fillDisk(46 << 20), "this system has no program prlimit");
+            writer.writeAgain();
+            acknowledged = writer.await(1);
         }
-    }
-
-    /** Appends entries, and removes the previous one each time. Returns the number of bytes that this thread has written. */
-    private static long bytesOfWrites(LogStorage storage, long from) throws IOException {
-        long before = ThreadCounter.WCHAR.get();
-        for (long index = from; index < from + WRITES; index++) {
-            Mark base = index == 1 ? Mark.NONE : new Mark(index - 1, 1);
-            storage.write(new LogWrite(0, base, index, List.of(command(1, new byte[1000])), Map.of()));
-        }
-        return ThreadCounter.WCHAR.get() - before;
+        checkWrites(Shape.LARGE, acknowledged);
     }
 }

@@ -1,10 +1,8 @@
 package io.quorate.testkit.contract;
 
-import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.spi.LogStorage;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -15,17 +13,10 @@ final class RepeatedReader {
     private RepeatedReader() {}
 
     /** Returns the number of bytes that the process has kept after so many reads, or 0 where the system does not tell it. */
-    static long growth(StorageCase test, Path directory, int reads) throws IOException {
-        Process process = StorageProcess.start(
+    static long growth(StorageCase test, Path directory, int reads) throws Exception {
+        String output = StorageProcess.run(
                 RepeatedReader.class, test, directory, reads, "-Xms32m", "-Xmx32m", "-XX:+AlwaysPreTouch");
-        try {
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            assertThat(output).as("the output of the process that reads").contains("growth ");
-            return Long.parseLong(
-                    output.substring(output.indexOf("growth ") + 7).strip());
-        } finally {
-            process.destroyForcibly().onExit().join();
-        }
+        return Long.parseLong(output.substring(output.indexOf("growth ") + 7).strip());
     }
 
     /**

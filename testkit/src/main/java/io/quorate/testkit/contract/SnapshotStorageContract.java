@@ -1,7 +1,6 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
@@ -53,7 +52,7 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
     private static void take(LogStorage storage, Mark mark, byte[] content) throws IOException {
         Draft draft = storage.snapshots().begin(mark);
         draft.write(ByteBuffer.wrap(content));
-        assertThat(draft.publish()).contains(name(mark, content));
+        assertThat(draft.publish()).as("the result of publish").contains(name(mark, content));
     }
 
     private static byte[] read(SnapshotStore store, Mark mark, int piece) throws IOException {
@@ -62,7 +61,9 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
         while (count >= 0) {
             ByteBuffer part = all.slice(all.position(), piece);
             count = store.read(mark, all.position(), part);
-            assertThat(part.position()).isEqualTo(Math.max(0, count));
+            assertThat(part.position())
+                    .as("the position of the buffer after a read")
+                    .isEqualTo(Math.max(0, count));
             all.position(all.position() + Math.max(0, count));
         }
         byte[] content = new byte[all.flip().remaining()];
@@ -84,7 +85,7 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
             written.readAll(storage);
             storage.write(beginAfter(4, 2));
             written.readAll(storage);
-            assertThatThrownBy(() -> storage.read(4, 5, 100)).isInstanceOf(IOException.class);
+            mustFail("a read of entry 4 in a log that begins after 4", () -> storage.read(4, 5, 100));
             storage.write(append(6, 3, "f"));
         });
     }
@@ -150,20 +151,28 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
             Draft draft = storage.snapshots().fetch(name(TWENTY, fetched));
             draft.write(ByteBuffer.wrap(fetched, 0, 700));
             draft.write(ByteBuffer.wrap(fetched, 700, 77));
-            assertThat(draft.publish()).contains(name(TWENTY, fetched));
-            assertThat(storage.snapshots().list()).isEqualTo(both);
-            assertThat(read(storage.snapshots(), TEN, 4096)).isEqualTo(own);
+            assertThat(draft.publish()).as("the result of publish").contains(name(TWENTY, fetched));
+            assertThat(storage.snapshots().list()).as("the listed snapshots").isEqualTo(both);
+            assertThat(read(storage.snapshots(), TEN, 4096))
+                    .as("the content of the snapshot")
+                    .isEqualTo(own);
         }
         try (LogStorage storage = opened()) {
-            assertThat(storage.snapshots().list()).isEqualTo(both);
-            assertThat(read(storage.snapshots(), TWENTY, 10)).isEqualTo(fetched);
+            assertThat(storage.snapshots().list()).as("the listed snapshots").isEqualTo(both);
+            assertThat(read(storage.snapshots(), TWENTY, 10))
+                    .as("the content of the snapshot")
+                    .isEqualTo(fetched);
             ByteBuffer middle = ByteBuffer.allocate(5);
-            assertThat(storage.snapshots().read(TEN, 54_321, middle)).isEqualTo(5);
-            assertThat(middle.get(0)).isEqualTo(own[54_321]);
+            assertThat(storage.snapshots().read(TEN, 54_321, middle))
+                    .as("bytes read at offset 54321")
+                    .isEqualTo(5);
+            assertThat(middle.get(0)).as("the byte at offset 54321").isEqualTo(own[54_321]);
             assertThat(storage.snapshots().read(TEN, own.length, ByteBuffer.allocate(5)))
+                    .as("a read at the end")
                     .isEqualTo(-1);
-            assertThatThrownBy(() -> storage.snapshots().read(new Mark(11, 1), 0, ByteBuffer.allocate(5)))
-                    .isInstanceOf(IOException.class);
+            mustFail(
+                    "a read of a missing snapshot",
+                    () -> storage.snapshots().read(new Mark(11, 1), 0, ByteBuffer.allocate(5)));
         }
     }
 
@@ -178,8 +187,12 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
         try (LogStorage storage = openedWithACell()) {
             take(storage, TEN, content);
             try (LogStorage next = killed("killed")) {
-                assertThat(next.snapshots().list()).containsExactly(new Published(name(TEN, content), false));
-                assertThat(read(next.snapshots(), TEN, 999)).isEqualTo(content);
+                assertThat(next.snapshots().list())
+                        .as("the listed snapshots")
+                        .containsExactly(new Published(name(TEN, content), false));
+                assertThat(read(next.snapshots(), TEN, 999))
+                        .as("the content of the snapshot")
+                        .isEqualTo(content);
             }
         }
     }
@@ -194,14 +207,13 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
         try (LogStorage storage = openedWithACell()) {
             Draft given = storage.snapshots().begin(TEN);
             given.write(ByteBuffer.wrap(content(100, 1)));
-            assertThat(storage.snapshots().list()).isEmpty();
+            assertThat(storage.snapshots().list()).as("the listed snapshots").isEmpty();
             given.discard();
             storage.snapshots().begin(TWENTY).write(ByteBuffer.wrap(content(100, 2)));
         }
         try (LogStorage storage = opened()) {
-            assertThat(storage.snapshots().list()).isEmpty();
-            assertThatThrownBy(() -> storage.snapshots().read(TWENTY, 0, ByteBuffer.allocate(5)))
-                    .isInstanceOf(IOException.class);
+            assertThat(storage.snapshots().list()).as("the listed snapshots").isEmpty();
+            mustFail("a read of a draft", () -> storage.snapshots().read(TWENTY, 0, ByteBuffer.allocate(5)));
         }
     }
 
@@ -217,11 +229,13 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
             Draft first = storage.snapshots().begin(TEN);
             first.write(ByteBuffer.wrap(content));
             Draft second = storage.snapshots().begin(TWENTY);
-            assertThat(second.length()).isZero();
+            assertThat(second.length()).as("the length of a new draft").isZero();
             second.write(ByteBuffer.wrap(content));
-            assertThatThrownBy(first::publish).isInstanceOf(Exception.class);
-            assertThat(second.publish()).contains(name(TWENTY, content));
-            assertThat(storage.snapshots().list()).containsExactly(new Published(name(TWENTY, content), false));
+            mustFail("publish of a draft after the next one has begun", Exception.class, first::publish);
+            assertThat(second.publish()).as("the result of publish").contains(name(TWENTY, content));
+            assertThat(storage.snapshots().list())
+                    .as("the listed snapshots")
+                    .containsExactly(new Published(name(TWENTY, content), false));
         }
     }
 
@@ -241,10 +255,12 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
         try (LogStorage storage = opened()) {
             Draft draft = storage.snapshots().fetch(wanted);
             int there = (int) draft.length();
-            assertThat(there).isLessThanOrEqualTo(half);
+            assertThat(there).as("the length of the draft after a restart").isLessThanOrEqualTo(half);
             draft.write(ByteBuffer.wrap(content, there, content.length - there));
-            assertThat(draft.publish()).contains(wanted);
-            assertThat(read(storage.snapshots(), TEN, 1 << 20)).isEqualTo(content);
+            assertThat(draft.publish()).as("the result of publish").contains(wanted);
+            assertThat(read(storage.snapshots(), TEN, 1 << 20))
+                    .as("the content of the snapshot")
+                    .isEqualTo(content);
         }
     }
 
@@ -262,10 +278,12 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
             take(storage, TEN, content);
             for (byte[] wrong : List.of(flipped, content(99, 1), content(101, 1))) {
                 Draft draft = storage.snapshots().fetch(name(TWENTY, content));
-                assertThat(draft.length()).isZero();
+                assertThat(draft.length()).as("the length of a new draft").isZero();
                 draft.write(ByteBuffer.wrap(wrong));
-                assertThat(draft.publish()).isEqualTo(Optional.empty());
-                assertThat(storage.snapshots().list()).containsExactly(new Published(name(TEN, content), false));
+                assertThat(draft.publish()).as("the result of publish").isEqualTo(Optional.empty());
+                assertThat(storage.snapshots().list())
+                        .as("the listed snapshots")
+                        .containsExactly(new Published(name(TEN, content), false));
             }
         }
     }
@@ -282,11 +300,17 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
         try (LogStorage storage = openedWithACell()) {
             take(storage, TEN, older);
             take(storage, TEN, newer);
-            assertThat(storage.snapshots().list()).containsExactly(new Published(name(TEN, newer), false));
+            assertThat(storage.snapshots().list())
+                    .as("the listed snapshots")
+                    .containsExactly(new Published(name(TEN, newer), false));
         }
         try (LogStorage storage = opened()) {
-            assertThat(storage.snapshots().list()).containsExactly(new Published(name(TEN, newer), false));
-            assertThat(read(storage.snapshots(), TEN, 64)).isEqualTo(newer);
+            assertThat(storage.snapshots().list())
+                    .as("the listed snapshots")
+                    .containsExactly(new Published(name(TEN, newer), false));
+            assertThat(read(storage.snapshots(), TEN, 64))
+                    .as("the content of the snapshot")
+                    .isEqualTo(newer);
         }
     }
 
@@ -303,10 +327,14 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
             take(storage, TWENTY, content);
             storage.snapshots().delete(TEN);
             storage.snapshots().delete(new Mark(15, 1));
-            assertThat(storage.snapshots().list()).containsExactly(new Published(name(TWENTY, content), false));
+            assertThat(storage.snapshots().list())
+                    .as("the listed snapshots")
+                    .containsExactly(new Published(name(TWENTY, content), false));
         }
         try (LogStorage storage = opened()) {
-            assertThat(storage.snapshots().list()).containsExactly(new Published(name(TWENTY, content), false));
+            assertThat(storage.snapshots().list())
+                    .as("the listed snapshots")
+                    .containsExactly(new Published(name(TWENTY, content), false));
         }
     }
 
@@ -332,16 +360,19 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
             });
             storage.write(append(2, 2, "c"));
             assertThat(elsewhere(() -> storage.snapshots().list()))
+                    .as("the listed snapshots")
                     .containsExactly(new Published(name(TEN, content), false));
         });
         try (LogStorage storage = opened()) {
-            assertThat(read(storage.snapshots(), TEN, 1000)).isEqualTo(content);
+            assertThat(read(storage.snapshots(), TEN, 1000))
+                    .as("the content of the snapshot")
+                    .isEqualTo(content);
         }
     }
 
-    private static <T> T elsewhere(Callable<T> work) throws Exception {
+    static <T> T elsewhere(Callable<T> work) throws Exception {
         FutureTask<T> task = new FutureTask<>(work);
-        Thread thread = new Thread(task, "snapshots");
+        Thread thread = new Thread(task, "other");
         thread.start();
         thread.join();
         return task.get();
@@ -363,10 +394,63 @@ abstract class SnapshotStorageContract extends ProcessStorageContract {
         }
         assertThat(damaged(newer)).as("files with the content").isPositive();
         try (LogStorage storage = opened()) {
-            assertThat(storage.snapshots().list()).containsExactly(new Published(name(TEN, older), false));
-            assertThat(read(storage.snapshots(), TEN, 1000)).isEqualTo(older);
+            assertThat(storage.snapshots().list())
+                    .as("the listed snapshots")
+                    .containsExactly(new Published(name(TEN, older), false));
+            assertThat(read(storage.snapshots(), TEN, 1000))
+                    .as("the content of the snapshot")
+                    .isEqualTo(older);
             take(storage, TWENTY, newer);
-            assertThat(read(storage.snapshots(), TWENTY, 1000)).isEqualTo(newer);
+            assertThat(read(storage.snapshots(), TWENTY, 1000))
+                    .as("the content of the snapshot")
+                    .isEqualTo(newer);
+        }
+    }
+
+    /**
+     * Snapshots are ordered by the value of their indexes. Other snapshots and changes of the log do not remove them.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aSnapshotStaysUntilItIsDeleted() throws Exception {
+        useAndReopen(storage -> {
+            storage.write(append(1, 1, "a"));
+            for (long index : new long[] {10, 1, 1L << 32, 9, 100}) {
+                take(storage, new Mark(index, 1L << 60), content(10, 1));
+            }
+            storage.snapshots().delete(new Mark(10, 1L << 60));
+            storage.write(beginAfter(100, 1L << 60));
+            assertThat(storage.snapshots().list())
+                    .as("the snapshots, after that of index 10 was deleted and the log began after 100")
+                    .extracting(published -> published.snapshot().mark().index())
+                    .containsExactly(1L << 32, 100L, 9L, 1L);
+        });
+    }
+
+    /**
+     * A buffer may be direct, read-only or a part of a larger one. Its owner uses it again after the call.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aBufferIsUsedFromItsPositionToItsLimit() throws Exception {
+        byte[] content = content(30, 1);
+        try (LogStorage storage = openedWithACell()) {
+            Draft draft = storage.snapshots().begin(TEN);
+            ByteBuffer direct = ByteBuffer.allocateDirect(30).put(content);
+            draft.write(direct.position(0).limit(10));
+            direct.clear().put(new byte[30]);
+            draft.write(ByteBuffer.wrap(content).slice(10, 10));
+            draft.write(ByteBuffer.wrap(content, 20, 10).asReadOnlyBuffer());
+            assertThat(draft.publish()).as("the result of publish").contains(name(TEN, content));
+            int count = storage.snapshots().read(TEN, 3, direct.position(5).limit(15));
+            assertThat(count)
+                    .as("bytes read into a buffer with position 5 and limit 15")
+                    .isBetween(1, 10);
+            assertThat(direct.flip().position(5))
+                    .as("the bytes after position 5")
+                    .isEqualTo(ByteBuffer.wrap(content, 3, count));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.testkit.contract;
 
+import static org.assertj.core.api.Assertions.catchThrowable;
+
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.spi.EntryBlock;
@@ -8,6 +10,7 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.Mark;
 import io.quorate.spi.ProposalId;
 import io.quorate.testkit.sim.AcknowledgedWrites;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -113,5 +117,18 @@ abstract class StorageCase {
 
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Expects that a call throws an {@link IOException}. */
+    static void mustFail(String call, ThrowingCallable work) {
+        mustFail(call, IOException.class, work);
+    }
+
+    static void mustFail(String call, Class<? extends Exception> expected, ThrowingCallable work) {
+        Throwable thrown = catchThrowable(work);
+        if (!expected.isInstance(thrown)) {
+            String found = thrown == null ? "returned" : "threw " + thrown;
+            throw new AssertionError(call + " must throw an " + expected.getSimpleName() + ", but " + found, thrown);
+        }
     }
 }

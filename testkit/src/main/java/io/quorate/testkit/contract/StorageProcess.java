@@ -1,11 +1,15 @@
 package io.quorate.testkit.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.spi.LogStorage;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 
 /** Another process that uses the storage of a test. */
 final class StorageProcess {
@@ -24,8 +28,33 @@ final class StorageProcess {
         return new ProcessBuilder(command).redirectErrorStream(true).start();
     }
 
+    /** Runs a program like {@link #start} and returns its output. Fails unless the program ends with exit code 0. */
+    static String run(Class<?> program, StorageCase test, Path directory, int number, String... options)
+            throws Exception {
+        Process process = start(program, test, directory, number, options);
+        try {
+            FutureTask<byte[]> reading = new FutureTask<>(process.getInputStream()::readAllBytes);
+            new Thread(reading, "output").start(); // A timeout cannot interrupt the read itself.
+            String output = new String(reading.get(), StandardCharsets.UTF_8);
+            assertThat(process.waitFor())
+                    .withFailMessage(
+                            "the storage has failed in a process with the options %s:%n%s", List.of(options), output)
+                    .isZero();
+            return output;
+        } finally {
+            process.destroyForcibly().onExit().join();
+        }
+    }
+
     /** Creates the storage in the other process. */
     static LogStorage storage(String... args) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            try {
+                failure.printStackTrace(System.out);
+            } finally {
+                Runtime.getRuntime().halt(1); // Threads of the database would keep the process alive.
+            }
+        });
         Constructor<?> test = Class.forName(args[0]).getDeclaredConstructor();
         test.setAccessible(true);
         return ((StorageCase) test.newInstance()).open(Path.of(args[1]));

@@ -80,12 +80,13 @@ public final class AcknowledgedWrites {
         }
 
         private Optional<String> difference(Recovery found) throws IOException {
-            if (!found.base().equals(writes.base())
-                    || !found.log().equals(writes.described())
-                    || !writes.hasCells(found.cells())) {
+            if (!found.base().equals(writes.base()) || !found.log().equals(writes.described())) {
                 return Optional.of("the storage finds " + found.log() + " after " + found.base()
-                        + ", but had acknowledged " + writes.described() + " after " + writes.base()
-                        + ", or other cells than " + found.cells().keySet());
+                        + ", but had acknowledged " + writes.described() + " after " + writes.base());
+            }
+            if (!writes.hasCells(found.cells())) {
+                return Optional.of("the storage finds other cells than it had acknowledged: one of "
+                        + found.cells().keySet() + " has a wrong content, or a cell is missing");
             }
             long next = found.base().index() + 1;
             while (next <= last()) {

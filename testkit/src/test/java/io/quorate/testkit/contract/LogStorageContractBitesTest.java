@@ -34,6 +34,9 @@ final class LogStorageContractBitesTest {
         assertThat(caught)
                 .as("what %s says of a storage that %s", flaw.clause(), flaw)
                 .isInstanceOf(InvocationTargetException.class);
+        assertThat(caught.getCause().getMessage())
+                .as("the verdict names the checked value")
+                .doesNotMatch("(?is)\\s*expect.*");
     }
 
     /** Reads its flaw from a file, because one test runs the storage in another process. */

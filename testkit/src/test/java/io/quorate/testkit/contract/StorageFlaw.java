@@ -61,6 +61,19 @@ enum StorageFlaw {
     DELETES_ONLY_IN_MEMORY("aDeletedSnapshotDoesNotComeBack"),
     STOPS_THE_LOG_FOR_A_SNAPSHOT("aSnapshotGrowsBesideTheLog"),
     DROPS_THE_DRAFT_WITH_EACH_WRITE("aSnapshotGrowsBesideTheLog"),
+    TRUSTS_CELLS("aDamagedCellIsNeverReturned"),
+    SYNCS_ONLY_ENTRIES("everyKindOfChangeIsSynced"),
+    SPLITS_LARGE_WRITES("aLargeWriteIsAtomic"),
+    KEEPS_DROPPED_FILES("theSpaceOfDroppedEntriesIsUsedAgain"),
+    LEAVES_A_THREAD("aClosedStorageLeavesNoThreads"),
+    ENCODES_ITS_PATH("aDirectoryMayHaveAnyName"),
+    BELONGS_TO_ONE_THREAD("eachCallMayComeFromAnotherThread"),
+    DELETES_OLDER_SNAPSHOTS("aSnapshotStaysUntilItIsDeleted"),
+    CLEARS_THE_BUFFER("aBufferIsUsedFromItsPositionToItsLimit"),
+    /** The toy always has this flaw. */
+    KEEPS_THE_LOG_IN_MEMORY("aLogMayBeLargerThanTheHeap"),
+    /** The toy always has this flaw. */
+    KEEPS_SNAPSHOTS_IN_MEMORY("aSnapshotMayBeLargerThanTheHeap"),
     TRUSTS_SNAPSHOTS("aDamagedSnapshotIsLeftOut");
 
     private final String clause;

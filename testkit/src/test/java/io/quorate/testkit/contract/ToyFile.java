@@ -24,15 +24,13 @@ import java.util.zip.CRC32C;
 final class ToyFile {
     private final Path path;
     private final boolean trusts;
-    private final boolean syncs;
     private int lives = 1;
     private Mark base = Mark.NONE;
 
     /** Creates a file that ignores its checksum if {@code trusts} is true. */
-    ToyFile(Path path, boolean trusts, boolean syncs) {
+    ToyFile(Path path, boolean trusts) {
         this.path = path;
         this.trusts = trusts;
-        this.syncs = syncs;
     }
 
     /** Returns the beginning of the log. Call {@link #load} first. */
@@ -70,7 +68,7 @@ final class ToyFile {
         return (int) checksum.getValue();
     }
 
-    void save(Mark begin, List<EntryBlock> entries, Map<Cell, byte[]> cells) throws IOException {
+    void save(Mark begin, List<EntryBlock> entries, Map<Cell, byte[]> cells, boolean syncs) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         DataOutputStream out = new DataOutputStream(bytes);
         out.writeInt(lives);

@@ -3,11 +3,13 @@ package io.quorate.testkit.contract;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.SnapshotStore.Draft;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -65,7 +67,12 @@ final class ToySnapshots implements SnapshotStore {
         bytes.put((byte) (snapshot.published.fetched() ? 1 : 0));
         bytes.putLong(name.mark().index()).putLong(name.mark().round());
         bytes.putLong(name.length()).putInt(name.checksum()).put(snapshot.content);
-        Files.write(file(name.mark().index()), bytes.array());
+        Files.write(
+                file(name.mark().index()),
+                bytes.array(),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING,
+                StandardOpenOption.SYNC);
     }
 
     void close() throws IOException {
@@ -131,6 +138,9 @@ final class ToySnapshots implements SnapshotStore {
         if (found == null) {
             throw new IOException("no snapshot of " + mark);
         }
+        if (flaws.test(StorageFlaw.CLEARS_THE_BUFFER)) {
+            into.clear();
+        }
         long from = flaws.test(StorageFlaw.READS_SNAPSHOTS_FROM_THEIR_BEGINNING) && into.remaining() < 10 ? 0 : at;
         int count = (int) Math.min(into.remaining(), found.content.length - from);
         if (count > 0) {
@@ -142,6 +152,9 @@ final class ToySnapshots implements SnapshotStore {
     @Override
     public void delete(Mark mark) throws IOException {
         stored.remove(mark.index());
+        if (flaws.test(StorageFlaw.DELETES_OLDER_SNAPSHOTS)) {
+            stored.headMap(mark.index()).clear();
+        }
         if (!flaws.test(StorageFlaw.DELETES_ONLY_IN_MEMORY)) {
             Files.deleteIfExists(file(mark.index()));
         }

@@ -11,6 +11,7 @@ import io.quorate.spi.Recovery;
 import io.quorate.spi.SnapshotStore;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -45,18 +46,20 @@ final class ToyStorage implements LogStorage {
     private boolean open;
     private boolean closed;
     private int writes;
+    private boolean syncs = true;
+    private final Thread creator = Thread.currentThread();
     private final List<Closeable> resources = new ArrayList<>();
     private final List<byte[]> buffers = new ArrayList<>();
 
-    ToyStorage(Path directory, Optional<StorageFlaw> flaw) {
-        this.directory = directory;
+    ToyStorage(Path path, Optional<StorageFlaw> flaw) {
         this.flaw = flaw;
+        this.directory =
+                has(StorageFlaw.ENCODES_ITS_PATH) ? Path.of(path.toUri().getRawPath()) : path;
         this.snapshots = new ToySnapshots(directory, this::has);
         boolean shared = has(StorageFlaw.SHARES_ONE_FILE);
         this.file = new ToyFile(
                 shared ? directory.resolveSibling("shared") : directory.resolve("everything"),
-                has(StorageFlaw.TRUSTS_ENTRIES),
-                !has(StorageFlaw.FORGETS_TO_SYNC));
+                has(StorageFlaw.TRUSTS_ENTRIES) || has(StorageFlaw.TRUSTS_CELLS));
     }
 
     private boolean has(StorageFlaw wanted) {
@@ -113,6 +116,8 @@ final class ToyStorage implements LogStorage {
         if (!open && !has(StorageFlaw.WRITES_AFTER_CLOSE)) {
             throw new IOException(directory + " is not open");
         }
+        syncs = !has(StorageFlaw.FORGETS_TO_SYNC) && (write.count() > 0 || !has(StorageFlaw.SYNCS_ONLY_ENTRIES));
+        misuseResources();
         disturbDraft();
         changeEntries(write);
         if (has(StorageFlaw.WRITES_CELLS_AND_ENTRIES_APART)) {
@@ -122,6 +127,23 @@ final class ToyStorage implements LogStorage {
         writes++;
         if (!isLazy(write)) {
             save();
+        }
+    }
+
+    private void misuseResources() throws IOException {
+        if (has(StorageFlaw.BELONGS_TO_ONE_THREAD) && !creator.equals(Thread.currentThread())) {
+            throw new IOException("the transaction belongs to " + creator);
+        }
+        if (has(StorageFlaw.LEAVES_A_THREAD)) {
+            Thread timer = new Thread(() -> LockSupport.parkNanos(60_000_000_000L));
+            timer.setDaemon(true);
+            timer.start();
+        }
+        if (has(StorageFlaw.KEEPS_DROPPED_FILES)) {
+            try (RandomAccessFile sparse =
+                    new RandomAccessFile(directory.resolve("old-" + writes).toFile(), "rw")) {
+                sparse.setLength(256 << 20);
+            }
         }
     }
 
@@ -143,7 +165,8 @@ final class ToyStorage implements LogStorage {
                 truncate(write.truncateFrom());
             }
             begin(write.base());
-            if (has(StorageFlaw.APPENDS_AND_TRUNCATES_APART)) {
+            if (has(StorageFlaw.APPENDS_AND_TRUNCATES_APART)
+                    || (has(StorageFlaw.SPLITS_LARGE_WRITES) && write.bytes() > 1 << 20)) {
                 saveHalf();
             }
             append(write);
@@ -237,7 +260,7 @@ final class ToyStorage implements LogStorage {
         int times = has(StorageFlaw.REPEATS_EARLIER_WRITES) ? 1 + writes / 10 : 1;
         try {
             for (int i = 0; i < times; i++) {
-                file.save(base, entries, cells);
+                file.save(base, entries, cells, syncs);
             }
         } catch (IOException e) {
             if (!has(StorageFlaw.IGNORES_A_FULL_DISK)) {

@@ -1,0 +1,191 @@
+package io.quorate.testkit.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.spi.LogStorage;
+import io.quorate.spi.LogWrite;
+import io.quorate.spi.Mark;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Test;
+
+/** The part of {@link LogStorageContract} about memory, threads, open files and space on the disk. */
+abstract class ResourceStorageContract extends StorageCase {
+    private static final int READS = 200_000;
+    private static final int WRITES = 50;
+
+    /**
+     * Reads keep no memory, also not outside of the heap. Otherwise, a replica fails after some days. Close all objects of
+     * the database that a read creates.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void readsKeepNoMemory() throws Exception {
+        assertThat(RepeatedReader.growth(this, root.resolve("n1"), READS))
+                .as("bytes that %d reads keep", READS)
+                .isLessThan(READS * 50L);
+    }
+
+    /**
+     * A write does not repeat earlier writes. If the log keeps its length, then a later write costs the disk as much as an
+     * early one.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aWriteCostsTheSameAfterManyOthers() throws Exception {
+        try (LogStorage storage = opened()) {
+            long first = bytesOfWrites(storage, 1);
+            bytesOfWrites(storage, 1 + WRITES);
+            bytesOfWrites(storage, 1 + 2 * WRITES);
+            bytesOfWrites(storage, 1 + 3 * WRITES);
+            assertThat(bytesOfWrites(storage, 1 + 4 * WRITES))
+                    .as("bytes of %d writes after %d others; the first ones took %d", WRITES, 4 * WRITES, first)
+                    .isLessThanOrEqualTo(4 * first);
+        }
+    }
+
+    /** Appends entries, and removes the previous one each time. Returns the number of bytes that this thread has written. */
+    private static long bytesOfWrites(LogStorage storage, long from) throws IOException {
+        long before = ThreadCounter.WCHAR.get();
+        for (long index = from; index < from + WRITES; index++) {
+            Mark base = index == 1 ? Mark.NONE : new Mark(index - 1, 1);
+            storage.write(new LogWrite(0, base, index, List.of(command(1, new byte[1000])), Map.of()));
+        }
+        return ThreadCounter.WCHAR.get() - before;
+    }
+
+    /**
+     * Reads leave no files open. Otherwise, a replica fails after some days.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void readsLeaveNoFilesOpen() throws Exception {
+        int reads = 300;
+        try (LogStorage storage = opened()) {
+            storage.write(append(1, 1, "a", "b"));
+            storage.read(1, 2, 100);
+            long before = openFiles();
+            for (int i = 0; i < reads; i++) {
+                storage.read(1, 2, 100);
+            }
+            assertThat(openFiles() - before)
+                    .as("files that stay open after %d reads", reads)
+                    .isLessThan(reads / 2);
+        }
+    }
+
+    /** Returns the number of open files in the directory of the test, or 0 where the system does not tell it. */
+    private long openFiles() throws IOException {
+        Path all = Path.of("/proc/self/fd");
+        long count = 0;
+        if (Files.isDirectory(all)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(all)) {
+                for (Path file : files) {
+                    count += isOurs(file) ? 1 : 0;
+                }
+            }
+        }
+        return count;
+    }
+
+    private boolean isOurs(Path file) {
+        try {
+            return Files.readSymbolicLink(file).startsWith(root.toRealPath());
+        } catch (IOException e) {
+            return false; // Another test has just closed it.
+        }
+    }
+
+    /**
+     * A process with 64 MiB of heap writes, recovers and reads a log of that size. Limit all caches.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aLogMayBeLargerThanTheHeap() throws Exception {
+        LargeData.LOG.check(this);
+    }
+
+    /**
+     * A process with 64 MiB of heap writes, lists and reads a snapshot of that size. Handle it in parts.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aSnapshotMayBeLargerThanTheHeap() throws Exception {
+        LargeData.SNAPSHOT.check(this);
+    }
+
+    /**
+     * Each write appends one MiB and drops all earlier entries. The storage must free or reuse space before it has
+     * 768 MiB of files. Let the database remove old versions of its data.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void theSpaceOfDroppedEntriesIsUsedAgain() throws Exception {
+        try (LogStorage storage = storage()) {
+            storage.recover();
+            storage.write(LargeData.mebibyte(0, Mark.NONE));
+            long used = 0;
+            for (long count = 1; count < used + 16; count++) {
+                storage.write(LargeData.mebibyte(count, new Mark(count * LargeData.ENTRIES, 1)));
+                used = size(root.resolve("n1").toFile()) >> 20;
+                assertThat(used)
+                        .as("MiB of files for a log of 1 MiB, after %d MiB were dropped", count)
+                        .isLessThan(768);
+            }
+        }
+    }
+
+    /** Returns the bytes of a file or directory. A file of 1 GiB or more is sparse here, and does not count. */
+    private static long size(File file) {
+        File[] children = file.listFiles();
+        if (children != null) {
+            return Arrays.stream(children)
+                    .mapToLong(ResourceStorageContract::size)
+                    .sum();
+        }
+        return file.length() < 1 << 30 ? file.length() : 0;
+    }
+
+    /**
+     * A close ends the threads of the storage. Threads that all storages share may stay.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aClosedStorageLeavesNoThreads() throws Exception {
+        int starts = 6;
+        opened().close();
+        ThreadGroup group = new ThreadGroup("storage");
+        FutureTask<Void> work = new FutureTask<>(() -> {
+            for (int i = 1; i <= starts; i++) {
+                try (LogStorage storage = opened()) {
+                    storage.write(append(i, 1, "a"));
+                }
+            }
+            return null;
+        });
+        new Thread(group, work).start();
+        work.get();
+        for (int i = 0; i < 100 && group.activeCount() >= starts; i++) {
+            LockSupport.parkNanos(10_000_000);
+        }
+        Thread[] left = new Thread[group.activeCount()];
+        assertThat(Arrays.copyOf(left, group.enumerate(left)))
+                .as("threads that run after %d storages were opened and closed", starts)
+                .hasSizeLessThan(starts);
+    }
+}
