@@ -89,7 +89,7 @@ public final class FileLogStorage implements LogStorage {
 
     /** Uses one thread, which ends after some idle time. */
     private static Executor background() {
-        return new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+        return new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
             Thread thread = new Thread(task, "quorate-log-preparer");
             thread.setDaemon(true);
             return thread;

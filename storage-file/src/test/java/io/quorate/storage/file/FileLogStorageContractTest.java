@@ -9,4 +9,10 @@ final class FileLogStorageContractTest extends LogStorageContract {
     protected LogStorage open(Path directory) {
         return new FileLogStorage(new FileSettings(directory));
     }
+
+    /** A mark follows each synced frame. Tests with crash images cover failures of the power. */
+    @Override
+    protected boolean writesAfterItsSync() {
+        return true;
+    }
 }

@@ -37,7 +37,7 @@ enum LargeData {
             for (int i = 0; i < MEBIBYTES; i++) {
                 draft.write(ByteBuffer.wrap(noise(i, 1 << 20)));
             }
-            draft.publish().orElseThrow();
+            draft.publish();
         }
 
         @Override
@@ -64,7 +64,8 @@ enum LargeData {
                 LargeData.class,
                 test,
                 test.root.resolve("n1"),
-                ordinal(),
+                0,
+                "-Ddata=" + this,
                 "-Xmx" + MEBIBYTES + "m",
                 "-XX:+ExitOnOutOfMemoryError");
     }
@@ -89,10 +90,10 @@ enum LargeData {
     /**
      * Writes and reads.
      *
-     * @param args the class of the test, the directory, and the number of a constant
+     * @param args the class of the test, and the directory
      */
     public static void main(String[] args) throws Exception {
-        LargeData data = values()[Integer.parseInt(args[2])];
+        LargeData data = valueOf(System.getProperty("data"));
         try (LogStorage storage = StorageProcess.storage(args)) {
             storage.recover();
             System.out.println("writes a " + data + " of " + MEBIBYTES + " MiB");

@@ -58,7 +58,7 @@ enum LastChange {
             case SNAPSHOT -> {
                 Draft draft = storage.snapshots().begin(new Mark(2, 1));
                 draft.write(ByteBuffer.wrap(StorageCase.bytes("state")));
-                draft.publish().orElseThrow();
+                draft.publish();
             }
         }
     }

@@ -453,19 +453,6 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
     }
 
     /**
-     * A storage can be closed without a recovery.
-     *
-     * @throws Exception fails the test
-     */
-    @Test
-    public void aStorageThatWasNeverRecoveredCanBeClosed() throws Exception {
-        try (LogStorage unused = storage()) {
-            assertThat(unused).isNotNull();
-        }
-        opened().close();
-    }
-
-    /**
      * The name of a directory may contain characters that have a meaning in a URL.
      *
      * @throws Exception fails the test

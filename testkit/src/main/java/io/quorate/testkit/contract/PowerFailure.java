@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Takes away the changes of files that were never synced, as a failure of the power does. This works for every database.
+ * Takes away the changes of files that were never synced, as a failure of the power does.
  * Linux counts the bytes that a truncation discards before they reach the disk. So a truncation by one page after the other
  * finds the pages that are only in memory.
  */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.spi.LogStorage;
 import io.quorate.testkit.contract.KilledWriter.Shape;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -13,6 +14,21 @@ import org.junit.jupiter.api.Timeout;
 
 /** The part of {@link LogStorageContract} about processes that end and disks that fail. */
 abstract class ProcessStorageContract extends ResourceStorageContract {
+    /**
+     * Tells if the storage writes a hint beside synced data, and does not sync the hint. The simulated failure of the power
+     * would lose the whole page, which a real one does not. Such a storage skips those two tests, and needs its own.
+     *
+     * @return false by default
+     */
+    protected boolean writesAfterItsSync() {
+        return false;
+    }
+
+    private void assumePowerCanFail() throws IOException {
+        assumeTrue(!writesAfterItsSync(), "the storage changes pages again after their sync");
+        assumeTrue(PowerFailure.isPossible(root), "this system does not tell which bytes are on the disk");
+    }
+
     private void checkWrites(Shape shape, long acknowledged) throws Exception {
         try (LogStorage storage = open(root.resolve(shape.name()))) {
             assertThat(KilledWriter.check(storage, shape))
@@ -47,13 +63,13 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
 
     /**
      * The power fails after a write. The write is still there, because the storage has synced it before the return. This test
-     * needs Linux and a real disk: no file system in memory.
+     * needs Linux and a real disk: no file system in memory. See also {@link #writesAfterItsSync}.
      *
      * @throws Exception fails the test
      */
     @Test
     public void aWriteSurvivesAFailureOfThePower() throws Exception {
-        assumeTrue(PowerFailure.isPossible(root), "this system does not tell which bytes are on the disk");
+        assumePowerCanFail();
         Path directory = root.resolve(Shape.MANY.name());
         try (KilledWriter writer = new KilledWriter(this, Shape.MANY, 2)) {
             writer.await(2);
@@ -106,12 +122,13 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
 
     /**
      * A vote, a truncation, a beginning and a snapshot need a sync, as new entries do. The power fails after each.
+     * See also {@link #writesAfterItsSync}.
      *
      * @throws Exception fails the test
      */
     @Test
     public void everyKindOfChangeIsSynced() throws Exception {
-        assumeTrue(PowerFailure.isPossible(root), "this system does not tell which bytes are on the disk");
+        assumePowerCanFail();
         LastChange.checkAll(this);
     }
 

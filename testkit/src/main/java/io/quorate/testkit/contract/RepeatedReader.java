@@ -1,6 +1,5 @@
 package io.quorate.testkit.contract;
 
-
 import io.quorate.spi.LogStorage;
 import java.io.IOException;
 import java.nio.file.Files;

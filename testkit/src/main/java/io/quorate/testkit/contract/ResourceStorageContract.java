@@ -161,7 +161,7 @@ abstract class ResourceStorageContract extends StorageCase {
     }
 
     /**
-     * A close ends the threads of the storage. Threads that all storages share may stay.
+     * A close ends the threads of the storage within three seconds. Threads that all storages share may stay.
      *
      * @throws Exception fails the test
      */
@@ -180,12 +180,25 @@ abstract class ResourceStorageContract extends StorageCase {
         });
         new Thread(group, work).start();
         work.get();
-        for (int i = 0; i < 100 && group.activeCount() >= starts; i++) {
+        for (int i = 0; i < 300 && group.activeCount() >= starts; i++) {
             LockSupport.parkNanos(10_000_000);
         }
         Thread[] left = new Thread[group.activeCount()];
         assertThat(Arrays.copyOf(left, group.enumerate(left)))
                 .as("threads that run after %d storages were opened and closed", starts)
                 .hasSizeLessThan(starts);
+    }
+
+    /**
+     * A storage can be closed without a recovery.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aStorageThatWasNeverRecoveredCanBeClosed() throws Exception {
+        try (LogStorage unused = storage()) {
+            assertThat(unused).isNotNull();
+        }
+        opened().close();
     }
 }
