@@ -1,5 +1,7 @@
 package io.quorate.testkit.contract;
 
+import java.util.concurrent.locks.LockSupport;
+import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.EntryKind;
@@ -88,6 +90,10 @@ final class KilledWriter implements AutoCloseable {
         process.getOutputStream().write(1);
         process.getOutputStream().flush();
     }
+
+/** Lets the waiting process write once more. Returns when its files have grown by so many bytes, or when the write ends. */
+void writePartly(File directory, long bytes) throws IOException { long enough = ResourceStorageContract.size(directory) + bytes; writeAgain();
+while (ResourceStorageContract.size(directory) < enough && process.isAlive() && !lines.ready() && !Thread.currentThread().isInterrupted()) { LockSupport.parkNanos(1_000_000); } }
 
     /** Kills the process. */
     @Override

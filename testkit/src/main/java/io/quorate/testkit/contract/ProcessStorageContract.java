@@ -133,7 +133,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
     }
 
     /**
-     * The disk is full near the end of the second write of 24 MiB. No part of that write remains. Some databases commit
+     * A full disk or a kill interrupts a write of 24 MiB. All of it remains or nothing. Some databases commit
      * by themselves when their buffer is full; switch that off.
      *
      * @throws Exception fails the test
@@ -146,7 +146,8 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
             assumeTrue(writer.fillDisk(46 << 20), "this system has no program prlimit");
             writer.writeAgain();
             acknowledged = writer.await(1);
-        }
+if (acknowledged == 2) { // The limit is for each file, and this storage has small files.
+writer.writePartly(root.resolve(Shape.LARGE.name()).toFile(), 12 << 20); } }
         checkWrites(Shape.LARGE, acknowledged);
     }
 }

@@ -150,7 +150,7 @@ abstract class ResourceStorageContract extends StorageCase {
     }
 
     /** Returns the bytes of a file or directory. A file of 1 GiB or more is sparse here, and does not count. */
-    private static long size(File file) {
+    static long size(File file) {
         File[] children = file.listFiles();
         if (children != null) {
             return Arrays.stream(children)
