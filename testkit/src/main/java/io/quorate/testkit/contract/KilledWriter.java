@@ -1,7 +1,5 @@
 package io.quorate.testkit.contract;
 
-import java.util.concurrent.locks.LockSupport;
-import java.io.File;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.EntryKind;
@@ -12,6 +10,7 @@ import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Recovery;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
@@ -19,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Writes to a storage until its process is killed. Write number n replaces the last entry, adds others, and sets two
@@ -91,9 +91,17 @@ final class KilledWriter implements AutoCloseable {
         process.getOutputStream().flush();
     }
 
-/** Lets the waiting process write once more. Returns when its files have grown by so many bytes, or when the write ends. */
-void writePartly(File directory, long bytes) throws IOException { long enough = ResourceStorageContract.size(directory) + bytes; writeAgain();
-while (ResourceStorageContract.size(directory) < enough && process.isAlive() && !lines.ready() && !Thread.currentThread().isInterrupted()) { LockSupport.parkNanos(1_000_000); } }
+    /** Lets the waiting process write once more. Returns when its files have grown by so many bytes, or when the write ends. */
+    void writePartly(File directory, long bytes) throws IOException {
+        long enough = ResourceStorageContract.size(directory) + bytes;
+        writeAgain();
+        while (ResourceStorageContract.size(directory) < enough
+                && process.isAlive()
+                && !lines.ready()
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(1_000_000);
+        }
+    }
 
     /** Kills the process. */
     @Override

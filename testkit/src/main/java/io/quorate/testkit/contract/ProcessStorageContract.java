@@ -7,7 +7,6 @@ import io.quorate.spi.LogStorage;
 import io.quorate.testkit.contract.KilledWriter.Shape;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -45,18 +44,21 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
     @Test
     @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts six processes.
     public void aKilledProcessLeavesOnlyWholeWrites() throws Exception {
-        for (int millis : new int[] {1, 3, 7, 15}) {
-            killAfter(millis, Shape.SMALL);
+        for (int eighths = 1; eighths < 8; eighths += 2) {
+            killAfter(eighths, Shape.SMALL);
         }
         killAfter(3, Shape.MANY);
-        killAfter(15, Shape.MANY);
+        killAfter(6, Shape.MANY);
     }
 
-    private void killAfter(int millis, Shape shape) throws Exception {
+    private void killAfter(int eighths, Shape shape) throws Exception {
         long acknowledged;
         try (KilledWriter writer = new KilledWriter(this, shape, Integer.MAX_VALUE)) {
-            acknowledged = writer.await(2);
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+            writer.await(2);
+            long began = System.nanoTime();
+            acknowledged = writer.await(3);
+            // The kills are spread over the time of one write, however fast the disk is.
+            LockSupport.parkNanos((System.nanoTime() - began) / 3 * eighths / 8);
         }
         checkWrites(shape, acknowledged);
     }
@@ -146,8 +148,10 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
             assumeTrue(writer.fillDisk(46 << 20), "this system has no program prlimit");
             writer.writeAgain();
             acknowledged = writer.await(1);
-if (acknowledged == 2) { // The limit is for each file, and this storage has small files.
-writer.writePartly(root.resolve(Shape.LARGE.name()).toFile(), 12 << 20); } }
+            if (acknowledged == 2) { // The limit is for each file, and this storage has small files.
+                writer.writePartly(root.resolve(Shape.LARGE.name()).toFile(), 12 << 20);
+            }
+        }
         checkWrites(Shape.LARGE, acknowledged);
     }
 }

@@ -165,9 +165,10 @@ final class ToyStorage implements LogStorage {
                 truncate(write.truncateFrom());
             }
             begin(write.base());
-            if (has(StorageFlaw.APPENDS_AND_TRUNCATES_APART)
-                    || (has(StorageFlaw.SPLITS_LARGE_WRITES) && write.bytes() > 1 << 20)) {
+            if (has(StorageFlaw.APPENDS_AND_TRUNCATES_APART)) {
                 saveHalf();
+            } else if (has(StorageFlaw.SPLITS_LARGE_WRITES) && write.bytes() > 1 << 20) {
+                save();
             }
             append(write);
         }
@@ -252,8 +253,9 @@ final class ToyStorage implements LogStorage {
 
     /** Also waits, so that a process is almost always killed here. */
     private void saveHalf() throws IOException {
+        long began = System.nanoTime();
         save();
-        LockSupport.parkNanos(50_000_000);
+        LockSupport.parkNanos(50_000_000 + 10 * (System.nanoTime() - began));
     }
 
     private void save() throws IOException {
