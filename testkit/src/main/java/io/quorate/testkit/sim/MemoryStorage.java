@@ -36,7 +36,7 @@ final class MemoryStorage {
     private static final int HEAD_BYTES = 64;
 
     private final List<EntryBlock> entries = new ArrayList<>();
-    /** The decoded configurations among the entries, by index. */
+    /** The configurations among the entries, by index. Null until the first use, because storage tests write any bytes. */
     private final NavigableMap<Long, Configuration> configurations = new TreeMap<>();
 
     private final Map<Cell, byte[]> cells = new EnumMap<>(Cell.class);
@@ -100,8 +100,15 @@ final class MemoryStorage {
     Configuration inForce(long upTo) {
         Long index = configurations.floorKey(upTo);
         return index != null && index > epoch().stopSignIndex() && holds(index)
-                ? configurations.get(index)
+                ? decoded(index)
                 : epoch().configuration();
+    }
+
+    private Configuration decoded(long index) {
+        if (configurations.get(index) == null) {
+            configurations.put(index, ConfigurationFormat.decode(entry(index).payload(0)));
+        }
+        return configurations.get(index);
     }
 
     /** Notes a crash. Of an unsynced draft, any first part may remain. */
@@ -166,7 +173,7 @@ final class MemoryStorage {
             for (int i = 0; i < copy.count(); i++) {
                 entries.add(copy.slice(i, i + 1));
                 if (copy.kind(i) == EntryKind.CONFIGURATION) {
-                    configurations.put(last(), ConfigurationFormat.decode(copy.payload(i)));
+                    configurations.put(last(), null);
                 }
             }
         }
