@@ -9,6 +9,8 @@ public interface Context {
      * Returns the position of the command in the log. It rises from command to command, with gaps, and no other command
      * ever has it. Use it for identifiers and fencing numbers.
      *
+     * <p>After {@code quorate recover} or {@code quorate restore}, new commands get the indexes of lost ones.
+     *
      * @return at least 1
      */
     long index();

@@ -7,7 +7,7 @@ import java.util.Objects;
  * nothing, because its values are easy to guess.
  *
  * @param cluster the name of the cluster that the session belongs to; other clusters refuse the token
- * @param session the session number: the index of the entry that opened it, at least 1
+ * @param session the session number, at least 1
  * @param next the sequence number of the next command, at least 1; all earlier commands are answered or given up
  */
 public record SessionToken(String cluster, long session, long next) {

@@ -7,6 +7,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.admin.AdminClient.LostException;
+import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
@@ -163,12 +164,13 @@ final class AdminCommand extends CommandGroup {
             description = {
                 "Copies a consistent state of the running cluster to a file.",
                 "",
-                "The node takes a snapshot of what it has applied. ./quorate restore makes a new cluster from the file.",
+                "The file contains all acknowledged writes. ./quorate restore makes a new cluster from it.",
                 ""
             })
     int backup(
             @Parameters(paramLabel = "FILE", description = "The new file.") Path file,
-            @Option(names = "--force", description = "Replaces an existing file.") boolean replaces) {
+            @Option(names = "--force", description = "Replaces an existing file.") boolean replaces,
+ @Option(names = "--local", description = "Needs no quorum. The file may lack acknowledged writes.") boolean local) {
         UsageException.check(
                 replaces || !Files.exists(file), file + " exists; choose another file, or replace it with --force");
         return act(client -> {
@@ -176,7 +178,7 @@ final class AdminCommand extends CommandGroup {
                 return Answer.of(new DryRun(true, List.of("take a snapshot", "copy it to " + file)));
             }
             try {
-                BackupFile backup = client.backup(file, replaces, BackupText.progress(printer()));
+                BackupFile backup = client.backup(new AdminRequest.Backup(local), file, replaces, BackupText.progress(printer()));
                 return Answer.done(file + " contains " + BackupText.of(backup), BackupText.values(backup));
             } catch (UncheckedIOException e) {
                 return Answer.failed(

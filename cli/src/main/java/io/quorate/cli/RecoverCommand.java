@@ -92,7 +92,7 @@ final class RecoverCommand implements Callable<Integer> {
     private Answer recover(List<SurvivingDirectory> survivors) throws IOException {
         SurvivingDirectory newest = SurvivingDirectory.newest(survivors);
         long decided =
-                survivors.stream().mapToLong(SurvivingDirectory::decided).max().orElseThrow();
+                survivors.stream().mapToLong(SurvivingDirectory::heardDecided).max().orElseThrow();
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("cluster", newest.cluster());
         values.put("node", newest.node().text());
@@ -105,12 +105,7 @@ final class RecoverCommand implements Callable<Integer> {
                             + " already, so there is nothing to recover. Start it",
                     values);
         }
-        String content = newest.node() + " of cluster " + newest.cluster() + " holds everything up to index "
-                + newest.last() + ". The last index that was known to be decided is " + decided
-                + ". Whatever came later is lost"
-                + newest.refusal()
-                        .map(reason -> ". The other members had refused this directory: " + reason)
-                        .orElse("");
+        String content = content(newest, decided);
         if (dryRun) {
             return Answer.done(content + " (" + newest.position() + ")", values);
         }
@@ -128,6 +123,16 @@ final class RecoverCommand implements Callable<Integer> {
                         + ". Then start the other nodes with empty directories, and add them:\n  "
                         + AdminHint.at(newest.address(), "reconfigure --voters " + newest.node() + ",..."),
                 values);
+    }
+
+    /** Describes the entries that a recovery keeps and loses. */
+    private static String content(SurvivingDirectory newest, long decided) {
+        return newest.node() + " of cluster " + newest.cluster() + " holds everything up to index " + newest.last()
+                + ". The survivors last heard that " + decided + " was decided. Whatever came after " + newest.last()
+                + " is lost, and its indexes and fencing numbers are used again"
+                + newest.refusal()
+                        .map(reason -> ". The other members had refused this directory: " + reason)
+                        .orElse("");
     }
 
     private boolean isConfirmed(String content, SurvivingDirectory newest) throws IOException {

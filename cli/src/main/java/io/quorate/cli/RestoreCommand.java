@@ -59,7 +59,7 @@ final class RestoreCommand implements Callable<Integer> {
         try {
             BackupFile backup = BackupFile.read(file);
             if (inspect) {
-                backup.copy(file, 0, part -> {});
+                backup.copy(file, part -> {});
                 return printer.print(
                         Answer.done("the backup is good: " + BackupText.of(backup), BackupText.values(backup)));
             }

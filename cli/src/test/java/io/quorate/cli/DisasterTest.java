@@ -80,11 +80,10 @@ class DisasterTest {
             assertThat(ends(ExitCode.UNUSABLE, "restore", file, "--config", old.file("n1"))
                             .err())
                     .contains("needs another name");
+            ends(ExitCode.FAILED, "restore", damaged(file), "-c", restored.file("n1"));
+            assertThatThrownBy(() -> restored.start("n1")).hasMessageContaining("has not ended");
             ends(ExitCode.OK, "restore", file, "-c", restored.file("n1"), "-c", restored.file("n2"));
-            ends(ExitCode.OK, "restore", file, "-c", restored.file("n3"));
-            assertThat(ends(ExitCode.UNUSABLE, "restore", file, "-c", restored.file("n3"))
-                            .err())
-                    .contains("is not empty");
+            ends(ExitCode.OK, "restore", file, "-c", restored.file("n2"), "-c", restored.file("n3"));
 
             NODES.forEach(restored::start);
             NODES.forEach(node -> assertThat(restored.sum(node)).isEqualTo(sum));
@@ -93,6 +92,45 @@ class DisasterTest {
             assertThat(old.sum("n1")).isGreaterThan(sum);
             assertThat(restored.status("n1").configuration().orElseThrow().protocol())
                     .isEqualTo("raft");
+            aUsedNodeIsReplacedAndNotRestoredAgain(restored, file);
+        }
+    }
+
+    private Path damaged(Path backup) throws IOException {
+        byte[] bytes = Files.readAllBytes(backup);
+        bytes[bytes.length - 1]++;
+        return Files.write(directory.resolve("damaged.backup"), bytes);
+    }
+
+    /** A second restore has the same incarnation as the first one, but lacks its votes. */
+    private void aUsedNodeIsReplacedAndNotRestoredAgain(AdminNodes nodes, Path backup) throws IOException {
+        long sum = nodes.sum("n3");
+        nodes.stop("n3");
+        assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", nodes.file("n3")).err()).contains("is not empty");
+        Files.move(directory.resolve("copy/n3"), directory.resolve("lost"));
+        ends(ExitCode.OK, "restore", backup, "-c", nodes.file("n3"));
+        nodes.start("n3");
+        Awaitility.await("n3 is refused")
+                .atMost(AdminNodes.PATIENCE)
+                .until(() -> nodes.status("n3").health().detail().contains("is outdated"));
+        nodes.loseDirectory("n3");
+        Awaitility.await("n3 waits").atMost(AdminNodes.PATIENCE).until(() -> !nodes.status("n1").waiting().isEmpty());
+        ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3");
+        assertThat(nodes.sum("n3")).isEqualTo(sum);
+    }
+
+    @Test
+    void aNodeWithoutAQuorumGivesOnlyALocalBackup() throws IOException {
+        Path file = directory.resolve("orders.backup");
+        try (AdminNodes nodes = cluster("orders", "raft")) {
+            NODES.forEach(nodes::start);
+            nodes.write("n3");
+            nodes.stop("n1");
+            nodes.stop("n2");
+            assertThat(ends(ExitCode.FAILED, "admin", "--connect", nodes.address("n3"), "backup", file).err())
+                    .contains("--local");
+            assertThat(file).doesNotExist();
+            ends(ExitCode.OK, "admin", "--connect", nodes.address("n3"), "backup", "--local", file);
         }
     }
 
@@ -123,6 +161,7 @@ class DisasterTest {
 
             nodes.start("n3");
             assertThat(nodes.sum("n3")).isEqualTo(sum);
+            ends(ExitCode.OK, "admin", "--connect", nodes.address("n3"), "backup", directory.resolve("first.backup"));
             nodes.write("n3");
             nodes.start("n1");
             Awaitility.await("the old n1 is refused")

@@ -80,6 +80,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
      * Copies a snapshot of the node's state to a file. The file is complete, or does not exist. The time limit counts for
      * the snapshot and for each part.
      *
+     * @param request the kind of the backup
      * @param file the new file
      * @param replaces true if it may replace an existing file
      * @param written receives the number of copied bytes and their total
@@ -87,9 +88,9 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
      * @throws IOException as for all calls
      * @throws UncheckedIOException if the file cannot be written
      */
-    public BackupFile backup(Path file, boolean replaces, BiConsumer<Long, Long> written) throws IOException {
+    public BackupFile backup(AdminRequest.Backup request, Path file, boolean replaces, BiConsumer<Long, Long> written) throws IOException {
         try (Visit visit = connect()) {
-            Snapshot snapshot = visit.ask(new AdminRequest.Backup(), Snapshot.class, progress -> {});
+            Snapshot snapshot = visit.ask(request, Snapshot.class, progress -> {});
             BackupFile backup =
                     new BackupFile(visit.view.cluster(), visit.view.status().node(), Instant.now(), snapshot);
             try (BackupWriter writer = new BackupWriter(file, replaces, backup)) {

@@ -15,8 +15,12 @@ public sealed interface AdminRequest {
     /** The requests of a backup. The node keeps the snapshot until the client leaves. */
     sealed interface OfBackup extends AdminRequest {}
 
-    /** Takes a snapshot of the node's state, to copy it. */
-    record Backup() implements OfBackup {}
+    /**
+     * Takes a snapshot of the node's state, to copy it.
+     *
+     * @param local true if the state may lack acknowledged writes; then the node needs no quorum
+     */
+    record Backup(boolean local) implements OfBackup {}
 
     /**
      * Reads a part of the snapshot. The answer has {@link #MAX_BYTES}, or fewer at the end.

@@ -129,11 +129,10 @@ public record BackupFile(String cluster, NodeId node, Instant time, Snapshot sna
      * Reads the whole snapshot, and checks it. Use the received bytes only if this method returns.
      *
      * @param file the file
-     * @param skipped the number of bytes that the sink has already
      * @param sink receives the snapshot in parts
      * @throws IOException if the file cannot be read, is damaged or incomplete, or if the sink fails
      */
-    public void copy(Path file, long skipped, Sink sink) throws IOException {
+    public void copy(Path file, Sink sink) throws IOException {
         CRC32C checksum = new CRC32C();
         long length = 0;
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file), PART_BYTES)) {
@@ -145,11 +144,8 @@ public record BackupFile(String cluster, NodeId node, Instant time, Snapshot sna
                     count > 0;
                     count = in.readNBytes(part, 0, part.length)) {
                 checksum.update(part, 0, count);
-                int known = (int) Math.max(0, Math.min(count, skipped - length));
                 length += count;
-                if (known < count) {
-                    sink.take(ByteBuffer.wrap(part, known, count - known));
-                }
+                sink.take(ByteBuffer.wrap(part, 0, count));
             }
         }
         if (length != snapshot.length() || (int) checksum.getValue() != snapshot.checksum()) {

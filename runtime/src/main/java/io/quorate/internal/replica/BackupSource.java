@@ -1,5 +1,7 @@
 package io.quorate.internal.replica;
 
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
 import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.state.SnapshotCatalog;
 import io.quorate.spi.Snapshot;
@@ -12,12 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Gives administrators the snapshot of a backup in parts. Any thread may call it. */
-record BackupSource(ReplicaLoop<?> replica) {
+record BackupSource(Replica<?> api, ReplicaLoop<?> replica) {
     CompletionStage<?> serve(AdminRequest.OfBackup request) {
         SnapshotCatalog catalog = replica.pipeline.scheduler.catalog();
-        if (request instanceof AdminRequest.Backup) {
-            CompletableFuture<Long> taken = new CompletableFuture<>();
-            replica.loop.execute(() -> replica.snapshot(taken));
+        if (request instanceof AdminRequest.Backup backup) {
+            CompletionStage<Long> taken = backup.local() ? api.snapshot() : currentSnapshot();
             return taken.thenApplyAsync(index -> pinned(catalog), replica.loop);
         } else if (request instanceof AdminRequest.EndOfBackup end) {
             return CompletableFuture.runAsync(() -> catalog.unpin(end.mark()), replica.loop);
@@ -25,6 +26,17 @@ record BackupSource(ReplicaLoop<?> replica) {
         AdminRequest.Part part = (AdminRequest.Part) request;
         return CompletableFuture.supplyAsync(
                 () -> read(catalog.store(), part), replica.parts.lanes().snapshots());
+    }
+
+    /** Takes a snapshot after a linearizable read. So it contains all writes that were acknowledged before. */
+    private CompletionStage<Long> currentSnapshot() {
+        return api.read(state -> true).thenCompose(outcome -> {
+            if (outcome instanceof Outcome.Decided) {
+                return api.snapshot();
+            }
+            throw new IllegalStateException(replica.me.node() + " cannot confirm that it has all acknowledged writes: "
+                    + outcome + ". Ask another node, or copy the state of this one with --local");
+        });
     }
 
     /** Keeps the newest snapshot until the administrator has copied it. */

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 /**
  * The recoveries of a cluster that had lost its majority. They are a part of its identity: the directories that were left
@@ -12,13 +13,21 @@ import java.util.UUID;
  * them.
  */
 final class Lineage {
+    /** The key in the metadata. Each recovery appends a space and {@code INDEX:UUID} to its value. */
     private static final String RECOVERIES = "quorate.recoveries";
+
+    private static final Pattern STOP_SIGN = Pattern.compile(" (\\d{1,18}):");
 
     private Lineage() {}
 
-    /** Returns the genesis of a cluster after a recovery. */
-    static Configuration recovered(Configuration genesis, UUID recovery) {
-        return genesis.withMetadata(Map.of(RECOVERIES, recoveries(genesis) + " " + recovery));
+    /** Returns the genesis of a cluster after a recovery that has written its stop-sign at an index. */
+    static Configuration recovered(Configuration genesis, long stopSign, UUID recovery) {
+        return genesis.withMetadata(Map.of(RECOVERIES, recoveries(genesis) + " " + stopSign + ":" + recovery));
+    }
+
+    /** Returns the index of the stop-sign of each recovery, the oldest recovery first. */
+    static List<Long> stopSigns(Configuration genesis) {
+        return STOP_SIGN.matcher(recoveries(genesis)).results().map(found -> Long.valueOf(found.group(1))).toList();
     }
 
     /** Returns the first configuration as the log knows it. All replicas must begin with the same one. */
@@ -51,7 +60,7 @@ final class Lineage {
     }
 
     /** True if one genesis belongs to the same cluster as another one, now or before a recovery. */
-    static boolean isEarlier(Configuration one, Configuration newest) {
+    static boolean isSameOrEarlier(Configuration one, Configuration newest) {
         return first(one).equals(first(newest)) && recoveries(newest).startsWith(recoveries(one));
     }
 }

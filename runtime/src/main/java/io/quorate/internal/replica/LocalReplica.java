@@ -268,7 +268,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         } else if (request instanceof AdminRequest.Snapshot) {
             return snapshot();
         } else if (request instanceof AdminRequest.OfBackup ofBackup) {
-            return new BackupSource(replicaLoop).serve(ofBackup);
+            return new BackupSource(this, replicaLoop).serve(ofBackup);
         } else if (request instanceof AdminRequest.Change asked) {
             if (asked.dryRun()) {
                 return onLoop(() -> replicaLoop.changes.dryRun(asked.request(), this::waitsFor));

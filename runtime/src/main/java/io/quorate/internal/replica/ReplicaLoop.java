@@ -1,5 +1,6 @@
 package io.quorate.internal.replica;
 
+import io.quorate.api.Configuration;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.catchup.EntryServer;
 import io.quorate.internal.catchup.SnapshotStoreTasks;
@@ -210,7 +211,9 @@ final class ReplicaLoop<S> {
                 EpochFactory.Start.found(recovered, first),
                 recovered.recovery().base().index());
         epoch.begin(begun);
-        pipeline.applier.begin(Lineage.first(formation.genesis().orElseThrow()));
+        Configuration genesis = formation.genesis().orElseThrow();
+        pipeline.applier.begin(Lineage.first(genesis));
+        pipeline.applier.recoveredAt(Lineage.stopSigns(genesis));
         pipeline.begin(recovered, startSnapshot(begun));
         takePart(begun);
         changes.begin();

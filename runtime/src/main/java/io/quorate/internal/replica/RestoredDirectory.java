@@ -13,7 +13,6 @@ import io.quorate.internal.state.StoredStream;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
-import io.quorate.spi.Recovery;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
@@ -37,7 +36,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
     private static final String UNFINISHED = "the restore of this directory has not ended; repeat the command";
 
     /**
-     * Copies the backup into the directory.
+     * Copies the backup into the directory. Can be repeated until the node starts.
      *
      * @return the members of the new cluster
      * @throws StartException if the directory is not empty or cannot be used, or if the settings name the old cluster
@@ -46,6 +45,24 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
     public Configuration restore() throws IOException {
         InitialCluster plan = directory.settings().initialCluster();
         NodeId node = directory.settings().node();
+        checkSettings(plan, node);
+        Map<NodeId, UUID> incarnations = new TreeMap<>();
+        plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
+        Configuration genesis = plan.genesis(incarnations);
+        Identity owner = directory.owner(incarnations.get(node), 0, genesis);
+        Optional<Identity> found = directory.storage().recover().cell(Cell.IDENTITY).map(IdentityFormat::identity);
+        if (found.isEmpty() || found.get().refusal().equals(Optional.of(UNFINISHED))) {
+            fill(owner, genesis);
+        } else if (!isUnused(found.get(), owner)) {
+            throw new StartException(
+                    Subject.STORAGE,
+                    "the directory is not empty: it belongs to node " + found.get().node() + " of cluster "
+                            + found.get().cluster() + ". Choose another directory");
+        }
+        return genesis;
+    }
+
+    private void checkSettings(InitialCluster plan, NodeId node) {
         if (plan.cluster().equals(backup.cluster())) {
             throw new StartException(
                     Subject.NODE,
@@ -59,33 +76,24 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
                     "the settings do not list " + node + " as a member. Restore the directories of "
                             + plan.members().keySet() + "; " + node + " can join later with an empty directory");
         }
-        checkEmpty(directory.storage().recover());
-        Map<NodeId, UUID> incarnations = new TreeMap<>();
-        plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
-        Configuration genesis = plan.genesis(incarnations);
-        Identity owner = directory.owner(incarnations.get(node), 0, genesis);
+    }
+
+    /** True if the same command has made the directory before, and the node has not started since. */
+    private static boolean isUnused(Identity found, Identity restored) {
+        return found.incarnation().equals(restored.incarnation())
+                && found.start().number() == restored.start().number();
+    }
+
+    /** Writes the directory. Until the last write, it contains a refusal, so that the node cannot start. */
+    private void fill(Identity owner, Configuration genesis) throws IOException {
         directory.storage().write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(owner.refused(UNFINISHED))));
         Mark end = backup.snapshot().mark();
         Configuration before = copy(directory.storage().snapshots()).configuration();
-        Configuration members = before.withProtocol(plan.protocol())
+        Configuration members = before.withProtocol(genesis.protocol())
                 .withMembers(genesis.voters(), genesis.learners(), genesis.quorums())
                 .withLeader(Optional.empty())
                 .nextEpoch();
         directory.begin(new End(0, end, end), members, owner);
-        return members;
-    }
-
-    private void checkEmpty(Recovery found) {
-        Optional<Identity> owner = found.cell(Cell.IDENTITY).map(IdentityFormat::identity);
-        boolean unfinished =
-                owner.flatMap(Identity::refusal).filter(UNFINISHED::equals).isPresent();
-        if (owner.isPresent() && !unfinished) {
-            throw new StartException(
-                    Subject.STORAGE,
-                    "the directory is not empty: it belongs to node "
-                            + owner.get().node() + " of cluster " + owner.get().cluster()
-                            + ". Choose another directory");
-        }
     }
 
     /**
@@ -105,15 +113,17 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
                 .getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Copies the snapshot. Continues an interrupted copy. */
+    /** Copies the snapshot. First removes the files of an earlier attempt, which may have used another or a damaged backup. */
     private SnapshotHead copy(SnapshotStore store) throws IOException {
         Snapshot snapshot = backup.snapshot();
-        if (store.list().stream().noneMatch(one -> one.snapshot().equals(snapshot))) {
-            SnapshotStore.Draft draft = store.fetch(snapshot);
-            backup.copy(file, draft.length(), draft::write);
-            if (draft.publish().isEmpty()) {
-                throw new IOException("the disk has changed the snapshot; repeat the command");
-            }
+        for (SnapshotStore.Published earlier : store.list()) {
+            store.delete(earlier.snapshot().mark());
+        }
+        store.fetch(snapshot).discard();
+        SnapshotStore.Draft draft = store.fetch(snapshot);
+        backup.copy(file, draft::write);
+        if (draft.publish().isEmpty()) {
+            throw new IOException("the disk has changed the snapshot; repeat the command");
         }
         return StoredStream.head(store, snapshot);
     }

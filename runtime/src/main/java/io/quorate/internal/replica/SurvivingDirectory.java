@@ -76,21 +76,21 @@ public final class SurvivingDirectory implements AutoCloseable {
      * @throws StartException if they belong to different clusters
      */
     public static SurvivingDirectory newest(List<SurvivingDirectory> survivors) {
-        SurvivingDirectory witness = survivors.stream()
+        SurvivingDirectory mostDecided = survivors.stream()
                 .max(Comparator.comparingInt(SurvivingDirectory::recoveries)
                         .thenComparingLong(SurvivingDirectory::decided))
                 .orElseThrow();
         for (SurvivingDirectory one : survivors) {
-            if (!Lineage.isEarlier(one.genesis(), witness.genesis())) {
+            if (!Lineage.isSameOrEarlier(one.genesis(), mostDecided.genesis())) {
                 throw new StartException(
                         Subject.NODE,
-                        "the directories of " + one.node() + " and " + witness.node()
+                        "the directories of " + one.node() + " and " + mostDecided.node()
                                 + " belong to different clusters. Name only directories of one cluster");
             }
         }
         return survivors.stream()
-                .filter(one -> one.recoveries() == witness.recoveries())
-                .filter(one -> one.log.holds(witness.decided(), witness.log.at(witness.decided())))
+                .filter(one -> one.recoveries() == mostDecided.recoveries())
+                .filter(one -> one.log.holds(mostDecided.decided(), mostDecided.log.at(mostDecided.decided())))
                 .max(BEST_LOG)
                 .orElseThrow();
     }
@@ -101,7 +101,7 @@ public final class SurvivingDirectory implements AutoCloseable {
 
     /** Returns the number of recoveries. A directory that was left behind by one does not count any more. */
     private int recoveries() {
-        return Lineage.formerFingerprints(cluster(), genesis()).size();
+        return Lineage.stopSigns(genesis()).size();
     }
 
     /**
@@ -151,12 +151,21 @@ public final class SurvivingDirectory implements AutoCloseable {
     }
 
     /**
-     * Returns the highest index that this node knew to be decided. Later entries may be decided, too.
+     * Returns the highest index in the directory that this node knew to be decided. Later entries may be decided, too.
      *
      * @return at most {@link #last}
      */
     public long decided() {
         return progress.decided();
+    }
+
+    /**
+     * Returns the highest index of which this node has heard that it was decided.
+     *
+     * @return more than {@link #last} if the node was still downloading the entries before a later epoch
+     */
+    public long heardDecided() {
+        return Math.max(decided(), log.epoch().goal().map(Epoch::stopSignIndex).orElse(0L));
     }
 
     /**
@@ -172,21 +181,25 @@ public final class SurvivingDirectory implements AutoCloseable {
     /**
      * Returns the newest members that this directory knows.
      *
-     * @return the configuration at the end of the log
+     * @return the configuration at the end of the log, or a later one that another node has announced
      */
     public Configuration members() {
-        return log.newest();
+        Configuration announced = log.epoch().newest();
+        return announced.id() > log.newest().id() ? announced : log.newest();
     }
 
     /**
-     * True if this node is the only member already, so that there is nothing to recover.
+     * True if this node can serve alone already, so that there is nothing to recover. A change in the log does not
+     * suffice, because it may need the lost members to be decided.
      *
-     * @return false if the cluster has other members, or none
+     * @return true if the log of the epoch begins and ends with this member alone, and the directory is not refused
      */
     public boolean isAlone() {
-        return members().members().size() == 1
+        return members().equals(log.epoch().configuration())
+                && members().members().size() == 1
                 && members().contains(node(), found.identity().incarnation())
-                && log.epoch().goal().isEmpty();
+                && log.epoch().goal().isEmpty()
+                && refusal().isEmpty();
     }
 
     /**
@@ -198,13 +211,20 @@ public final class SurvivingDirectory implements AutoCloseable {
     public void recover() throws IOException {
         UUID incarnation =
                 new UUID(directory.random().getAsLong(), directory.random().getAsLong());
-        Mark base = log.base().equals(found.recovery().base()) ? Mark.NONE : log.base();
-        boolean hasOthers = base.index() > 0 && found.recovery().log().last() > base.index();
+        Configuration genesis = Lineage.recovered(genesis(), last() + 1, incarnation);
         directory.begin(
-                new End(hasOthers ? base.index() + 1 : 0, base, log.end()),
-                directory.alone(members(), incarnation),
-                directory.owner(
-                        incarnation, found.identity().start().writes(), Lineage.recovered(genesis(), incarnation)));
+                end(),
+                directory.alone(log.newest(), incarnation),
+                directory.owner(incarnation, found.identity().start().writes(), genesis));
+    }
+
+    /** Returns the end of the log. If a downloaded snapshot replaces the log, all entries on disk are dropped. */
+    private End end() {
+        if (log.base().equals(found.recovery().base())) {
+            return new End(0, Mark.NONE, log.end());
+        }
+        boolean hasLaterEntries = found.recovery().log().last() > last();
+        return new End(hasLaterEntries ? last() + 1 : 0, log.base(), log.end());
     }
 
     @Override

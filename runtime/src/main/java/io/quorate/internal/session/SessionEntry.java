@@ -72,7 +72,7 @@ public sealed interface SessionEntry {
     record Check() implements SessionEntry {}
 
     /**
-     * Opens a session. The index of the entry is the number of the session.
+     * Opens a session. Its number follows from the index of the entry.
      *
      * @param bounds the new limits on the session table
      */
@@ -81,7 +81,7 @@ public sealed interface SessionEntry {
     /**
      * A command of a session.
      *
-     * @param session the number of the session: the index of its opening
+     * @param session the number of the session
      * @param sequence the number of the command in the session, from 1
      * @param settled the client no longer needs answers up to this sequence; below {@code sequence}
      * @param command the encoded command; read-only

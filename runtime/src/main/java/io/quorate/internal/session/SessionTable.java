@@ -4,6 +4,7 @@ import io.quorate.internal.session.SessionEntry.Command;
 import io.quorate.internal.session.SessionRow.Result;
 import io.quorate.spi.support.Invariant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,9 @@ import java.util.Optional;
  * ones fill at most a quarter of a full table.
  */
 public final class SessionTable {
+    /** The bits of a session number for the index. The higher ones count recoveries. */
+    private static final int INDEX_BITS = 48;
+
     /** The sessions, the least recently used first. Every access counts as a use. */
     private final LinkedHashMap<Long, SessionRow> rows = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -26,6 +30,16 @@ public final class SessionTable {
 
     private SessionBounds bounds = SessionBounds.DEFAULT;
     private long bytes;
+    private List<Long> recoveries = List.of();
+
+    /**
+     * Notes the recoveries of the cluster. They are equal on all its replicas.
+     *
+     * @param indexes the index of each recovery, the oldest recovery first
+     */
+    public void recoveredAt(List<Long> indexes) {
+        recoveries = List.copyOf(indexes);
+    }
 
     /**
      * Opens a session.
@@ -36,9 +50,22 @@ public final class SessionTable {
      */
     public SessionVerdict open(long index, SessionBounds next) {
         bounds = next;
-        add(new SessionRow(index));
+        long session = number(index);
+        add(new SessionRow(session));
         evict();
-        return new SessionVerdict.Opened(index);
+        return new SessionVerdict.Opened(session);
+    }
+
+    /**
+     * Returns the number of a new session. A recovered cluster uses the indexes of lost entries again. The client of a
+     * lost session must not continue the session of another client. So the number also names the last recovery before it.
+     */
+    private long number(long index) {
+        int recovery = recoveries.size();
+        while (recovery > 0 && recoveries.get(recovery - 1) > index) {
+            recovery--;
+        }
+        return ((long) recovery << INDEX_BITS) + index;
     }
 
     private void add(SessionRow row) {

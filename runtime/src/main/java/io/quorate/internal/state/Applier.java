@@ -96,6 +96,11 @@ public final class Applier {
         context.timers.become(Timers.Kept.NONE);
     }
 
+    /** Notes the indexes at which an operator has recovered the cluster, the oldest recovery first. */
+    public void recoveredAt(List<Long> indexes) {
+        sessions.recoveredAt(indexes);
+    }
+
     /**
      * Sets the task that runs when an operator compares the states of all replicas.
      *

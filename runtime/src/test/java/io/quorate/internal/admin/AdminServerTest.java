@@ -124,7 +124,7 @@ class AdminServerTest {
     @Test
     void aSnapshotIsKeptUntilItsClientLeaves() {
         Snapshot snapshot = new Snapshot(new Mark(7, 1), 0, 0);
-        ask(visitor, new AdminRequest.Backup());
+        ask(visitor, new AdminRequest.Backup(false));
         office.backup.complete(snapshot);
         assertThat(visitor.answers).containsExactly(snapshot);
         assertThat(office.released).isEmpty();
@@ -134,7 +134,7 @@ class AdminServerTest {
 
     @Test
     void aSnapshotIsNotKeptForAClientThatHasLeft() {
-        ask(visitor, new AdminRequest.Backup());
+        ask(visitor, new AdminRequest.Backup(false));
         desk.left(visitor);
         assertThat(office.released).isEmpty();
         office.backup.complete(new Snapshot(new Mark(7, 1), 0, 0));

@@ -51,9 +51,9 @@ class BackupFileTest {
         return file;
     }
 
-    private static byte[] read(Path file, long skipped) throws IOException {
+    private static byte[] read(Path file) throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        BackupFile.read(file).copy(file, skipped, part -> {
+        BackupFile.read(file).copy(file, part -> {
             byte[] bytes = new byte[part.remaining()];
             part.get(bytes);
             content.writeBytes(bytes);
@@ -71,8 +71,7 @@ class BackupFileTest {
     void aBackupReturnsWhatWasWritten() throws IOException {
         Path file = write("b", false, Arrays.copyOf(CONTENT, 30), Arrays.copyOfRange(CONTENT, 30, 100));
         assertThat(BackupFile.read(file)).isEqualTo(backup());
-        assertThat(read(file, 0)).isEqualTo(CONTENT);
-        assertThat(read(file, 40)).isEqualTo(Arrays.copyOfRange(CONTENT, 40, 100));
+        assertThat(read(file)).isEqualTo(CONTENT);
         assertThat(files()).isEqualTo(1);
     }
 
@@ -84,12 +83,12 @@ class BackupFileTest {
             byte[] flipped = good.clone();
             flipped[i] ^= 4;
             Files.write(bad, flipped);
-            assertThatThrownBy(() -> read(bad, 0)).as("byte %s", i).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> read(bad)).as("byte %s", i).isInstanceOf(IOException.class);
             Files.write(bad, Arrays.copyOf(good, i));
-            assertThatThrownBy(() -> read(bad, 0)).as("%s bytes", i).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> read(bad)).as("%s bytes", i).isInstanceOf(IOException.class);
         }
         Files.write(bad, Arrays.copyOf(good, good.length + 1));
-        assertThatThrownBy(() -> read(bad, 0)).hasMessageContaining("is damaged");
+        assertThatThrownBy(() -> read(bad)).hasMessageContaining("is damaged");
     }
 
     @Test
@@ -107,7 +106,7 @@ class BackupFileTest {
         Files.writeString(directory.resolve("b"), "precious");
         assertThatThrownBy(() -> write("b", false, CONTENT)).isInstanceOf(UncheckedIOException.class);
         assertThat(directory.resolve("b")).hasContent("precious");
-        assertThat(read(write("b", true, CONTENT), 0)).isEqualTo(CONTENT);
+        assertThat(read(write("b", true, CONTENT))).isEqualTo(CONTENT);
         assertThat(files()).isEqualTo(1);
     }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 class LineageTest {
     private static final Configuration GENESIS =
             Configuration.genesis("raft", List.of(new Member(NodeId.of("n1"), new UUID(1, 1), "n1:1")));
-    private static final Configuration ONCE = Lineage.recovered(GENESIS, new UUID(2, 2));
-    private static final Configuration TWICE = Lineage.recovered(ONCE, new UUID(3, 3));
+    private static final Configuration ONCE = Lineage.recovered(GENESIS, 40, new UUID(2, 2));
+    private static final Configuration TWICE = Lineage.recovered(ONCE, 70, new UUID(3, 3));
 
     @Test
     void eachRecoveryMakesAnotherCluster() {
@@ -23,6 +23,7 @@ class LineageTest {
         assertThat(Lineage.formerFingerprints("c", GENESIS)).isEmpty();
         assertThat(Lineage.formerFingerprints("c", ONCE)).containsExactly(first);
         assertThat(Lineage.formerFingerprints("c", TWICE)).containsExactly(second, first);
+        assertThat(Lineage.stopSigns(TWICE)).containsExactly(40L, 70L);
     }
 
     /** The old snapshots contain it, and a new member must get equal ones. */
@@ -33,9 +34,9 @@ class LineageTest {
 
     @Test
     void directoriesFromBeforeARecoveryAreEarlier() {
-        assertThat(Lineage.isEarlier(GENESIS, TWICE)).isTrue();
-        assertThat(Lineage.isEarlier(TWICE, ONCE)).isFalse();
-        assertThat(Lineage.isEarlier(Lineage.recovered(GENESIS, new UUID(4, 4)), TWICE))
+        assertThat(Lineage.isSameOrEarlier(GENESIS, TWICE)).isTrue();
+        assertThat(Lineage.isSameOrEarlier(TWICE, ONCE)).isFalse();
+        assertThat(Lineage.isSameOrEarlier(Lineage.recovered(GENESIS, 40, new UUID(4, 4)), TWICE))
                 .isFalse();
     }
 }

@@ -2,16 +2,23 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Change;
 import io.quorate.api.Configuration;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import io.quorate.api.Session;
+import io.quorate.spi.Admission;
+import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.support.Invariant;
 import io.quorate.testkit.sim.SimDirectories.Image;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -54,7 +61,7 @@ public final class LostMajority extends RandomScenario {
             form();
             for (int disasters = random.chance(0.2) ? 2 : 1; disasters > 0; disasters--) {
                 trouble();
-                recover();
+                disaster(disasters == 1);
             }
             return longestPause;
         });
@@ -127,13 +134,62 @@ public final class LostMajority extends RandomScenario {
         cluster.runFor(random.below(500));
     }
 
-    /** Destroys a majority, and continues with one of the other directories. */
-    private void recover() {
-        List<String> all = cluster.names();
+    private void disaster(boolean isLast) {
+        boolean changes = random.chance(0.4);
+        if (changes) {
+            beginChange();
+        }
+        String recovered = recover();
+        List<String> old = cluster.others(recovered);
+        if (changes) {
+            // The old nodes may not know the recovered node as a member. Then they never reach it.
+            grow(recovered, old);
+            return;
+        }
+        Map<String, Image> images = new TreeMap<>();
+        old.forEach(node -> images.put(node, cluster.directories().image(node)));
+        if (isLast && random.chance(0.2)) {
+            comeBackCutOff(recovered, images);
+            return;
+        }
+        comeBack(recovered, old);
+        grow(recovered, old);
+        cluster.names().stream().filter(images::containsKey).forEach(node -> startOld(node, images.get(node)));
+    }
+
+    /** Begins a change of the voters, which the disaster interrupts. The leader may be cut off already. */
+    private void beginChange() {
+        if (random.chance(0.5)) {
+            cluster.join("m" + ++newcomers);
+            cluster.runFor(1_000);
+        }
+        cluster.leader().ifPresent(leader -> {
+            List<String> names = random.chance(0.4) ? List.of(leader) : random.some(cluster.names(), 3);
+            List<Member> voters = names.stream().map(cluster.epochs()::member).toList();
+            if (random.chance(0.4)) {
+                cluster.isolate(leader);
+            }
+            boolean joint = random.chance(0.5);
+            Admission admission = cluster.epochs().change(leader, now -> {
+                Configuration next = now.withLeader(Optional.empty())
+                        .withMembers(voters, List.of(), Quorums.majority(voters.size()));
+                return joint && cluster.world.protocols.get(now.protocol()).changesVoters() ? next : next.nextEpoch();
+            });
+            tell(leader + " changes the voters to " + names + ": " + admission);
+            cluster.runFor(random.below(random.chance(0.5) ? 30 : 300));
+        });
+    }
+
+    /** Destroys a majority, and continues with one of the other directories. Returns the name of its node. */
+    private String recover() {
         boolean agreed = cluster.converged();
-        all.forEach(cluster::crash);
+        cluster.names().forEach(cluster::crash);
         repairLinks();
+        List<String> all = cluster.names().stream()
+                .filter(name -> cluster.node(name).disk.cell(Cell.EPOCH).isPresent())
+                .toList();
         List<String> survivors = random.some(all, 1 + (int) random.below((all.size() - 1) / 2));
+        long decidedBefore = cluster.decided();
         SimRecovery result = SimRecovery.of(cluster, survivors);
         tell("only " + survivors + " survive: " + result);
         Invariant.check(!agreed || result.lost() == 0, () -> "all nodes had agreed, but writes are lost: " + result);
@@ -143,12 +199,16 @@ public final class LostMajority extends RandomScenario {
         Invariant.check(
                 longestPause <= SERVES_WITHIN_MILLIS,
                 () -> "no write within " + longestPause + " ms after the recovery");
-        List<String> old = cluster.others(result.node());
-        Map<String, Image> images = new TreeMap<>();
-        old.forEach(node -> images.put(node, cluster.directories().image(node)));
-        comeBack(result.node(), old);
-        grow(result.node(), old);
-        cluster.names().stream().filter(images::containsKey).forEach(node -> startOld(node, images.get(node)));
+        opensSession(result.node(), decidedBefore);
+        return result.node();
+    }
+
+    /** Opens a session. A lost entry at the same index may have opened another one, which a client still uses. */
+    private void opensSession(String node, long decidedBefore) {
+        CompletableFuture<Session<Ledger>> session = cluster.replica(node).orElseThrow().session();
+        until(node + " opens a session", session::isDone);
+        long number = session.join().token().session();
+        Invariant.check(number > decidedBefore, () -> "a lost session may have the number " + number + ", too");
     }
 
     private void repairLinks() {
@@ -172,6 +232,21 @@ public final class LostMajority extends RandomScenario {
         old.forEach(node -> Invariant.check(
                 !cluster.directories().hasTakenPart(node), () -> node + " took part before it was refused"));
         decides(recovered);
+    }
+
+    /** Starts the old majority where it cannot reach the recovered node. Two clusters run until the links work again. */
+    private void comeBackCutOff(String recovered, Map<String, Image> old) {
+        tell(old.keySet() + " come back, but do not reach " + recovered);
+        cluster.checkHistory();
+        cluster.operations.clear();
+        cluster.directories().loseData();
+        cluster.isolate(recovered);
+        old.forEach(cluster.directories()::restore);
+        cluster.runFor(8_000);
+        cluster.heal();
+        until("the old nodes are refused", () -> old.keySet().stream().allMatch(cluster.directories()::isRefused));
+        decides(recovered);
+        cluster.operations.clear();
     }
 
     /** Adds two new nodes. They may have the names of old ones. */

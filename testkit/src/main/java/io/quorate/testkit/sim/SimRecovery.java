@@ -37,7 +37,9 @@ public record SimRecovery(String node, long last, long decided, long kept, int l
                 .orElseThrow();
         SimNode node = cluster.node(chosen.node().text());
         try {
-            chosen.recover();
+            if (!chosen.isAlone()) {
+ chosen.recover();
+}
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -20,6 +20,7 @@ import io.quorate.internal.replica.ReplicaSettings;
 import io.quorate.internal.replica.SurvivingDirectory;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Hello;
 import io.quorate.spi.LogStorage;
@@ -87,28 +88,21 @@ class SurvivingDirectoryTest {
     private void survives(String name, Epoch epoch, Configuration genesis, byte[] state, long... rounds)
             throws IOException {
         NodeId node = NodeId.of(name);
-        SimulatedDisk disk = new SimulatedDisk();
-        Identity identity = new Identity(
-                "c",
-                node,
-                genesis.member(node).orElseThrow().incarnation(),
-                new Hello.Start(1, 5, 0),
-                "omnipaxos",
-                Optional.of(genesis),
-                Optional.empty());
         EntryBlock.Builder entries = new EntryBlock.Builder();
         for (long round : rounds) {
             entries.add(EntryBlock.of(EntryKind.NOOP, round, new byte[0]));
         }
         Map<Cell, byte[]> cells = new EnumMap<>(Cell.class);
-        cells.put(Cell.IDENTITY, IdentityFormat.encode(identity));
+        cells.put(Cell.IDENTITY, IdentityFormat.encode(identity(node, genesis)));
         cells.put(Cell.EPOCH, IdentityFormat.encode(epoch));
         cells.put(Cell.PROTOCOL, state);
-        try (LogStorage storage = storage(disk)) {
-            storage.recover();
-            storage.write(new LogWrite(0, Mark.NONE, 1, List.of(entries.build()), cells));
-        }
-        disks.put(node, disk);
+        disks.put(node, new SimulatedDisk());
+        write(node, new LogWrite(0, Mark.NONE, 1, List.of(entries.build()), cells));
+    }
+
+    private static Identity identity(NodeId node, Configuration genesis) {
+        UUID incarnation = genesis.member(node).orElseThrow().incarnation();
+        return new Identity("c", node, incarnation, new Hello.Start(1, 5, 0), "omnipaxos", Optional.of(genesis), Optional.empty());
     }
 
     private void survives(String name, String protocol, byte[] state, long... rounds) throws IOException {
@@ -197,6 +191,49 @@ class SurvivingDirectoryTest {
         Epoch next = new Epoch(3, genesis.nextEpoch().at(3));
         survives("n2", next, genesis, accepted(1, 0), 1, 1, 8);
         assertThat(newest()).isEqualTo("n2");
+    }
+
+    private void write(NodeId node, LogWrite write) throws IOException {
+        try (LogStorage storage = storage(disks.get(node))) {
+            storage.recover();
+            storage.write(write);
+        }
+    }
+
+    @Test
+    void anUndecidedChangeToOneMemberNeedsARecovery() throws IOException {
+        NodeId node = NodeId.of("n1");
+        survives("n1", "omnipaxos", accepted(1, 1), 1);
+        Configuration alone = three("omnipaxos", 7).withVoters("n1").nextEpoch().at(2);
+        EntryBlock stopSign = EntryBlock.of(EntryKind.STOP_SIGN, 1, ConfigurationFormat.encode(alone));
+        write(node, new LogWrite(0, Mark.NONE, 2, List.of(stopSign), Map.of()));
+        try (SurvivingDirectory directory = open(node, disks.get(node))) {
+            assertThat(directory.isAlone()).isFalse();
+        }
+    }
+
+    @Test
+    void aRefusedOnlyMemberNeedsARecovery() throws IOException {
+        NodeId node = NodeId.of("n1");
+        Configuration alone = three("omnipaxos", 7).withVoters("n1");
+        survives("n1", new Epoch(0, alone), alone, accepted(1, 1), 1);
+        write(node, LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(identity(node, alone).refused("outdated"))));
+        try (SurvivingDirectory directory = open(node, disks.get(node))) {
+            assertThat(directory.isAlone()).isFalse();
+        }
+    }
+
+    @Test
+    void aLaggingSurvivorNamesTheEntriesAndMembersOfWhichItHasHeard() throws IOException {
+        NodeId node = NodeId.of("n1");
+        Configuration genesis = three("omnipaxos", 7);
+        Configuration later = genesis.withVoters("n1", "n2").nextEpoch().at(900);
+        survives("n1", new Epoch(0, genesis).towards(new Epoch(900, later)), genesis, LEARNER, 1, 1);
+        try (SurvivingDirectory directory = open(node, disks.get(node))) {
+            assertThat(directory.last()).isEqualTo(2);
+            assertThat(directory.heardDecided()).isEqualTo(900);
+            assertThat(directory.members()).isEqualTo(later);
+        }
     }
 
     @Test
