@@ -170,7 +170,8 @@ final class AdminCommand extends CommandGroup {
     int backup(
             @Parameters(paramLabel = "FILE", description = "The new file.") Path file,
             @Option(names = "--force", description = "Replaces an existing file.") boolean replaces,
- @Option(names = "--local", description = "Needs no quorum. The file may lack acknowledged writes.") boolean local) {
+            @Option(names = "--local", description = "Needs no quorum. The file may lack acknowledged writes.")
+                    boolean local) {
         UsageException.check(
                 replaces || !Files.exists(file), file + " exists; choose another file, or replace it with --force");
         return act(client -> {
@@ -178,7 +179,8 @@ final class AdminCommand extends CommandGroup {
                 return Answer.of(new DryRun(true, List.of("take a snapshot", "copy it to " + file)));
             }
             try {
-                BackupFile backup = client.backup(new AdminRequest.Backup(local), file, replaces, BackupText.progress(printer()));
+                BackupFile backup =
+                        client.backup(new AdminRequest.Backup(local), file, replaces, BackupText.progress(printer()));
                 return Answer.done(file + " contains " + BackupText.of(backup), BackupText.values(backup));
             } catch (UncheckedIOException e) {
                 return Answer.failed(

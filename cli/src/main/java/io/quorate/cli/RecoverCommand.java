@@ -91,8 +91,10 @@ final class RecoverCommand implements Callable<Integer> {
 
     private Answer recover(List<SurvivingDirectory> survivors) throws IOException {
         SurvivingDirectory newest = SurvivingDirectory.newest(survivors);
-        long decided =
-                survivors.stream().mapToLong(SurvivingDirectory::heardDecided).max().orElseThrow();
+        long decided = survivors.stream()
+                .mapToLong(SurvivingDirectory::heardDecided)
+                .max()
+                .orElseThrow();
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("cluster", newest.cluster());
         values.put("node", newest.node().text());

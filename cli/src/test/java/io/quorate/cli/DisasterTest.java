@@ -106,7 +106,9 @@ class DisasterTest {
     private void aUsedNodeIsReplacedAndNotRestoredAgain(AdminNodes nodes, Path backup) throws IOException {
         long sum = nodes.sum("n3");
         nodes.stop("n3");
-        assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", nodes.file("n3")).err()).contains("is not empty");
+        assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", nodes.file("n3"))
+                        .err())
+                .contains("is not empty");
         Files.move(directory.resolve("copy/n3"), directory.resolve("lost"));
         ends(ExitCode.OK, "restore", backup, "-c", nodes.file("n3"));
         nodes.start("n3");
@@ -114,7 +116,9 @@ class DisasterTest {
                 .atMost(AdminNodes.PATIENCE)
                 .until(() -> nodes.status("n3").health().detail().contains("is outdated"));
         nodes.loseDirectory("n3");
-        Awaitility.await("n3 waits").atMost(AdminNodes.PATIENCE).until(() -> !nodes.status("n1").waiting().isEmpty());
+        Awaitility.await("n3 waits")
+                .atMost(AdminNodes.PATIENCE)
+                .until(() -> !nodes.status("n1").waiting().isEmpty());
         ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3");
         assertThat(nodes.sum("n3")).isEqualTo(sum);
     }
@@ -127,7 +131,8 @@ class DisasterTest {
             nodes.write("n3");
             nodes.stop("n1");
             nodes.stop("n2");
-            assertThat(ends(ExitCode.FAILED, "admin", "--connect", nodes.address("n3"), "backup", file).err())
+            assertThat(ends(ExitCode.FAILED, "admin", "--connect", nodes.address("n3"), "backup", file)
+                            .err())
                     .contains("--local");
             assertThat(file).doesNotExist();
             ends(ExitCode.OK, "admin", "--connect", nodes.address("n3"), "backup", "--local", file);
@@ -148,6 +153,11 @@ class DisasterTest {
                     .contains("still answers at");
             nodes.stop("n1");
             nodes.stop("n2");
+            nodes.start("n2");
+            assertThat(ends(ExitCode.FAILED, "recover", "-c", nodes.file("n3"), "--yes").err())
+                    .as("a restarted survivor waits for a quorum, and may have the newest directory")
+                    .contains("n2 still answers at");
+            nodes.loseDirectory("n2");
 
             Config plan = ends(ExitCode.OK, "recover", "--config", nodes.file("n3"), "--dry-run", "--json")
                     .result();
@@ -178,7 +188,6 @@ class DisasterTest {
                     .contains("had refused this directory");
 
             nodes.startEmpty("n1");
-            nodes.startEmpty("n2");
             Awaitility.await("both wait")
                     .atMost(AdminNodes.PATIENCE)
                     .until(() -> nodes.status("n3").waiting().size() == 2);

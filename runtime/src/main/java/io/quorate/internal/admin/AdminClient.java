@@ -88,7 +88,8 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
      * @throws IOException as for all calls
      * @throws UncheckedIOException if the file cannot be written
      */
-    public BackupFile backup(AdminRequest.Backup request, Path file, boolean replaces, BiConsumer<Long, Long> written) throws IOException {
+    public BackupFile backup(AdminRequest.Backup request, Path file, boolean replaces, BiConsumer<Long, Long> written)
+            throws IOException {
         try (Visit visit = connect()) {
             Snapshot snapshot = visit.ask(request, Snapshot.class, progress -> {});
             BackupFile backup =

@@ -55,7 +55,11 @@ final class AdminCodec {
             .add(2, AdminRequest.Snapshot.class, (it, out) -> {}, in -> new AdminRequest.Snapshot())
             .add(3, AdminRequest.Check.class, (it, out) -> {}, in -> new AdminRequest.Check())
             .add(4, AdminRequest.Change.class, AdminCodec::write, AdminCodec::change)
-            .add(5, AdminRequest.Backup.class, (it, out) -> out.flag(it.local()), in -> new AdminRequest.Backup(in.flag()))
+            .add(
+                    5,
+                    AdminRequest.Backup.class,
+                    (it, out) -> out.flag(it.local()),
+                    in -> new AdminRequest.Backup(in.flag()))
             .add(
                     6,
                     AdminRequest.Part.class,

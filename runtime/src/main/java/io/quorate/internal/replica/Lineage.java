@@ -27,7 +27,11 @@ final class Lineage {
 
     /** Returns the index of the stop-sign of each recovery, the oldest recovery first. */
     static List<Long> stopSigns(Configuration genesis) {
-        return STOP_SIGN.matcher(recoveries(genesis)).results().map(found -> Long.valueOf(found.group(1))).toList();
+        return STOP_SIGN
+                .matcher(recoveries(genesis))
+                .results()
+                .map(found -> Long.valueOf(found.group(1)))
+                .toList();
     }
 
     /** Returns the first configuration as the log knows it. All replicas must begin with the same one. */

@@ -50,14 +50,16 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
         Configuration genesis = plan.genesis(incarnations);
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);
-        Optional<Identity> found = directory.storage().recover().cell(Cell.IDENTITY).map(IdentityFormat::identity);
+        Optional<Identity> found =
+                directory.storage().recover().cell(Cell.IDENTITY).map(IdentityFormat::identity);
         if (found.isEmpty() || found.get().refusal().equals(Optional.of(UNFINISHED))) {
             fill(owner, genesis);
         } else if (!isUnused(found.get(), owner)) {
             throw new StartException(
                     Subject.STORAGE,
-                    "the directory is not empty: it belongs to node " + found.get().node() + " of cluster "
-                            + found.get().cluster() + ". Choose another directory");
+                    "the directory is not empty: it belongs to node "
+                            + found.get().node() + " of cluster " + found.get().cluster()
+                            + ". Choose another directory");
         }
         return genesis;
     }

@@ -205,7 +205,8 @@ public final class LostMajority extends RandomScenario {
 
     /** Opens a session. A lost entry at the same index may have opened another one, which a client still uses. */
     private void opensSession(String node, long decidedBefore) {
-        CompletableFuture<Session<Ledger>> session = cluster.replica(node).orElseThrow().session();
+        CompletableFuture<Session<Ledger>> session =
+                cluster.replica(node).orElseThrow().session();
         until(node + " opens a session", session::isDone);
         long number = session.join().token().session();
         Invariant.check(number > decidedBefore, () -> "a lost session may have the number " + number + ", too");

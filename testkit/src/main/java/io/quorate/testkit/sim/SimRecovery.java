@@ -38,8 +38,8 @@ public record SimRecovery(String node, long last, long decided, long kept, int l
         SimNode node = cluster.node(chosen.node().text());
         try {
             if (!chosen.isAlone()) {
- chosen.recover();
-}
+                chosen.recover();
+            }
         } catch (IOException e) {
             throw new IllegalStateException(e);
         }

@@ -102,7 +102,8 @@ class SurvivingDirectoryTest {
 
     private static Identity identity(NodeId node, Configuration genesis) {
         UUID incarnation = genesis.member(node).orElseThrow().incarnation();
-        return new Identity("c", node, incarnation, new Hello.Start(1, 5, 0), "omnipaxos", Optional.of(genesis), Optional.empty());
+        return new Identity(
+                "c", node, incarnation, new Hello.Start(1, 5, 0), "omnipaxos", Optional.of(genesis), Optional.empty());
     }
 
     private void survives(String name, String protocol, byte[] state, long... rounds) throws IOException {
@@ -217,7 +218,11 @@ class SurvivingDirectoryTest {
         NodeId node = NodeId.of("n1");
         Configuration alone = three("omnipaxos", 7).withVoters("n1");
         survives("n1", new Epoch(0, alone), alone, accepted(1, 1), 1);
-        write(node, LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(identity(node, alone).refused("outdated"))));
+        write(
+                node,
+                LogWrite.of(
+                        Cell.IDENTITY,
+                        IdentityFormat.encode(identity(node, alone).refused("outdated"))));
         try (SurvivingDirectory directory = open(node, disks.get(node))) {
             assertThat(directory.isAlone()).isFalse();
         }
