@@ -148,7 +148,7 @@ final class RecoverCommand implements Callable<Integer> {
         return answer != null && answer.strip().equals("yes");
     }
 
-    /** Describes a member that still takes part. Then the cluster may not have lost its majority. */
+    /** Describes a member that still runs. It may have a newer directory, or belong to a majority. */
     private static Optional<String> running(SurvivingDirectory newest, List<SurvivingDirectory> survivors)
             throws IOException {
         Dialer dialer = ServiceLoader.load(Dialer.class)
@@ -159,7 +159,7 @@ final class RecoverCommand implements Callable<Integer> {
                 .filter(member -> !stopped.contains(member.id()))
                 .toList();
         return others.parallelStream()
-                .filter(member -> takesPart(new AdminClient(dialer, member.address(), PATIENCE)))
+                .filter(member -> runsWithDirectory(new AdminClient(dialer, member.address(), PATIENCE)))
                 .findFirst()
                 .map(member -> member.id() + " still answers at " + member.address()
                         + ". If a majority of the members can run, start them instead. Otherwise stop " + member.id()
@@ -167,10 +167,13 @@ final class RecoverCommand implements Callable<Integer> {
                         + ", too. --force skips this check");
     }
 
-    /** True if a member answers, also if it does not say what it does, for instance to a client without a certificate. */
-    private static boolean takesPart(AdminClient other) {
+    /**
+     * True if a node answers, also if it waits for a quorum or refuses a client without a certificate. A node with an
+     * empty directory does not count; only such a node names first members.
+     */
+    private static boolean runsWithDirectory(AdminClient other) {
         try {
-            return other.status().status().configuration().isPresent();
+            return other.status().firstMembers().isEmpty();
         } catch (ConnectException | NoRouteToHostException | SocketTimeoutException | UnknownHostException e) {
             return false;
         } catch (IOException e) {

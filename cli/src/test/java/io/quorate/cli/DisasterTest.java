@@ -116,10 +116,9 @@ class DisasterTest {
                 .atMost(AdminNodes.PATIENCE)
                 .until(() -> nodes.status("n3").health().detail().contains("is outdated"));
         nodes.loseDirectory("n3");
-        Awaitility.await("n3 waits")
+        Awaitility.await("the old n3 is silent, and the new one replaces it")
                 .atMost(AdminNodes.PATIENCE)
-                .until(() -> !nodes.status("n1").waiting().isEmpty());
-        ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3");
+                .untilAsserted(() -> ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3"));
         assertThat(nodes.sum("n3")).isEqualTo(sum);
     }
 

@@ -9,6 +9,7 @@ import io.quorate.spi.support.Invariant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +21,17 @@ final class ChainOracle {
     private Configuration newest;
     /** The index of the stop-sign before each epoch, by the number of the epoch. */
     private final Map<Long, Long> signs = new TreeMap<>();
+
+    /** The indexes of the stop-signs that an operator has written. Only these may end a joint configuration. */
+    private final TreeSet<Long> recoveries = new TreeSet<>();
+
+    /** Forgets the chain, because a recovery has written a stop-sign at an index. The caller repeats the kept entries. */
+    void recoveredAt(long index) {
+        newest = null;
+        signs.clear();
+        recoveries.tailSet(index).clear();
+        recoveries.add(index);
+    }
 
     void decided(long index, EntryBlock entry) {
         EntryKind kind = entry.kind(0);
@@ -37,11 +49,11 @@ final class ChainOracle {
         newest = next;
     }
 
-    private static void checkNeighbours(Configuration before, Configuration next, boolean stops) {
+    private void checkNeighbours(Configuration before, Configuration next, boolean stops) {
         Invariant.check(
                 next.epoch() == before.epoch() + (stops ? 1 : 0), () -> "configuration " + next + " follows " + before);
         Invariant.check(
-                !stops || !before.isJoint(), () -> "a stop-sign while both sets of voters must agree: " + before);
+                !stops || !before.isJoint() || recoveries.contains(next.id()), () -> "a stop-sign while both sets of voters must agree: " + before);
         Invariant.check(
                 stops || sets(before).stream().anyMatch(sets(next)::contains),
                 () -> "configuration " + next + " shares no set of voters with " + before);

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 final class SafetyOracle {
     private final Directories directories;
     private final ActingOracle acting;
-    private ChainOracle chain = new ChainOracle();
+    private final ChainOracle chain = new ChainOracle();
     private final ElectionOracle elections = new ElectionOracle();
     private final List<EntryBlock> agreed = new ArrayList<>();
     /** The leader of each round, by epoch. Rounds begin again in each epoch. */
@@ -66,7 +66,7 @@ final class SafetyOracle {
         for (long next = index + 1; next <= disk.last(); next++) {
             agreed.add(disk.entry(next));
         }
-        chain = new ChainOracle();
+        chain.recoveredAt(disk.last());
         for (int i = 0; i < agreed.size(); i++) {
             chain.decided(i + 1L, agreed.get(i));
         }
