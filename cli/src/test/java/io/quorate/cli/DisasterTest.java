@@ -118,7 +118,8 @@ class DisasterTest {
         nodes.loseDirectory("n3");
         Awaitility.await("the old n3 is silent, and the new one replaces it")
                 .atMost(AdminNodes.PATIENCE)
-                .untilAsserted(() -> ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3"));
+                .untilAsserted(() ->
+                        ends(ExitCode.OK, "admin", "--connect", nodes.address("n1"), "reconfigure", "--replace", "n3"));
         assertThat(nodes.sum("n3")).isEqualTo(sum);
     }
 
@@ -153,7 +154,8 @@ class DisasterTest {
             nodes.stop("n1");
             nodes.stop("n2");
             nodes.start("n2");
-            assertThat(ends(ExitCode.FAILED, "recover", "-c", nodes.file("n3"), "--yes").err())
+            assertThat(ends(ExitCode.FAILED, "recover", "-c", nodes.file("n3"), "--yes")
+                            .err())
                     .as("a restarted survivor waits for a quorum, and may have the newest directory")
                     .contains("n2 still answers at");
             nodes.loseDirectory("n2");

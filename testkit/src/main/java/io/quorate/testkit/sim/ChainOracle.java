@@ -53,7 +53,8 @@ final class ChainOracle {
         Invariant.check(
                 next.epoch() == before.epoch() + (stops ? 1 : 0), () -> "configuration " + next + " follows " + before);
         Invariant.check(
-                !stops || !before.isJoint() || recoveries.contains(next.id()), () -> "a stop-sign while both sets of voters must agree: " + before);
+                !stops || !before.isJoint() || recoveries.contains(next.id()),
+                () -> "a stop-sign while both sets of voters must agree: " + before);
         Invariant.check(
                 stops || sets(before).stream().anyMatch(sets(next)::contains),
                 () -> "configuration " + next + " shares no set of voters with " + before);
