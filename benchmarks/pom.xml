@@ -14,6 +14,7 @@
     <module.name>io.quorate.benchmarks</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <tests.parallel>false</tests.parallel>
+    <tests.jvm/>
     <!-- The profile peers uses another directory, so that a normal build never contains its classes. -->
     <classes>classes</classes>
     <!-- Error Prone skips the sources that JMH generates. -->
@@ -30,6 +31,8 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-ble</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId></dependency>
+    <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>

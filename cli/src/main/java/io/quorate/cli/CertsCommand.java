@@ -63,20 +63,31 @@ final class CertsCommand implements Callable<Integer> {
             description = "The number of days for which the certificates are valid. Default: 365.")
     private int days;
 
+    @Option(names = "--json", description = "Prints one JSON object per line.")
+    private boolean json;
+
     @Override
     public Integer call() throws IOException {
         UsageException.check(days >= 1 && days <= MAX_DAYS, "--days must be 1 to " + MAX_DAYS + ", not " + days);
         Map<String, CertifiedName> present = present();
         Map<String, CertifiedName> wanted = wanted(present);
-        CertificateAuthority authority = authority();
+        CertificateAuthority authority = authority(present.isEmpty());
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Instant end = now.plus(Duration.ofDays(days));
+        StringBuilder text = new StringBuilder();
+        List<Map<String, String>> made = new ArrayList<>();
         for (Map.Entry<String, CertifiedName> one : wanted.entrySet()) {
             Path place = directory.resolve(one.getKey());
             authority.issue(one.getValue(), now.minus(SLOW_CLOCK), end).write(place);
-            spec.commandLine().getOut().println(place + ": " + one.getValue() + ", valid until " + end);
+            text.append(place + ": " + one.getValue() + ", valid until " + end + "\n");
+            made.add(
+                    Map.of("directory", place.toString(), "name", one.getValue().uri(), "until", end.toString()));
         }
-        return ExitCode.OK;
+        return printer().print(new Answer(Answer.Outcome.DONE, false, text.toString(), Map.of("certificates", made)));
+    }
+
+    private AnswerPrinter printer() {
+        return new AnswerPrinter(spec.commandLine(), json);
     }
 
     /** Reads the names of all certificates, by their directories. */
@@ -129,16 +140,21 @@ final class CertsCommand implements Callable<Integer> {
         return AdminCommand.node(name).text();
     }
 
-    private CertificateAuthority authority() throws IOException {
+    private CertificateAuthority authority(boolean isFirstRun) throws IOException {
         Path place = directory.resolve(AUTHORITY);
         if (Files.exists(place)) {
             return CertificateAuthority.read(place);
         }
+        UsageException.check(
+                isFirstRun,
+                place
+                        + " is missing, and the nodes would refuse certificates of a new authority. Put it back, or make a new authority in another directory (docs/tls.md)");
         CertificateAuthority made = CertificateAuthority.create(Instant.now().minus(SLOW_CLOCK));
         made.write(place);
-        spec.commandLine()
-                .getOut()
-                .println(place + ": the new authority. Keep its key secret, and not on the machine of a node");
+        printer()
+                .progress(
+                        "created",
+                        place + ", the new authority. Keep its key secret, and not on the machine of a node");
         return made;
     }
 }
