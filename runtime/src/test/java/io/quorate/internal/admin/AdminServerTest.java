@@ -194,7 +194,7 @@ class AdminServerTest {
     void aClientReadsOnlyTheSnapshotOfItsOwnBackup() {
         Mark mark = new Mark(7, 1);
         FakeVisitor other = new FakeVisitor(true);
-        ask(other, new AdminRequest.Backup());
+        ask(other, new AdminRequest.Backup(false));
         office.backup.complete(new Snapshot(mark, 0, 0));
         ask(visitor, new AdminRequest.Part(mark, 0));
         assertThat(visitor.answers).singleElement().isInstanceOf(Result.Refused.class);
