@@ -91,8 +91,10 @@ final class RecoverCommand implements Callable<Integer> {
 
     private Answer recover(List<SurvivingDirectory> survivors) throws IOException {
         SurvivingDirectory newest = SurvivingDirectory.newest(survivors);
-        long decided =
-                survivors.stream().mapToLong(SurvivingDirectory::decided).max().orElseThrow();
+        long decided = survivors.stream()
+                .mapToLong(SurvivingDirectory::heardDecided)
+                .max()
+                .orElseThrow();
         Map<String, Object> values = new LinkedHashMap<>();
         values.put("cluster", newest.cluster());
         values.put("node", newest.node().text());
@@ -105,12 +107,7 @@ final class RecoverCommand implements Callable<Integer> {
                             + " already, so there is nothing to recover. Start it",
                     values);
         }
-        String content = newest.node() + " of cluster " + newest.cluster() + " holds everything up to index "
-                + newest.last() + ". The last index that was known to be decided is " + decided
-                + ". Whatever came later is lost"
-                + newest.refusal()
-                        .map(reason -> ". The other members had refused this directory: " + reason)
-                        .orElse("");
+        String content = content(newest, decided);
         if (dryRun) {
             return Answer.done(content + " (" + newest.position() + ")", values);
         }
@@ -131,6 +128,16 @@ final class RecoverCommand implements Callable<Integer> {
                 values);
     }
 
+    /** Describes the entries that a recovery keeps and loses. */
+    private static String content(SurvivingDirectory newest, long decided) {
+        return newest.node() + " of cluster " + newest.cluster() + " holds everything up to index " + newest.last()
+                + ". The survivors last heard that " + decided + " was decided. Whatever came after " + newest.last()
+                + " is lost, and its indexes and fencing numbers are used again"
+                + newest.refusal()
+                        .map(reason -> ". The other members had refused this directory: " + reason)
+                        .orElse("");
+    }
+
     private boolean isConfirmed(String content, SurvivingDirectory newest) throws IOException {
         spec.commandLine()
                 .getOut()
@@ -142,7 +149,7 @@ final class RecoverCommand implements Callable<Integer> {
         return answer != null && answer.strip().equals("yes");
     }
 
-    /** Describes a member that still takes part. Then the cluster may not have lost its majority. */
+    /** Describes a member that still runs. It may have a newer directory, or belong to a majority. */
     private static Optional<String> running(SurvivingDirectory newest, List<SurvivingDirectory> survivors)
             throws IOException {
         Dialer dialer = ServiceLoader.load(Dialer.class)
@@ -153,7 +160,7 @@ final class RecoverCommand implements Callable<Integer> {
                 .filter(member -> !stopped.contains(member.id()))
                 .toList();
         return others.parallelStream()
-                .filter(member -> takesPart(new AdminClient(dialer, member.address(), PATIENCE)))
+                .filter(member -> runsWithDirectory(new AdminClient(dialer, member.address(), PATIENCE)))
                 .findFirst()
                 .map(member -> member.id() + " still answers at " + member.address()
                         + ". If a majority of the members can run, start them instead. Otherwise stop " + member.id()
@@ -161,10 +168,13 @@ final class RecoverCommand implements Callable<Integer> {
                         + ", too. --force skips this check");
     }
 
-    /** True if a member answers, also if it does not say what it does, for instance to a client without a certificate. */
-    private static boolean takesPart(AdminClient other) {
+    /**
+     * True if a node answers, also if it waits for a quorum or refuses a client without a certificate. A node with an
+     * empty directory does not count; only such a node names first members.
+     */
+    private static boolean runsWithDirectory(AdminClient other) {
         try {
-            return other.status().status().configuration().isPresent();
+            return other.status().firstMembers().isEmpty();
         } catch (ConnectException | NoRouteToHostException | SocketTimeoutException | UnknownHostException e) {
             return false;
         } catch (IOException e) {
