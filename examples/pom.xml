@@ -19,6 +19,7 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-browser</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-omnipaxos</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-raft</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-ble</artifactId><scope>runtime</scope></dependency>

@@ -38,6 +38,15 @@ public final class TextTable {
         rows.add(List.of());
     }
 
+    /**
+     * Returns the cells, without the horizontal lines.
+     *
+     * @return the heading, and then all rows
+     */
+    public List<List<String>> cells() {
+        return rows.stream().filter(row -> !row.isEmpty()).toList();
+    }
+
     @Override
     public String toString() {
         int columns = rows.get(0).size();

@@ -1,23 +1,18 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.api.NodeId;
-import io.quorate.spi.Hello;
-import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
-import java.io.IOException;
+import io.quorate.testkit.ForwardingTransport;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
  * Forwards all calls to another transport, and counts the frames that it sends. Subclasses override the calls that they
  * observe.
  */
-public class CountedTransport implements Transport {
-    private final Transport transport;
+public class CountedTransport extends ForwardingTransport {
+
     private final LongAdder frames;
     private final LongAdder bytes;
 
@@ -29,29 +24,9 @@ public class CountedTransport implements Transport {
      * @param bytes counts their bytes
      */
     public CountedTransport(Transport transport, LongAdder frames, LongAdder bytes) {
-        this.transport = transport;
+        super(transport);
         this.frames = frames;
         this.bytes = bytes;
-    }
-
-    @Override
-    public Optional<Poll> polled() {
-        return transport.polled();
-    }
-
-    @Override
-    public void start(Hello self, Receiver receiver) throws IOException {
-        transport.start(self, receiver);
-    }
-
-    @Override
-    public void receive(Reception reception) {
-        transport.receive(reception);
-    }
-
-    @Override
-    public void dial(Map<NodeId, String> peers) {
-        transport.dial(peers);
     }
 
     @Override
@@ -60,26 +35,6 @@ public class CountedTransport implements Transport {
         for (int i = 0; i < frame.size(); i++) {
             bytes.add(frame.get(i).remaining());
         }
-        transport.send(to, frame);
-    }
-
-    @Override
-    public void reply(Hello to, List<ByteBuffer> frame) {
-        transport.reply(to, frame);
-    }
-
-    @Override
-    public CompletionStage<Hello> probe(String address) {
-        return transport.probe(address);
-    }
-
-    @Override
-    public int maxFrameBytes() {
-        return transport.maxFrameBytes();
-    }
-
-    @Override
-    public void close() {
-        transport.close();
+        super.send(to, frame);
     }
 }

@@ -11,6 +11,7 @@ import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.WrappedPlugin;
 import io.quorate.storage.file.plugin.FileStoragePlugin;
 import io.quorate.transport.tcp.plugin.TcpTransportPlugin;
 import java.io.IOException;
@@ -58,8 +59,8 @@ public record Quorates(String name, Config settings) implements Candidate {
             UnaryOperator<Transport> transport,
             StateMachine<S> machine) {
         return Quorate.with(
-                        new CountedPlugin<>(new FileStoragePlugin(), LogStorage.class, storage),
-                        new CountedPlugin<>(new TcpTransportPlugin(), Transport.class, transport))
+                        new WrappedPlugin<>(new FileStoragePlugin(), LogStorage.class, storage),
+                        new WrappedPlugin<>(new TcpTransportPlugin(), Transport.class, transport))
                 .start(config(spec), machine);
     }
 
@@ -96,7 +97,7 @@ public record Quorates(String name, Config settings) implements Candidate {
                 .collect(Collectors.joining(", "));
         String text = """
             quorate {
-              cluster = bench, node = n%d, protocol = %s, transport = counted, storage = counted
+              cluster = bench, node = n%d, protocol = %s, transport = wrapped, storage = wrapped
               members { %s }
               storage-file.directory = "%s"
               snapshots { %s }

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.benchmarks.stats.Statistics.Interval;
 import io.quorate.benchmarks.trial.Load;
 import io.quorate.benchmarks.trial.Measurement;
-import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
-import org.xml.sax.InputSource;
 
 class ReportsTest {
     private static final Load LOAD = Load.closed(16);
@@ -109,17 +106,14 @@ class ReportsTest {
     @Test
     void thePageNeedsNothingElse() {
         String page = HtmlReport.of(summary(), List.of("<b> & more"));
-        assertThat(page).contains("<svg").contains("&lt;b&gt; &amp; more").contains("raft");
-        assertThat(page).doesNotContain("src=").doesNotContain("href=").doesNotContain("url(");
-    }
-
-    @Test
-    void chartsAreWellFormed() throws Exception {
-        String svg = new Chart("a < b", List.of("W=1", "W=16"), Map.of("raft", List.of(5.0, Double.NaN))).svg();
-        var document =
-                DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(new InputSource(new StringReader(svg)));
-        assertThat(document.getDocumentElement().getTagName()).isEqualTo("svg");
-        assertThat(svg).contains("a &lt; b").doesNotContain("NaN").doesNotContain("Infinity");
+        assertThat(page)
+                .contains("drawChart(document")
+                .contains("&lt;b&gt; &amp; more")
+                .contains("raft");
+        assertThat(page)
+                .doesNotContain("src=")
+                .doesNotContainPattern("href=\"(?!data:)")
+                .doesNotContain("url(");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.quorate.examples.cli;
 
 import io.quorate.Quorate;
+import io.quorate.browser.live.LiveServer;
+import io.quorate.browser.report.Report;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Main;
 import io.quorate.cli.UsageException;
@@ -8,6 +10,7 @@ import io.quorate.examples.cluster.Demo;
 import io.quorate.examples.cluster.Migrate;
 import io.quorate.examples.compare.ChangeComparison;
 import io.quorate.examples.compare.Comparison;
+import io.quorate.examples.compare.Output;
 import io.quorate.examples.counter.CounterExample;
 import io.quorate.examples.jobs.JobService;
 import io.quorate.examples.kv.KvNode;
@@ -15,6 +18,8 @@ import io.quorate.examples.ranking.RankingExample;
 import io.quorate.examples.transfer.TransferExample;
 import io.quorate.testkit.Simulator;
 import java.io.IOException;
+import java.io.Writer;
+import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
@@ -128,10 +133,46 @@ public final class AllCommands {
                     "Simulates the same faults and membership changes under both protocols, and compares availability"
                             + " and cost.")
     static void compare(
-            @Option(names = "--seed", defaultValue = "1", description = "The random seed. Default: 1.") long seed) {
-        new Comparison(System.out, seed).run();
-        System.out.println();
-        new ChangeComparison(System.out, seed).run();
+            @Option(names = "--seed", defaultValue = "1", description = "The random seed. Default: 1.") long seed,
+            @Option(
+                            names = "--report",
+                            paramLabel = "FILE",
+                            description = "Also writes the tables and pictures over time as one HTML file.")
+                    Path file)
+            throws IOException {
+        // Opens the file first, so that a wrong path does not waste the whole run.
+        try (Writer page = file == null ? Writer.nullWriter() : Files.newBufferedWriter(file)) {
+            Output out = new Output(System.out, new Report("OmniPaxos and Raft, side by side"));
+            new Comparison(out, seed).run();
+            System.out.println();
+            new ChangeComparison(out, seed).run();
+            page.write(out.report().html());
+        }
+        System.out.println(file == null ? "\n--report FILE also draws pictures." : "\nThe report: " + file.toUri());
+    }
+
+    @Command(
+            name = "live",
+            description = "Shows both protocols side by side in a browser. Cut links, kill nodes, and watch.")
+    static void live(
+            @Option(
+                            names = "--port",
+                            defaultValue = "7480",
+                            description = "The port of the page; 0 for any. Default: 7480.")
+                    int port,
+            @Option(names = "--real", description = "Uses real sockets and files instead of the simulator.")
+                    boolean real)
+            throws IOException, InterruptedException {
+        UsageException.check(port >= 0 && port <= 65_535, "--port is 0 to 65535, not " + port);
+        try {
+            LiveServer server = new LiveServer(port, real);
+            Runtime.getRuntime().addShutdownHook(new Thread(server::close));
+            System.out.println("Open " + server.address() + " in a browser. Ctrl-C ends the program.");
+        } catch (BindException e) {
+            throw new UsageException(
+                    "cannot listen at port " + port + ": " + e.getMessage() + "; choose another one with --port");
+        }
+        Thread.currentThread().join();
     }
 
     @Command(

@@ -4,7 +4,7 @@ import io.quorate.cli.TextTable;
 import io.quorate.examples.compare.ChangeTrial.PlannedChange;
 import io.quorate.examples.compare.ChangeTrial.Result;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
-import java.io.PrintStream;
+import io.quorate.testkit.sim.Timeline;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +15,14 @@ import java.util.stream.LongStream;
 /**
  * Compares joint consensus and stop-signs: makes the same configuration change with each, and prints the costs.
  *
- * @param out the stream for the output
+ * @param out receives the results
  * @param seed the first seed
  */
-public record ChangeComparison(PrintStream out, long seed) {
+public record ChangeComparison(Output out, long seed) {
     /** The number of seeds for a median. */
     private static final int SEEDS = 3;
+
+    private static final Output.Window WINDOW = new Output.Window("the change begins", -500, 2_000, 20);
 
     /**
      * Runs all changes. Blocks for some seconds.
@@ -56,27 +58,34 @@ public record ChangeComparison(PrintStream out, long seed) {
     }
 
     private void run(Map<String, List<PlannedChange>> changes, int seeds) {
-        out.printf(
-                "The same changes by joint consensus and by a stop-sign. Simulated, median of %d seeds from %d. n1"
-                        + " leads,%na client writes every %d ms, and new nodes start with empty directories.%n%n",
-                seeds, seed, ChangeTrial.ASK_MILLIS);
+        out.begin(
+                "Changes",
+                String.format(
+                        "The same changes by joint consensus and by a stop-sign. Simulated, median of %d seeds from %d. n1"
+                                + " leads,%na client writes every %d ms, and new nodes start with empty directories.",
+                        seeds, seed, ChangeTrial.ASK_MILLIS));
         TextTable table = new TextTable(
                 "change", "by", "entries", "messages", "KB of the leader", "gap, ms", "without, ms", "switch off, ms");
+        Map<String, Map<String, Timeline>> timelines = new LinkedHashMap<>();
         changes.forEach((change, ways) -> {
-            out.printf("  %s%n", change);
-            out.flush();
+            out.progress(change);
             for (PlannedChange planned : ways) {
                 List<Result> results = LongStream.range(seed, seed + seeds)
                         .mapToObj(one -> ChangeTrial.play(planned, one))
                         .toList();
                 row(table, planned.equals(ways.get(0)) ? change : "", planned.how(), results);
+                timelines
+                        .computeIfAbsent(change, none -> new LinkedHashMap<>())
+                        .put(planned.how(), results.get(0).timeline());
             }
             table.rule();
         });
-        out.printf("%n%s", table);
-        out.printf("%nentries: log entries that are not commands. messages, KB: the additional traffic of the"
-                + " change.%ngap: the longest time between two decided commands during the change. without: the same"
-                + " without a change.%nswitch off: from the call until removed nodes may be stopped.%n");
+        out.table(
+                table,
+                String.format("entries: log entries that are not commands. messages, KB: the additional traffic of the"
+                        + " change.%ngap: the longest time between two decided commands during the change. without: the same"
+                        + " without a change.%nswitch off: from the call until removed nodes may be stopped."));
+        timelines.forEach((change, lines) -> out.pictures("Change: " + change + " (seed " + seed + ")", WINDOW, lines));
     }
 
     private static void row(TextTable table, String change, String how, List<Result> results) {

@@ -10,6 +10,7 @@ import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -61,11 +62,25 @@ final class ChangeTrial {
      * @param gapMillis the longest time between two decided commands during the change
      * @param usualGapMillis the longest time between two decided commands before the change
      * @param doneMillis the time until removed nodes may be stopped
+     * @param timeline the answers before and after the start of the change
      */
     record Result(
-            long entries, long frames, long leaderBytes, double gapMillis, double usualGapMillis, long doneMillis) {
+            long entries,
+            long frames,
+            long leaderBytes,
+            double gapMillis,
+            double usualGapMillis,
+            long doneMillis,
+            Timeline timeline) {
         Result timedBy(Result loaded) {
-            return new Result(entries, frames, leaderBytes, loaded.gapMillis, loaded.usualGapMillis, loaded.doneMillis);
+            return new Result(
+                    entries,
+                    frames,
+                    leaderBytes,
+                    loaded.gapMillis,
+                    loaded.usualGapMillis,
+                    loaded.doneMillis,
+                    loaded.timeline);
         }
     }
 
@@ -147,7 +162,8 @@ final class ChangeTrial {
                 Math.round(end.leaderBytes - begin.leaderBytes - share * (begin.leaderBytes - calm.leaderBytes)),
                 gap(begin.asked, asked.size()),
                 gap(calm.asked, begin.asked),
-                end.millis - begin.millis);
+                end.millis - begin.millis,
+                new Timeline(asked, begin.millis));
     }
 
     /** Returns the longest time between two decided commands, in milliseconds. */

@@ -6,7 +6,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
 import io.quorate.testkit.sim.PartialPartition;
-import java.io.PrintStream;
+import io.quorate.testkit.sim.Timeline;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,15 +16,17 @@ import java.util.TreeMap;
 /**
  * Runs the same faults with both protocols and the same seed, and compares the effect on clients.
  *
- * @param out the stream for the output
+ * @param out receives the results
  * @param seed the seed of the simulation
  */
-public record Comparison(PrintStream out, long seed) {
+public record Comparison(Output out, long seed) {
     /** The default election timeouts in milliseconds. */
     private static final Map<String, Long> TIMEOUTS = new TreeMap<>(Map.of("omnipaxos", 500L, "raft", 750L));
 
     /** The election timeout that determines the duration of partial partitions. */
     private static final long UNIT_MILLIS = 750;
+
+    private static final Output.Window WINDOW = new Output.Window("the fault begins", -3_000, Trial.FAULT_MILLIS, 500);
 
     private interface Play {
         Trial.Result play(ProtocolFactory factory);
@@ -45,28 +47,36 @@ public record Comparison(PrintStream out, long seed) {
     }
 
     private void run(Map<String, Play> plays) {
-        out.printf(
-                Locale.ROOT,
-                "Simulated with seed %d: %d faults of %.1f s each. Clients write to every node 20 times a second.%n%n",
-                seed,
-                plays.size(),
-                Trial.FAULT_MILLIS / 1e3);
+        out.begin(
+                "Faults",
+                String.format(
+                        Locale.ROOT,
+                        "Simulated with seed %d: %d faults of %.1f s each. Clients write to every node 20 times a second.",
+                        seed,
+                        plays.size(),
+                        Trial.FAULT_MILLIS / 1e3));
         TextTable table = new TextTable(
                 "fault", "protocol", "writes", "first after", "leader changes", "frames/write", "bytes/write");
+        Map<String, Map<String, Timeline>> timelines = new LinkedHashMap<>();
         plays.forEach((fault, play) -> {
-            out.printf("  %s%n", fault);
-            out.flush();
+            out.progress(fault);
             TIMEOUTS.forEach((protocol, timeout) -> {
                 Trial.Result result = play.play(Quorate.with().protocol(protocol));
                 row(table, protocol.equals("omnipaxos") ? fault : "", protocol, timeout, result);
+                timelines.computeIfAbsent(fault, none -> new LinkedHashMap<>()).put(protocol, result.timeline());
             });
             table.rule();
         });
-        out.printf("%n%s", table);
-        out.printf(
-                "%nwrites: decided during the fault. first after: the time from the start of the fault until the first%n"
-                        + "new write was decided, in election timeouts (omnipaxos %d ms, raft %d ms).%n",
-                TIMEOUTS.get("omnipaxos"), TIMEOUTS.get("raft"));
+        out.table(
+                table,
+                String.format(
+                        "writes: decided during the fault. first after: the time from the start of the fault until the first%n"
+                                + "new write was decided, in election timeouts (omnipaxos %d ms, raft %d ms).",
+                        TIMEOUTS.get("omnipaxos"), TIMEOUTS.get("raft")));
+        out.report()
+                .paragraph(
+                        "A peak after a gap shows the writes that waited for a leader. Drag in a picture to zoom in; a double click zooms out.");
+        timelines.forEach((fault, lines) -> out.pictures("Fault: " + fault, WINDOW, lines));
     }
 
     private Map<String, Play> plays() {

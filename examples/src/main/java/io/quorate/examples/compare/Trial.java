@@ -6,6 +6,7 @@ import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.PartialPartition;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
+import io.quorate.testkit.sim.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,8 +31,15 @@ final class Trial {
      * @param leaderChanges the number of newly elected leaders
      * @param framesPerWrite sent frames per decided command; 0 without decided commands
      * @param bytesPerWrite sent bytes per decided command; 0 without decided commands
+     * @param timeline the answers before and after the start of the fault
      */
-    record Result(long writes, double millisToDecide, int leaderChanges, double framesPerWrite, double bytesPerWrite) {
+    record Result(
+            long writes,
+            double millisToDecide,
+            int leaderChanges,
+            double framesPerWrite,
+            double bytesPerWrite,
+            Timeline timeline) {
         static Result of(PartialPartition.Result seen, long unitMillis) {
             double millis = seen.timeoutsToDecide() < 0 ? -1 : seen.timeoutsToDecide() * unitMillis;
             return new Result(
@@ -39,7 +47,8 @@ final class Trial {
                     millis,
                     seen.leaderChanges(),
                     seen.framesPerDecided(),
-                    seen.bytesPerDecided());
+                    seen.bytesPerDecided(),
+                    seen.timeline());
         }
     }
 
@@ -81,7 +90,8 @@ final class Trial {
                 millisToDecide,
                 after.leaderships - before.leaderships,
                 writes == 0 ? 0 : (after.frames - before.frames) / (double) writes,
-                writes == 0 ? 0 : (after.bytes - before.bytes) / (double) writes);
+                writes == 0 ? 0 : (after.bytes - before.bytes) / (double) writes,
+                new Timeline(asked, began));
     }
 
     /** Writes a command to every node, and continues in the same way. */

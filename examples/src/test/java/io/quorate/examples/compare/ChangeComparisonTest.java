@@ -2,16 +2,19 @@ package io.quorate.examples.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.browser.report.Report;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 class ChangeComparisonTest {
-    private static String shown(String change) {
+    private final Report report = new Report("test");
+
+    private String shown(String change) {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8)) {
-            new ChangeComparison(out, 1).run(change);
+            new ChangeComparison(new Output(out, report), 1).run(change);
         }
         return shown.toString(StandardCharsets.UTF_8);
     }
@@ -22,6 +25,9 @@ class ChangeComparisonTest {
                 .containsPattern("1,2,3 -> 1,2,4 +raft, joint +3 ")
                 .containsPattern("raft, stop-sign +[1-9]")
                 .containsPattern("omnipaxos, stop-sign +2 ");
+        assertThat(report.html())
+                .containsPattern("\"raft, joint\":\\[[1-9]")
+                .containsPattern("\"omnipaxos, stop-sign\":\\[[1-9]");
     }
 
     @Test

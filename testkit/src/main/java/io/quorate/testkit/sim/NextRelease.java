@@ -2,15 +2,13 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
-import io.quorate.spi.Reception;
 import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
+import io.quorate.testkit.ForwardingTransport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -20,7 +18,7 @@ import java.util.concurrent.atomic.LongAdder;
  *
  * <p>Thread-safe, like every transport.
  */
-public final class NextRelease implements Transport {
+public final class NextRelease extends ForwardingTransport {
     private static final int NEXT = Release.PRESENT.newest() + 1;
     private static final int HEADER = 31;
     private static final long FIELD = 0x6e65787420666965L;
@@ -28,7 +26,6 @@ public final class NextRelease implements Transport {
     /** The length of the head, the head, the index of the first entry, and the length of the entries. */
     private static final int MESSAGE_BYTES = 4 + KIND_BYTES + 8 + 4;
 
-    private final Transport transport;
     private final Map<NodeId, Integer> formats = new ConcurrentHashMap<>();
     private final LongAdder spoken = new LongAdder();
 
@@ -38,7 +35,7 @@ public final class NextRelease implements Transport {
      * @param transport the transport for its frames
      */
     public NextRelease(Transport transport) {
-        this.transport = transport;
+        super(transport);
     }
 
     /**
@@ -52,7 +49,7 @@ public final class NextRelease implements Transport {
 
     @Override
     public void start(Hello self, Receiver receiver) throws IOException {
-        transport.start(self, new Receiver() {
+        super.start(self, new Receiver() {
             @Override
             public void connected(Hello peer) {
                 formats.remove(peer.node());
@@ -95,12 +92,12 @@ public final class NextRelease implements Transport {
 
     @Override
     public void send(NodeId to, List<ByteBuffer> frame) {
-        transport.send(to, List.of(written(frame, formats.getOrDefault(to, 0) >= NEXT)));
+        super.send(to, List.of(written(frame, formats.getOrDefault(to, 0) >= NEXT)));
     }
 
     @Override
     public void reply(Hello to, List<ByteBuffer> frame) {
-        transport.reply(to, List.of(written(frame, false)));
+        super.reply(to, List.of(written(frame, false)));
     }
 
     private static ByteBuffer written(List<ByteBuffer> frame, boolean isNext) {
@@ -121,37 +118,5 @@ public final class NextRelease implements Transport {
                 .putLong(0)
                 .putInt(0);
         return out.flip();
-    }
-
-    // Methods without changes
-
-    @Override
-    public void receive(Reception reception) {
-        transport.receive(reception);
-    }
-
-    @Override
-    public Optional<Poll> polled() {
-        return transport.polled();
-    }
-
-    @Override
-    public void dial(Map<NodeId, String> peers) {
-        transport.dial(peers);
-    }
-
-    @Override
-    public CompletionStage<Hello> probe(String address) {
-        return transport.probe(address);
-    }
-
-    @Override
-    public int maxFrameBytes() {
-        return transport.maxFrameBytes();
-    }
-
-    @Override
-    public void close() {
-        transport.close();
     }
 }

@@ -51,6 +51,7 @@ public final class PartialPartition {
      *     never
      * @param framesPerDecided the frames for each command decided during the partition, or 0
      * @param bytesPerDecided the bytes for each command decided during the partition, or 0
+     * @param timeline the answers before and after the last cut
      */
     public record Result(
             Kind kind,
@@ -60,7 +61,8 @@ public final class PartialPartition {
             boolean hubBehind,
             double timeoutsToRecover,
             double framesPerDecided,
-            double bytesPerDecided) {}
+            double bytesPerDecided,
+            Timeline timeline) {}
 
     private static final int WARM_UP_TIMEOUTS = 10;
     private static final int CUT_TIMEOUTS = 50;
@@ -116,7 +118,8 @@ public final class PartialPartition {
                 behind,
                 recovery,
                 decided == 0 ? 0 : (end.frames - begin.frames) / (double) decided,
-                decided == 0 ? 0 : (end.bytes - begin.bytes) / (double) decided);
+                decided == 0 ? 0 : (end.bytes - begin.bytes) / (double) decided,
+                new Timeline(asked, begin.millis));
     }
 
     private record Mark(long millis, long decided, int leaderships, long frames, long bytes) {}

@@ -1,18 +1,16 @@
-package io.quorate.benchmarks.cluster;
+package io.quorate.spi.plugin;
 
 import com.google.inject.Guice;
 import com.google.inject.Module;
-import io.quorate.spi.plugin.Plugin;
-import io.quorate.spi.plugin.Settings;
 import java.util.function.UnaryOperator;
 
 /**
- * Wraps another plugin and the objects that it creates. The wrapper is called {@code counted} and uses the settings of the other
+ * Wraps another plugin and the objects that it creates. The wrapper is called {@code wrapped} and uses the settings of the other
  * plugin.
  *
  * @param <T> the type of the created objects
  */
-final class CountedPlugin<T> extends Plugin {
+public final class WrappedPlugin<T> extends Plugin {
     private final Plugin plain;
     private final Class<T> type;
     private final UnaryOperator<T> around;
@@ -24,8 +22,8 @@ final class CountedPlugin<T> extends Plugin {
      * @param type the type of the created objects
      * @param around wraps each created object
      */
-    CountedPlugin(Plugin plain, Class<T> type, UnaryOperator<T> around) {
-        super(plain.role(), "counted", SPI_VERSION);
+    public WrappedPlugin(Plugin plain, Class<T> type, UnaryOperator<T> around) {
+        super(plain.role(), "wrapped", SPI_VERSION);
         this.plain = plain;
         this.type = type;
         this.around = around;

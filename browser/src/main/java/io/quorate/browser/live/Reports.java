@@ -1,0 +1,64 @@
+package io.quorate.browser.live;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.Role;
+import io.quorate.browser.nodes.Nodes;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Reads the status that the replicas of one cluster report. */
+record Reports(Nodes nodes) {
+    Optional<ReplicaStatus> of(String name) {
+        return nodes.replica(name).map(Replica::status);
+    }
+
+    Stream<ReplicaStatus> all() {
+        return nodes.names().stream().flatMap(name -> of(name).stream());
+    }
+
+    /** Returns the leader. If a former leader still claims the role, returns the one that has decided more. */
+    Optional<String> leader() {
+        return all().filter(status -> status.role() == Role.LEADER)
+                .max(Comparator.comparingLong(ReplicaStatus::decided))
+                .map(status -> status.node().text());
+    }
+
+    /** Returns the newest configuration that a running node knows to be decided. */
+    Optional<Configuration> configuration() {
+        return all().flatMap(status -> status.configuration().filter(known -> known.id() <= status.decided()).stream())
+                .max(Comparator.comparingLong(Configuration::id));
+    }
+
+    View.Node view(String name, boolean paused) {
+        return of(name).map(status -> new View.Node(
+                        name,
+                        paused ? "paused" : role(status),
+                        round(status),
+                        status.last(),
+                        status.decided(),
+                        status.health().detail()))
+                .orElseGet(() -> new View.Node(name, "down", "", 0, 0, ""));
+    }
+
+    private static String role(ReplicaStatus status) {
+        return switch (status.health().state()) {
+            case WAITING_FOR_MEMBERS -> "waiting";
+            case REMOVED -> "removed";
+            case HALTED -> "down";
+            default -> status.role().name().toLowerCase(Locale.ROOT);
+        };
+    }
+
+    private String round(ReplicaStatus status) {
+        boolean raft = status.configuration()
+                .filter(now -> now.protocol().equals("raft"))
+                .isPresent();
+        return nodes.round(status.node().text())
+                .map(round -> (raft ? "term " : "ballot ") + round.number())
+                .orElse("");
+    }
+}

@@ -1,0 +1,139 @@
+package io.quorate.browser.live;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.browser.nodes.Nodes;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** One of the two clusters, with its clients, its faults and its events. */
+final class Side {
+    private static final int EVENTS = 12;
+    private static final long START_MILLIS = 60_000;
+    /** Both clusters begin with this leader, so that an action means the same for both. */
+    private static final NodeId FIRST_LEADER = NodeId.of("n1");
+
+    final Nodes nodes;
+    final Clients clients;
+    private final Reports reports;
+    private final Faults faults;
+    private final Operator operator;
+    private final Deque<View.Event> events = new ArrayDeque<>();
+    /** The role of each node at the end of the last step. */
+    private final Map<String, String> roles = new TreeMap<>();
+
+    private final String firstProtocol;
+    private String protocol;
+    private long millis;
+
+    Side(String protocol, Nodes nodes) {
+        this.firstProtocol = protocol;
+        this.protocol = protocol;
+        this.nodes = nodes;
+        clients = new Clients(nodes);
+        reports = new Reports(nodes);
+        faults = new Faults(nodes);
+        operator = new Operator(nodes, text -> note(text, false));
+    }
+
+    static String title(String protocol) {
+        return protocol.equals("raft") ? "Raft" : "OmniPaxos";
+    }
+
+    /** Returns the name of this cluster: its protocol, and after a switch also the first one. */
+    String name() {
+        return title(protocol) + (protocol.equals(firstProtocol) ? "" : " (was " + title(firstProtocol) + ")");
+    }
+
+    /** Waits until all nodes serve clients, and follow the first leader. */
+    void awaitStart() {
+        double deadline = nodes.millis() + START_MILLIS;
+        CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
+        while (!reports.all().allMatch(one -> one.canServe() && one.leader().equals(Optional.of(FIRST_LEADER)))) {
+            if (nodes.millis() > deadline) {
+                throw new IllegalStateException(
+                        title(protocol) + " has not started within " + START_MILLIS / 1000 + " s: " + nodeViews());
+            }
+            if (transfer.isDone() && reports.all().allMatch(ReplicaStatus::canServe)) {
+                transfer = nodes.replica(FIRST_LEADER.text())
+                        .orElseThrow()
+                        .transferLeadership(FIRST_LEADER)
+                        .result()
+                        .toCompletableFuture();
+            }
+            nodes.waitFor(Run.STEP_MILLIS);
+        }
+    }
+
+    void perform(Action action) {
+        note(action.inWords(), true);
+        if (!nodes.names().containsAll(action.nodes())) {
+            note("nothing happens: this cluster has the nodes " + String.join(", ", nodes.names()), false);
+            return;
+        }
+        switch (action.kind()) {
+            case REPLACE -> operator.replaceVoter();
+            case SWITCH -> operator.switchProtocol();
+            case KILL_LEADER ->
+                reports.leader()
+                        .ifPresentOrElse(
+                                leader -> faults.perform(new Action(Action.Kind.KILL, List.of(leader))),
+                                () -> note("nothing happens: no node leads", false));
+            default -> faults.perform(action);
+        }
+    }
+
+    void step() {
+        boolean wasAvailable = clients.service().available();
+        operator.step();
+        nodes.advance(Run.STEP_MILLIS);
+        millis += Run.STEP_MILLIS;
+        clients.collect(millis);
+        clients.send();
+        nodeViews().forEach(this::noteRole);
+        if (clients.service().available() != wasAvailable) {
+            note(wasAvailable ? "clients get no answers" : "clients get answers again", false);
+        }
+        protocol = reports.configuration().map(Configuration::protocol).orElse(protocol);
+    }
+
+    private void noteRole(View.Node node) {
+        String before = Objects.requireNonNullElse(roles.put(node.name(), node.role()), "follower");
+        if (!before.equals(node.role())) {
+            String news = switch (node.role()) {
+                case "leader" -> "leads with " + node.round();
+                case "candidate" -> "tries to become the leader";
+                case "follower" -> before.equals("leader") ? "no longer leads" : "is a follower";
+                case "learner" -> "fetches the log";
+                case "waiting" -> "waits to take part";
+                default -> "is " + node.role();
+            };
+            note(node.name() + " " + news, false);
+        }
+    }
+
+    private void note(String text, boolean isAction) {
+        events.addFirst(new View.Event(millis, text, isAction));
+        if (events.size() > EVENTS) {
+            events.removeLast();
+        }
+    }
+
+    private List<View.Node> nodeViews() {
+        return nodes.names().stream()
+                .map(name -> reports.view(name, faults.isPaused(name)))
+                .toList();
+    }
+
+    View.Cluster view() {
+        return new View.Cluster(
+                name(), nodeViews(), faults.cut(), clients.service(), operator.phases(), List.copyOf(events));
+    }
+}

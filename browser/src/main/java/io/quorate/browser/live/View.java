@@ -1,0 +1,47 @@
+package io.quorate.browser.live;
+
+import io.quorate.browser.nodes.Link;
+import io.quorate.browser.report.Chart;
+import java.util.List;
+
+/**
+ * Everything that the page shows at one moment.
+ *
+ * @param millis the time since the start of the run
+ * @param script the query of the address that repeats the run
+ */
+record View(long millis, String script, List<Cluster> clusters, Chart throughput, Chart latency) {
+    /**
+     * One cluster.
+     *
+     * @param name its present protocol, and after a switch also the first one
+     * @param phases the phases of the latest change of the members or the protocol
+     * @param events the latest events, the newest first
+     */
+    record Cluster(
+            String name, List<Node> nodes, List<Link> cut, Service service, List<Phase> phases, List<Event> events) {}
+
+    /**
+     * One node, as it reports itself.
+     *
+     * @param role its role, or one of "down", "paused", "waiting" and "removed"
+     * @param round its ballot or term; empty if it has none
+     * @param problem the reason why it cannot serve clients; empty if it can
+     */
+    record Node(String name, String role, String round, long last, long decided, String problem) {}
+
+    /**
+     * The experience of the clients.
+     *
+     * @param available true if a client has had an answer recently
+     * @param answered the number of commands whose clients have had the result
+     * @param outageMillis the total time without service
+     */
+    record Service(boolean available, long answered, long outageMillis) {}
+
+    /** A phase of a change, and its duration so far. */
+    record Phase(String name, long millis, boolean ended) {}
+
+    /** An action of the user, or an observation. */
+    record Event(long millis, String text, boolean action) {}
+}

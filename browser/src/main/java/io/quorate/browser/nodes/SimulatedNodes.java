@@ -1,0 +1,98 @@
+package io.quorate.browser.nodes;
+
+import io.quorate.Quorate;
+import io.quorate.api.Replica;
+import io.quorate.spi.Ballot;
+import io.quorate.spi.Status;
+import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimSetup;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Nodes in the simulator. The same seed and the same calls give the same run. */
+public final class SimulatedNodes implements Nodes {
+    private final SimCluster cluster;
+    private Set<String> paused = Set.of();
+
+    /** Starts the nodes n1, n2 and so on. They can switch to the other protocol later. */
+    public SimulatedNodes(String protocol, int count, long seed) {
+        SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), seed)
+                .withNodes(count)
+                .withLater(
+                        0, Quorate.with().protocol("omnipaxos"), Quorate.with().protocol("raft"));
+        cluster = new SimCluster(setup, Optional.of(Counter.MACHINE));
+    }
+
+    @Override
+    public List<String> names() {
+        return cluster.names();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // The cluster runs the state machine from the constructor.
+    public Optional<Replica<Counter>> replica(String name) {
+        return cluster.replica(name).map(replica -> (Replica<Counter>) (Replica<?>) replica);
+    }
+
+    @Override
+    public Optional<Ballot> round(String name) {
+        return cluster.status(name).map(Status::round);
+    }
+
+    @Override
+    public double millis() {
+        return cluster.nowMillis();
+    }
+
+    @Override
+    public void advance(long millis) {
+        // A pause of the simulator has a fixed length. It lasts until the next call has extended it.
+        cluster.names().stream()
+                .filter(paused::contains)
+                .forEach(name -> cluster.begin(new Fault(0, Fault.Kind.PAUSE, millis + 1, List.of(name), 0)));
+        cluster.runFor(millis);
+    }
+
+    @Override
+    public void waitFor(long millis) {
+        advance(millis);
+    }
+
+    @Override
+    public void add(String name) {
+        cluster.join(name);
+    }
+
+    @Override
+    public void remove(String name) {
+        cluster.switchOff(name);
+    }
+
+    @Override
+    public void kill(String name) {
+        cluster.crash(name);
+    }
+
+    @Override
+    public void restart(String name) {
+        cluster.restart(name);
+    }
+
+    @Override
+    public void pause(Set<String> names) {
+        paused = Set.copyOf(names);
+    }
+
+    @Override
+    public void cut(Set<Link> links) {
+        cluster.heal();
+        links.forEach(link -> cluster.cut(link.one(), link.other()));
+    }
+
+    @Override
+    public void close() {
+        // The simulator has no threads and no files.
+    }
+}

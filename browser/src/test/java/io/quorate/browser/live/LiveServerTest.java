@@ -1,0 +1,61 @@
+package io.quorate.browser.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class LiveServerTest {
+    private final LiveServer server = new LiveServer(0, false);
+    private final List<Socket> sockets = new ArrayList<>();
+
+    LiveServerTest() throws IOException {}
+
+    @AfterEach
+    void close() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+        server.close();
+    }
+
+    /** Asks for a run. Returns the first line of the answer with a prefix, and keeps the connection. */
+    private String ask(String headers, String prefix) throws IOException {
+        Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), server.address().getPort());
+        sockets.add(socket);
+        socket.getOutputStream()
+                .write(("GET /events?speed=0&nodes=3 HTTP/1.0\r\n" + headers + "\r\n\r\n")
+                        .getBytes(StandardCharsets.UTF_8));
+        return new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+                .lines()
+                .filter(line -> line.startsWith(prefix))
+                .findFirst()
+                .orElse("");
+    }
+
+    @Test
+    void otherSitesCannotStartARun() throws IOException {
+        assertThat(ask("Host: localhost.example.org", "HTTP")).contains("403");
+        assertThat(ask("Host: localhost\r\nSec-Fetch-Site: cross-site", "HTTP")).contains("403");
+    }
+
+    @Test
+    void runsAreLimitedAndEndWithTheirPages() throws IOException {
+        for (int i = 0; i < LiveServer.MAX_RUNS; i++) {
+            assertThat(ask("Host: localhost", "event: view")).isNotEmpty();
+        }
+        assertThat(ask("Host: localhost", "data")).contains("4 pages are open already");
+        sockets.get(0).close();
+        await().until(() -> !ask("Host: localhost", "event: view").isEmpty());
+    }
+}

@@ -1,0 +1,83 @@
+package io.quorate.browser.live;
+
+import static io.quorate.browser.live.Runs.at;
+import static io.quorate.browser.live.Runs.servesWithLeader;
+import static io.quorate.browser.live.Runs.withRole;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Checks the text of each scene. {@code -Dsimulator.seeds=50} tries more seeds than that of the story. */
+class SceneTest {
+    private static void play(Scene scene, Consumer<Run> check) {
+        for (int seed = 1; seed <= Integer.getInteger("simulator.seeds", 1); seed++) {
+            check.accept(Runs.simulated(scene.query + "&seed=" + seed));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"AGREE", "LOST_FOLLOWER"})
+    void theServiceGoesOnAndAllLogsGrow(Scene scene) {
+        play(
+                scene,
+                run -> at(run, 10_000).forEach(cluster -> {
+                    servesWithLeader(cluster, "n1");
+                    assertThat(cluster.service().outageMillis()).isZero();
+                    assertThat(cluster.service().answered()).isBetween(900L, 1_000L);
+                    assertThat(cluster.nodes())
+                            .hasSize(3)
+                            .allMatch(node -> node.decided() > cluster.service().answered());
+                }));
+    }
+
+    @Test
+    void anotherNodeLeadsAfterAMoment() {
+        play(
+                Scene.LOST_LEADER,
+                run -> at(run, 6_000).forEach(cluster -> {
+                    assertThat(withRole(cluster, "down")).containsExactly("n1");
+                    assertThat(withRole(cluster, "leader")).hasSize(1);
+                    assertThat(cluster.service().outageMillis()).isBetween(500L, 3_000L);
+                }));
+    }
+
+    @Test
+    void aMinorityDecidesNothing() {
+        play(Scene.NO_MAJORITY, run -> {
+            assertThat(at(run, 7_000)).allMatch(cluster -> cluster.service().outageMillis() == 5_000);
+            assertThat(at(run, 11_000)).allMatch(cluster -> cluster.service().available());
+        });
+    }
+
+    @Test
+    void theHubTakesOver() {
+        play(Scene.QUORUM_LOSS, run -> at(run, 8_000).forEach(cluster -> servesWithLeader(cluster, "n2")));
+    }
+
+    @Test
+    void onlyOmniPaxosElectsALaggingHub() {
+        play(Scene.CONSTRAINED, run -> {
+            List<View.Cluster> both = at(run, 12_400);
+            servesWithLeader(both.get(0), "n2");
+            assertThat(withRole(both.get(1), "leader")).isEmpty();
+            assertThat(both.get(1).service().outageMillis()).isEqualTo(10_000);
+        });
+    }
+
+    @Test
+    void theLeaderOfAChainStays() {
+        play(
+                Scene.CHAINED,
+                run -> at(run, 10_000).forEach(cluster -> {
+                    servesWithLeader(cluster, "n1");
+                    assertThat(cluster.events())
+                            .filteredOn(event -> event.text().contains("leads"))
+                            .hasSize(1);
+                    assertThat(cluster.service().answered()).isGreaterThan(900);
+                }));
+    }
+}
