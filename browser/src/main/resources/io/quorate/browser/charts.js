@@ -18,7 +18,7 @@ const drawChart = (() => {
     return [hasLabels(chart) ? [...chart.x.keys()] : chart.x, ...lines];
   }
 
-  /** Draws a vertical line for each mark. Of two texts that would overlap, only the later one appears. */
+  /** Draws a vertical line for each mark. Marks of one moment share a text. A text moves left for a later one, or is left out. */
   function drawMarks(plot, marks) {
     const {ctx, bbox} = plot;
     let free = bbox.left + bbox.width;
@@ -26,11 +26,13 @@ const drawChart = (() => {
     Object.assign(ctx, {font: font(devicePixelRatio), fillStyle: colour('muted')(), textAlign: 'left', textBaseline: 'bottom'});
     for (const mark of marks.filter(one => one.seconds >= plot.scales.x.min).reverse()) {
       const x = plot.valToPos(mark.seconds, 'x', true);
-      const width = ctx.measureText(mark.text).width;
-      const left = Math.min(x, bbox.left + bbox.width - width - 1);
+      const texts = marks.filter(one => one.seconds === mark.seconds).map(one => one.text);
+      const text = texts.length > 1 && texts.join().length > 30 ? texts.length + ' actions' : texts.join(', ');
+      const width = ctx.measureText(text).width;
+      const left = Math.min(x, free - width);
       ctx.fillRect(x, bbox.top, devicePixelRatio, bbox.height);
-      if (left + width <= free) {
-        ctx.fillText(mark.text, left, bbox.top - 2);
+      if (left >= 0 && x <= free + 1) {
+        ctx.fillText(text, left, bbox.top - 2);
         free = left - rem();
       }
     }
@@ -43,7 +45,7 @@ const drawChart = (() => {
     const powersOfTen = (plot, splits) => splits.map(value => Number.isInteger(Math.log10(value)) ? value : null);
     return {
       width,
-      height: Math.round(rem() * (style().getPropertyValue('--chart-rems') || 13)),
+      height: Math.round(rem() * (style().getPropertyValue('--chart-rems') || (hasLabels(chart) ? 19 : 13))),
       padding: [1.3 * rem(), 1.2 * rem(), 0, 0],
       scales: {
         x: {time: false, ...hasLabels(chart) && {range: [-0.5, chart.x.length - 0.5]}},

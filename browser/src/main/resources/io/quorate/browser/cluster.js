@@ -48,23 +48,25 @@ function drawNode(element, node) {
   write(element, '.log', node.round && 'log ' + node.last);
 }
 
-function drawLink(element, {name, one, other, cut}) {
+function drawLink(element, {name, one, other, cut, opposite}) {
   const [dx, dy] = [other.x - one.x, other.y - one.y];
   const half = Math.hypot(dx, dy) / 2;
   const degrees = Math.atan2(dy, dx) * 180 / Math.PI;
   set(element, {transform: `translate(${one.x + dx / 2} ${one.y + dy / 2}) rotate(${degrees})`});
   set(element.querySelector('rect'), {x: -half, width: 2 * half});
   set(element.querySelector('line'), {x1: -half, x2: half});
-  set(element.querySelector('path'), {transform: `rotate(${-degrees})`});
+  // The links of opposite nodes all meet in the middle. A cross there would not identify its link.
+  set(element.querySelector('path'), {transform: `translate(${opposite ? -half / 4 : 0}) rotate(${-degrees})`});
   element.classList.toggle('cut', cut);
-  element.classList.toggle('unused', one.role === 'down' || other.role === 'down');
+  element.classList.toggle('unused', [one, other].some(node => ['down', 'removed'].includes(node.role)));
   element.dataset.action = (cut ? 'heal:' : 'cut:') + name;
   write(element, 'title', `${cut ? 'Heal' : 'Cut'} the link between ${one.name} and ${other.name}`);
 }
 
 function links(nodes, cut) {
-  return nodes.flatMap((one, i) => nodes.slice(i + 1).map(other => ({
+  return nodes.flatMap((one, i) => nodes.slice(i + 1).map((other, between) => ({
     name: `${one.name}:${other.name}`, one, other,
+    opposite: 2 * (between + 1) === nodes.length,
     cut: cut.some(link => link.one === one.name && link.other === other.name),
   })));
 }

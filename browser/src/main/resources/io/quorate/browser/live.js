@@ -8,7 +8,7 @@ const HINT = 'Click a link to cut or heal it. Click a node to kill, pause or res
 const $ = id => document.getElementById(id);
 const root = document.documentElement.classList;
 const say = text => $('message').textContent = text;
-const isFrozen = () => $('freeze').getAttribute('aria-pressed') === 'true';
+const isFrozen = () => root.contains('frozen');
 const speed = () => isFrozen() ? 0 : $('speed').value;
 
 let events; // The connection to the run.
@@ -22,7 +22,7 @@ function start(query) {
   scene = Object.hasOwn(scenes, given.get('scene')) ? given.get('scene') : undefined;
   view = undefined;
   $('seed').value = given.get('seed') ?? 1;
-  $('freeze').setAttribute('aria-pressed', given.has('at'));
+  showFrozen(given.has('at'));
   showScene(given.has('story') && STORY.includes(scene));
   history.replaceState(null, '', '?' + query);
   stop('Starting both clusters …');
@@ -30,6 +30,7 @@ function start(query) {
   const on = (name, handle) => events.addEventListener(name, event => handle(JSON.parse(event.data)));
   requests = new Promise(resolve => on('start', ({run, real}) => {
     root.toggle('real', real);
+    showFrozen(isFrozen());
     $('mode').textContent = real ? 'real sockets and files,' : 'simulated,';
     resolve(run);
   }));
@@ -70,6 +71,12 @@ function show(next) {
 function updateAddress() {
   const parts = [root.contains('story') && 'story', scene && 'scene=' + scene, view?.script];
   history.replaceState(null, '', '?' + parts.filter(Boolean).join('&'));
+}
+
+/** Only simulated time can freeze. */
+function showFrozen(frozen) {
+  root.toggle('frozen', frozen && !root.contains('real'));
+  $('freeze').textContent = isFrozen() ? 'Continue' : 'Freeze';
 }
 
 function showScene(asStory) {
@@ -126,7 +133,7 @@ const BUTTONS = {
     updateAddress();
   },
   freeze() {
-    $('freeze').setAttribute('aria-pressed', !isFrozen());
+    showFrozen(!isFrozen());
     control('speed=' + speed());
   },
 };
@@ -148,7 +155,7 @@ document.addEventListener('click', event => {
 });
 
 document.addEventListener('keydown', event => {
-  if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || event.target.closest('input, select, dialog[open]')) return;
+  if (event.ctrlKey || event.metaKey || event.altKey || event.repeat || event.target.closest('dialog[open]')) return;
   const key = event.key.toLowerCase();
   const presses = event.target.matches('[role=button]') && ['enter', ' '].includes(key);
   const handle = presses ? () => press(event.target) : KEYS[key] ?? (root.contains('story') && STORY_KEYS[key]);

@@ -14,7 +14,7 @@ final class HtmlReport {
             Medians over interleaved rounds. "ideal" only sends over TCP, writes, syncs and waits for a majority, on the same
             disk, without a consensus protocol. "/ ideal" is the median of the ratios within a round, with its 95 % bootstrap
             interval. Compare these ratios, not absolute figures. In open loops, a command's time starts when it should have
-            been sent.""";
+            been sent. W is the number of outstanding commands. All charts have a logarithmic scale.""";
 
     private HtmlReport() {}
 
@@ -24,8 +24,8 @@ final class HtmlReport {
             page.heading(cell.toString())
                     .charts(List.of(
                             chart(summary, cell, "Commands per second", Measurement.OPS),
-                            chart(summary, cell, "Median, in microseconds", Measurement.P50),
-                            chart(summary, cell, "99.9 %, in microseconds", Measurement.P999),
+                            chart(summary, cell, "Latency: median, in microseconds", Measurement.P50),
+                            chart(summary, cell, "Latency: 99.9th percentile, in microseconds", Measurement.P999),
                             chart(summary, cell, "Bytes allocated per command", Measurement.ALLOCATED)))
                     .table(Table.HEAD, Table.rows(summary, cell));
             Table.comparisons(summary, cell).forEach(page::paragraph);

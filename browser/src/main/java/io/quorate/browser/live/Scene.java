@@ -10,8 +10,8 @@ enum Scene {
     AGREE(
             "Three nodes agree",
             "nodes=3",
-            "Clients send commands, and the leader (with the crown) puts them in order. A command is decided when a majority"
-                    + " has stored it, so all logs grow together."),
+            "OmniPaxos and Raft both keep one list of commands, the log, on several computers (nodes). The crowned leader"
+                    + " adds each command, which is decided once a majority has stored it."),
     LOST_FOLLOWER(
             "One node fails",
             "nodes=3&do=2000:kill:n3,8000:restart:n3",
@@ -20,11 +20,11 @@ enum Scene {
     LOST_LEADER(
             "The leader fails",
             "do=2000:kill-leader",
-            "The other nodes notice the silence and elect a new leader. Clients wait for a moment, and then go on."),
+            "Now there are five nodes. When the leader is silent, the others elect a new one, and clients wait for a moment."),
     NO_MAJORITY(
             "No majority, no decisions",
             "do=2000:kill:n3,2000:kill:n4,2000:kill:n5,7000:repair",
-            "Two of five nodes cannot know what the others do, so they decide nothing. The service continues when a"
+            "Three of five nodes fail, and the other two may not decide alone. The service continues when a"
                     + " majority is back."),
     QUORUM_LOSS(
             "The leader loses its majority",
@@ -34,7 +34,7 @@ enum Scene {
             "Only one node still reaches a majority",
             "do=2000:cut:n1:n2,2400:hub:n2",
             "Only n2 reaches a majority, but it has missed some commands. OmniPaxos elects n2 and lets it catch up; Raft"
-                    + " elects only a node that is up to date, so it must wait."),
+                    + " elects only a node that is up to date, so it must wait for a link to heal."),
     CHAINED(
             "Three nodes in a chain",
             "nodes=3&do=2000:cut:n1:n2",

@@ -110,6 +110,28 @@ class PageTest {
     }
 
     @Test
+    void aFrozenRunSaysSoAndTheKeysWorkAfterAChoiceOfSpeed() {
+        open("at=100");
+        browser.shows("#clock", "0.1 s");
+        browser.shows("#freeze", "Continue");
+        assertThat(browser.find(".only-frozen").isDisplayed()).isTrue();
+        browser.evaluate("document.getElementById('speed').focus()");
+        browser.press("f");
+        browser.shows("#freeze", "Freeze");
+        assertThat(browser.find(".only-frozen").isDisplayed()).isFalse();
+    }
+
+    @Test
+    void aChartNamesAllActionsOfOneMoment() {
+        open("do=300:kill:n3,300:kill:n4&at=500");
+        browser.shows("#clock", "0.5 s");
+        browser.evaluate(
+                "void (window.drawn = [], CanvasRenderingContext2D.prototype.fillText = text => drawn.push(text), throughput.plot.redraw())");
+        browser.until(
+                () -> assertThat(browser.evaluate("drawn.join('|')")).asString().contains("kill n3, kill n4"));
+    }
+
+    @Test
     void aNarrowWindowNeedsNoScrollingToTheSide() {
         open("do=0:replace&at=1500");
         browser.shows("#clock", "1.5 s");

@@ -56,13 +56,13 @@ public record Comparison(Output out, long seed) {
                         plays.size(),
                         Trial.FAULT_MILLIS / 1e3));
         TextTable table = new TextTable(
-                "fault", "protocol", "writes", "first after", "leader changes", "frames/write", "bytes/write");
+                "fault", "protocol", "writes", "first after, s", "leader changes", "frames/write", "bytes/write");
         Map<String, Map<String, Timeline>> timelines = new LinkedHashMap<>();
         plays.forEach((fault, play) -> {
             out.progress(fault);
-            TIMEOUTS.forEach((protocol, timeout) -> {
+            TIMEOUTS.keySet().forEach(protocol -> {
                 Trial.Result result = play.play(Quorate.with().protocol(protocol));
-                row(table, protocol.equals("omnipaxos") ? fault : "", protocol, timeout, result);
+                row(table, protocol.equals("omnipaxos") ? fault : "", protocol, result);
                 timelines.computeIfAbsent(fault, none -> new LinkedHashMap<>()).put(protocol, result.timeline());
             });
             table.rule();
@@ -71,11 +71,14 @@ public record Comparison(Output out, long seed) {
                 table,
                 String.format(
                         "writes: decided during the fault. first after: the time from the start of the fault until the first%n"
-                                + "new write was decided, in election timeouts (omnipaxos %d ms, raft %d ms).",
+                                + "new write was decided. Election timeouts: omnipaxos %d ms, raft %d ms.%n"
+                                + "quorum-loss: only the links of one follower work. constrained: the same, but this follower is lagging and%n"
+                                + "does not reach the leader. chained: the link between the leader and one follower is cut.",
                         TIMEOUTS.get("omnipaxos"), TIMEOUTS.get("raft")));
         out.report()
-                .paragraph(
-                        "A peak after a gap shows the writes that waited for a leader. Drag in a picture to zoom in; a double click zooms out.");
+                .paragraph("A peak after a gap shows the writes that waited for a leader."
+                        + " Clients stay with their node, so the throughput remains lower while a node is down or cut off."
+                        + " Drag in a picture to zoom in; a double click zooms out.");
         timelines.forEach((fault, lines) -> out.pictures("Fault: " + fault, WINDOW, lines));
     }
 
@@ -101,7 +104,7 @@ public record Comparison(Output out, long seed) {
         return factory -> Trial.Result.of(PartialPartition.play(factory, kind, seed, UNIT_MILLIS), UNIT_MILLIS);
     }
 
-    private static void row(TextTable table, String fault, String protocol, long timeout, Trial.Result result) {
+    private static void row(TextTable table, String fault, String protocol, Trial.Result result) {
         boolean none = result.writes() == 0;
         table.row(
                 fault,
@@ -109,7 +112,7 @@ public record Comparison(Output out, long seed) {
                 String.format(Locale.ROOT, "%,d", result.writes()),
                 result.millisToDecide() < 0
                         ? "never"
-                        : String.format(Locale.ROOT, "%.1f", result.millisToDecide() / timeout),
+                        : String.format(Locale.ROOT, "%.2f", result.millisToDecide() / 1e3),
                 Integer.toString(result.leaderChanges()),
                 none ? "-" : String.format(Locale.ROOT, "%.1f", result.framesPerWrite()),
                 none ? "-" : String.format(Locale.ROOT, "%,.0f", result.bytesPerWrite()));

@@ -9,6 +9,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -48,7 +49,8 @@ public record Output(PrintStream text, Report report) {
         List<Chart.Mark> marks = List.of(new Chart.Mark(0, window.event));
         Map<String, List<Double>> throughput = new LinkedHashMap<>();
         Map<String, List<Double>> latency = new LinkedHashMap<>();
-        timelines.forEach((name, timeline) -> {
+        // The order of the names gives OmniPaxos the same colour in all pictures.
+        new TreeMap<>(timelines).forEach((name, timeline) -> {
             List<DoubleSummaryStatistics> steps = window.ends()
                     .map(end -> timeline.latencies(end - window.step, end))
                     .toList();
