@@ -31,7 +31,7 @@ const drawChart = (() => {
       const width = ctx.measureText(text).width;
       const left = Math.min(x, free - width);
       ctx.fillRect(x, bbox.top, devicePixelRatio, bbox.height);
-      if (left >= 0 && x <= free + 1) {
+      if (left >= 0 && Math.min(x, bbox.left + bbox.width) <= free) {
         ctx.fillText(text, left, bbox.top - 2);
         free = left - rem();
       }
@@ -83,7 +83,7 @@ const drawChart = (() => {
   /** Draws the data. Begins anew if the size, the colours or the names of the lines have changed. */
   function draw(figure) {
     const width = figure.querySelector('figcaption').clientWidth;
-    const look = [width, rem(), colour('text')(), ...Object.keys(figure.chart.lines)].join();
+    const look = [width, innerHeight, rem(), colour('text')(), ...Object.keys(figure.chart.lines)].join();
     if (look === figure.look) {
       figure.plot.setData(data(figure.chart));
     } else {

@@ -24,7 +24,7 @@ enum Scene {
     NO_MAJORITY(
             "No majority, no decisions",
             "do=2000:kill:n3,2000:kill:n4,2000:kill:n5,7000:repair",
-            "Three of five nodes fail, and the other two may not decide alone. The service continues when a"
+            "Three of five nodes fail, and the other two cannot decide alone. The service continues when a"
                     + " majority is back."),
     QUORUM_LOSS(
             "The leader loses its majority",
@@ -34,7 +34,7 @@ enum Scene {
             "Only one node still reaches a majority",
             "do=2000:cut:n1:n2,2400:hub:n2",
             "Only n2 reaches a majority, but it has missed some commands. OmniPaxos elects n2 and lets it catch up; Raft"
-                    + " elects only a node that is up to date, so it must wait for a link to heal."),
+                    + " elects only a node that is up to date, so it must wait."),
     CHAINED(
             "Three nodes in a chain",
             "nodes=3&do=2000:cut:n1:n2",
