@@ -59,6 +59,10 @@ record Action(Kind kind, List<String> nodes) {
         return new Action(kind, nodes);
     }
 
+    boolean isChange() {
+        return kind == Kind.REPLACE || kind == Kind.SWITCH;
+    }
+
     String node() {
         return nodes.get(0);
     }

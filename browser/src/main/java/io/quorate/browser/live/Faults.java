@@ -62,6 +62,11 @@ final class Faults {
                 .toList();
     }
 
+    /** True if a node is neither down nor paused. */
+    boolean isActive(String name) {
+        return nodes.names().contains(name) && nodes.replica(name).isPresent() && !isPaused(name);
+    }
+
     boolean isPaused(String name) {
         return paused.contains(name);
     }

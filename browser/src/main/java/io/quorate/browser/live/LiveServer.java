@@ -74,11 +74,8 @@ public final class LiveServer implements AutoCloseable {
             Query query = new Query(
                     Objects.requireNonNullElse(exchange.getRequestURI().getQuery(), ""));
             if (FILES.containsKey(path)) {
-                answer(
-                        exchange,
-                        200,
-                        path.equals("/") ? "html" : path.endsWith(".css") ? "css" : "javascript",
-                        FILES.get(path));
+                String type = path.equals("/") ? "html" : path.endsWith(".css") ? "css" : "javascript";
+                answer(exchange, 200, type, FILES.get(path));
             } else if (!isFromOwnPage(exchange)) {
                 answer(exchange, 403, "plain", "only the page at " + address() + " may use this server");
             } else if (path.equals("/events")) {
@@ -94,14 +91,21 @@ public final class LiveServer implements AutoCloseable {
     /** False for requests of other web sites in the same browser, even if their names lead to this machine. */
     private static boolean isFromOwnPage(HttpExchange exchange) {
         String site = exchange.getRequestHeaders().getFirst("Sec-Fetch-Site");
-        return LOCAL_HOST
-                        .matcher(String.valueOf(exchange.getRequestHeaders().getFirst("Host")))
-                        .matches()
+        String host = String.valueOf(exchange.getRequestHeaders().getFirst("Host"));
+        return LOCAL_HOST.matcher(host).matches()
                 && (site == null || site.equals("same-origin") || site.equals("none"));
     }
 
     private void stream(HttpExchange exchange, Query query) throws IOException {
         begin(exchange, 200, "event-stream");
+        try {
+            play(exchange, new Playback(query, real));
+        } catch (IllegalArgumentException wrongAddress) {
+            send(exchange, "end", "This run is not possible: " + wrongAddress.getMessage());
+        }
+    }
+
+    private void play(HttpExchange exchange, Playback playback) throws IOException {
         // A page that changes its scene may ask before its former run has ended.
         if (!Uninterruptibles.tryAcquireUninterruptibly(places, Duration.ofSeconds(real ? 15 : 2))) {
             send(exchange, "end", MAX_RUNS + " pages are open already. Close one, and start over.");
@@ -109,7 +113,6 @@ public final class LiveServer implements AutoCloseable {
         }
         String name = UUID.randomUUID().toString();
         try {
-            Playback playback = new Playback(query, real);
             runs.put(name, playback);
             send(exchange, "start", Map.of("run", name, "real", real));
             playback.play(view -> send(exchange, "view", view));
@@ -117,8 +120,6 @@ public final class LiveServer implements AutoCloseable {
                     exchange,
                     "end",
                     "A run ends after " + Script.MAX_MILLIS / 60_000 + " minutes. Start over, or choose a scene.");
-        } catch (IllegalArgumentException e) {
-            send(exchange, "end", "This run is not possible: " + e.getMessage());
         } catch (RuntimeException | SimFailure e) {
             LOG.error("a run has failed: {}", e.toString(), e);
             send(exchange, "end", "This run has failed. Please report it with the address of this page: " + e);

@@ -3,15 +3,17 @@ package io.quorate.browser.live;
 import io.quorate.api.Change;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.browser.nodes.Counter;
 import io.quorate.browser.nodes.Nodes;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Changes the members or the protocol of one cluster through its leader. Makes one change at a time. */
@@ -22,99 +24,96 @@ final class Operator {
     private static final long REMOVED_MILLIS = 3_000;
 
     private final Nodes nodes;
+    private final Faults faults;
     private final Reports reports;
     private final Consumer<String> events;
-    /** The nodes that are or were voters, with the last time at which they were members. */
-    private final Map<String, Double> lastAsMember = new TreeMap<>();
+    /** The nodes that are or were voters, with the last time at which they were voters. */
+    private final Map<String, Double> lastAsVoter = new TreeMap<>();
 
-    private int highestName;
-    /** The change that waits for a leader or for its result. */
-    private Optional<Task> task = Optional.empty();
+    private int highestNumber;
+    /** The latest change. It stays after its end, because the page shows its phases. */
+    private Optional<Task> latest = Optional.empty();
 
-    private Optional<ChangePhases> latest = Optional.empty();
-
-    private static final class Task {
-        final double since;
-        /** Returns the next configuration; empty while the leader does not know the new node. */
-        final Function<ReplicaStatus, Optional<Configuration>> next;
-
-        Optional<Change> change = Optional.empty();
-
-        Task(double since, Function<ReplicaStatus, Optional<Configuration>> next) {
-            this.since = since;
-            this.next = next;
-        }
+    /** Derives the wanted configuration from the status of the leader. */
+    private interface Goal {
+        /** Returns empty if it is too early to ask this leader. */
+        Optional<Configuration> from(ReplicaStatus leader);
     }
 
-    Operator(Nodes nodes, Consumer<String> events) {
+    private record Request(Replica<Counter> leader, Change change) {}
+
+    Operator(Nodes nodes, Faults faults, Consumer<String> events) {
         this.nodes = nodes;
+        this.faults = faults;
         this.reports = new Reports(nodes);
         this.events = events;
-        this.highestName = nodes.names().size();
-        nodes.names().forEach(name -> lastAsMember.put(name, nodes.millis()));
+        this.highestNumber = nodes.names().size();
+        nodes.names().forEach(name -> lastAsVoter.put(name, nodes.millis()));
     }
 
     void switchProtocol() {
-        if (isFree()) {
-            begin(leader -> leader.configuration()
-                    .map(now -> now.withProtocol(now.protocol().equals("raft") ? "omnipaxos" : "raft")));
-        }
+        latest = Optional.of(new Task(leader -> leader.configuration()
+                .map(now -> now.withProtocol(now.protocol().equals("raft") ? "omnipaxos" : "raft"))));
     }
 
-    /** Starts a new node, unless one is left from a failed change. It takes the place of a voter. */
     void replaceVoter() {
-        if (isFree()) {
-            if (lastAsMember.containsKey("n" + highestName)) {
-                nodes.add("n" + ++highestName);
-            }
-            NodeId added = NodeId.of("n" + highestName);
-            begin(leader -> leader.configuration()
-                    .filter(now -> now.member(added).isPresent()
-                            || leader.waiting().stream()
-                                    .anyMatch(one -> one.id().equals(added)))
-                    .map(now -> withVoter(now, added, leader.node())));
-        }
+
+        NodeId spare = spareNode();
+        latest = Optional.of(new Task(leader -> leader.configuration()
+                .filter(now -> now.member(spare).isPresent()
+                        || leader.waiting().stream().anyMatch(one -> one.id().equals(spare)))
+                .map(now -> withVoter(now, spare, leader.node()))));
     }
 
-    /** Replaces a voter that is down. If all run, replaces the first follower. */
-    private Configuration withVoter(Configuration now, NodeId added, NodeId leader) {
+    /** Starts a new node, unless one is left from a failed change. */
+    private NodeId spareNode() {
+        if (lastAsVoter.containsKey("n" + highestNumber)) {
+            highestNumber++;
+            nodes.add("n" + highestNumber);
+        }
+        return NodeId.of("n" + highestNumber);
+    }
+
+    /** Replaces a voter that is down or paused. If there is none, replaces the oldest follower. */
+    private Configuration withVoter(Configuration now, NodeId spare, NodeId leader) {
+        if (now.voterIds().contains(spare)) {
+            return now; // An earlier change with an unknown result has succeeded meanwhile.
+        }
         NodeId leaving = now.voterIds().stream()
                 .filter(id -> !id.equals(leader))
-                .min(Comparator.comparing(
-                        id -> reports.all().anyMatch(running -> running.node().equals(id))))
+                .min(Comparator.comparing((NodeId id) -> faults.isActive(id.text()))
+                        .thenComparingInt(id -> Integer.parseInt(id.text().substring(1))))
                 .orElseThrow();
-        events.accept(added + " is to replace " + leaving);
+        events.accept(spare + " is to replace " + leaving);
         return now.withVoters(now.voterIds().stream()
-                .map(id -> id.equals(leaving) ? added : id)
+                .map(id -> id.equals(leaving) ? spare : id)
                 .map(NodeId::text)
-                .distinct()
                 .toArray(String[]::new));
     }
 
-    private boolean isFree() {
-        task.ifPresent(busy -> events.accept("another change is under way; try again when it has ended"));
-        return task.isEmpty();
+    /** True while a change is under way. No other change may begin then. */
+    boolean isBusy() {
+        return latest.filter(task -> !task.ended).isPresent();
     }
 
-    private void begin(Function<ReplicaStatus, Optional<Configuration>> next) {
-        task = Optional.of(new Task(nodes.millis(), next));
-        latest = Optional.of(new ChangePhases(nodes::millis));
-    }
-
-    /** Continues the change, and stops nodes that are no longer members. */
+    /** Continues the change, and stops nodes that are no longer voters. */
     void step() {
-        task.ifPresent(this::pursue);
-        reports.configuration()
-                .ifPresent(now -> nodes.names().stream()
-                        .filter(name -> now.isVoter(NodeId.of(name)))
-                        .forEach(name -> lastAsMember.put(name, nodes.millis())));
-        reports.configuration()
-                .filter(this::isInForceEverywhere)
-                .ifPresent(now -> nodes.names().stream()
-                        .filter(name ->
-                                nodes.millis() - lastAsMember.getOrDefault(name, nodes.millis()) > REMOVED_MILLIS)
-                        .filter(name -> !now.isVoter(NodeId.of(name)))
-                        .forEach(nodes::remove));
+        if (isBusy()) {
+            latest.orElseThrow().step();
+        }
+        reports.configuration().ifPresent(this::removeFormerVoters);
+    }
+
+    private void removeFormerVoters(Configuration now) {
+        for (String name : nodes.names()) {
+            if (now.isVoter(NodeId.of(name))) {
+                lastAsVoter.put(name, nodes.millis());
+            } else if (lastAsVoter.containsKey(name)
+                    && nodes.millis() - lastAsVoter.get(name) > REMOVED_MILLIS
+                    && isInForceEverywhere(now)) {
+                nodes.remove(name);
+            }
+        }
     }
 
     /** True if all voters serve clients with a configuration. Then they no longer need a removed node. */
@@ -125,28 +124,6 @@ final class Operator {
                                 && status.canServe()
                                 && status.configuration().equals(Optional.of(now)))
                         .count();
-    }
-
-    private void pursue(Task open) {
-        Optional<Change.Result> result =
-                open.change.map(asked -> asked.result().toCompletableFuture().getNow(null));
-        if (result.isPresent()) {
-            end(inWords(result.get()));
-        } else if (nodes.millis() - open.since > PATIENCE_MILLIS) {
-            open.change.ifPresent(Change::cancel);
-            end("the change has no result after " + PATIENCE_MILLIS / 1000 + " s; heal the cluster and try again");
-        } else if (open.change.isEmpty()) {
-            open.change = reports.leader()
-                    .flatMap(nodes::replica)
-                    .flatMap(leader -> open.next.apply(leader.status()).map(leader::reconfigure));
-            open.change.ifPresent(asked -> asked.onProgress(latest.orElseThrow()::reached));
-        }
-    }
-
-    private void end(String outcome) {
-        events.accept(outcome);
-        latest.ifPresent(ChangePhases::end);
-        task = Optional.empty();
     }
 
     private static String inWords(Change.Result result) {
@@ -160,6 +137,53 @@ final class Operator {
     }
 
     List<View.Phase> phases() {
-        return latest.map(ChangePhases::view).orElse(List.of());
+        return latest.map(task -> task.phases.view()).orElse(List.of());
+    }
+
+    /** One change. It waits for a leader, asks that leader once, and waits for the result. */
+    private final class Task {
+        private final Goal goal;
+        private final double since = nodes.millis();
+        private final ChangePhases phases = new ChangePhases(nodes::millis);
+        private Optional<Request> request = Optional.empty();
+        private boolean ended;
+
+        Task(Goal goal) {
+            this.goal = goal;
+        }
+
+        void step() {
+            request.ifPresentOrElse(
+                    this::checkResult,
+                    () -> reports.leader()
+                            .filter(faults::isActive)
+                            .flatMap(nodes::replica)
+                            .ifPresent(this::ask));
+            if (!ended && nodes.millis() - since > PATIENCE_MILLIS) {
+                request.ifPresent(open -> open.change.cancel());
+                end("the change has no result after " + PATIENCE_MILLIS / 1000 + " s; heal the cluster and try again");
+            }
+        }
+
+        private void ask(Replica<Counter> leader) {
+            request = goal.from(leader.status()).map(wanted -> new Request(leader, leader.reconfigure(wanted)));
+            request.ifPresent(open -> open.change.onProgress(phases::reached));
+        }
+
+        private void checkResult(Request open) {
+            CompletableFuture<Change.Result> result = open.change.result().toCompletableFuture();
+            if (result.isDone()) {
+                end(inWords(result.join()));
+            } else if (reports.replicas().noneMatch(open.leader::equals)) {
+                end("the result of the change is unknown: "
+                        + open.leader.status().node() + " was killed; the next leader may complete the change");
+            }
+        }
+
+        private void end(String outcome) {
+            events.accept(outcome);
+            phases.end();
+            ended = true;
+        }
     }
 }

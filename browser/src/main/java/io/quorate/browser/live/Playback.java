@@ -3,8 +3,8 @@ package io.quorate.browser.live;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Plays one run for one open page, at the speed that the page has chosen. The thread of the page's connection does so. */
@@ -13,14 +13,17 @@ final class Playback {
     private static final int NORMAL = 100;
 
     private static final int FASTEST = 2_000;
-    private static final int STEPS_PER_VIEW = 2;
+    private static final int ROUNDS_PER_VIEW = 2;
 
     private final Script script;
     private final boolean real;
     /** The simulator hurries to this time, whatever the speed is. */
     private final long skipTo;
 
-    private final BlockingQueue<Action> actions = new ArrayBlockingQueue<>(Script.MAX_ACTIONS);
+    private final Queue<Action> actions = new ConcurrentLinkedQueue<>();
+    /** The number of actions in the address and from the page. */
+    private int accepted;
+
     private volatile int speed = NORMAL;
 
     /** Receives the views. Fails when the page is closed. */
@@ -32,30 +35,34 @@ final class Playback {
         this.script = Script.of(query);
         this.real = real;
         this.skipTo = real ? 0 : query.number("at", 0, 0, Script.MAX_MILLIS);
+        this.accepted = script.actions().size();
         control(query);
     }
 
     /** Takes a speed or an action from the page. Any thread may call this. */
-    void control(Query query) {
+    synchronized void control(Query query) {
         speed = real ? NORMAL : (int) query.number("speed", speed, 0, FASTEST);
-        if (!query.text("action").isEmpty() && !actions.offer(Action.parse(query.text("action")))) {
-            throw new IllegalArgumentException(actions.size() + " actions are waiting; try again later");
+        if (!query.text("action").isEmpty()) {
+            Action action = Action.parse(query.text("action"));
+            Script.checkLength(accepted + 1);
+            accepted++;
+            actions.add(action);
         }
     }
 
     /** Plays the run until its end. A machine that is too slow plays more slowly, and skips no step. */
     void play(Page page) throws IOException {
         try (Run run = new Run(script, real)) {
-            int due = 0;
+            int due = 0; // In percent of a step. A round takes the real time of one step.
             for (long round = 0; run.millis() < Script.MAX_MILLIS; round++) {
                 long next = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Run.STEP_MILLIS);
                 for (Action action = actions.poll(); action != null; action = actions.poll()) {
                     run.perform(action);
                 }
-                for (due += speedAt(run.millis()); due >= NORMAL; due -= NORMAL) {
+                for (due += speedAt(run.millis()); due >= NORMAL && run.millis() < Script.MAX_MILLIS; due -= NORMAL) {
                     run.step();
                 }
-                if (round % STEPS_PER_VIEW == 0) {
+                if (round % ROUNDS_PER_VIEW == 0) {
                     page.show(run.view());
                 }
                 Uninterruptibles.sleepUninterruptibly(Duration.ofNanos(next - System.nanoTime()));
@@ -65,7 +72,7 @@ final class Playback {
     }
 
     private int speedAt(long millis) {
-        long skipped = (skipTo - millis) / Run.STEP_MILLIS;
-        return skipped > 0 ? (int) Math.min(FASTEST, skipped * NORMAL) : speed;
+        long stepsToSkip = (skipTo - millis) / Run.STEP_MILLIS;
+        return stepsToSkip > 0 ? (int) Math.min(FASTEST, stepsToSkip * NORMAL) : speed;
     }
 }

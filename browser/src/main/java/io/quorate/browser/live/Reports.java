@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
+import io.quorate.browser.nodes.Counter;
 import io.quorate.browser.nodes.Nodes;
 import java.util.Comparator;
 import java.util.Locale;
@@ -12,12 +13,14 @@ import java.util.stream.Stream;
 
 /** Reads the status that the replicas of one cluster report. */
 record Reports(Nodes nodes) {
-    Optional<ReplicaStatus> of(String name) {
-        return nodes.replica(name).map(Replica::status);
+
+    /** Returns the replicas of all nodes that are not down. */
+    Stream<Replica<Counter>> replicas() {
+        return nodes.names().stream().flatMap(name -> nodes.replica(name).stream());
     }
 
     Stream<ReplicaStatus> all() {
-        return nodes.names().stream().flatMap(name -> of(name).stream());
+        return replicas().map(Replica::status);
     }
 
     /** Returns the leader. If a former leader still claims the role, returns the one that has decided more. */
@@ -34,7 +37,9 @@ record Reports(Nodes nodes) {
     }
 
     View.Node view(String name, boolean paused) {
-        return of(name).map(status -> new View.Node(
+        return nodes.replica(name)
+                .map(Replica::status)
+                .map(status -> new View.Node(
                         name,
                         paused ? "paused" : role(status),
                         round(status),

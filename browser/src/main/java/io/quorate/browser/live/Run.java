@@ -64,7 +64,13 @@ final class Run implements AutoCloseable {
         while (performed < script.actions().size()
                 && script.actions().get(performed).millis() <= millis) {
             Action action = script.actions().get(performed++).action();
-            sides.forEach(side -> side.perform(action));
+            if (action.isChange() && sides.stream().anyMatch(Side::isChanging)) {
+                // Otherwise only the faster cluster would get this change.
+                sides.forEach(
+                        side -> side.refuse(action, "a cluster is still changing; try again when it has finished"));
+            } else {
+                sides.forEach(side -> side.perform(action));
+            }
         }
     }
 

@@ -35,11 +35,15 @@ record Script(long seed, int nodes, List<Timed> actions) {
     }
 
     Script {
-        if (actions.size() > MAX_ACTIONS) {
-            throw new IllegalArgumentException("a run has at most " + MAX_ACTIONS + " actions; start over");
-        }
+        checkLength(actions.size());
         actions =
                 actions.stream().sorted(Comparator.comparingLong(Timed::millis)).toList();
+    }
+
+    static void checkLength(int actions) {
+        if (actions > MAX_ACTIONS) {
+            throw new IllegalArgumentException("a run has at most " + MAX_ACTIONS + " actions; start over");
+        }
     }
 
     static Script of(Query query) {

@@ -17,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 final class Side {
     private static final int EVENTS = 12;
     private static final long START_MILLIS = 60_000;
+    /** The first election can still replace a leader that already serves clients. It is over after this time. */
+    private static final long SETTLE_MILLIS = 1_000;
     /** Both clusters begin with this leader, so that an action means the same for both. */
     private static final NodeId FIRST_LEADER = NodeId.of("n1");
 
@@ -40,7 +42,7 @@ final class Side {
         clients = new Clients(nodes);
         reports = new Reports(nodes);
         faults = new Faults(nodes);
-        operator = new Operator(nodes, text -> note(text, false));
+        operator = new Operator(nodes, faults, text -> note(text, false));
     }
 
     static String title(String protocol) {
@@ -52,11 +54,22 @@ final class Side {
         return title(protocol) + (protocol.equals(firstProtocol) ? "" : " (was " + title(firstProtocol) + ")");
     }
 
-    /** Waits until all nodes serve clients, and follow the first leader. */
+    /** Waits until all nodes have served clients under the first leader for a while. */
     void awaitStart() {
         double deadline = nodes.millis() + START_MILLIS;
+        do {
+            awaitFirstLeader(deadline);
+            nodes.waitFor(SETTLE_MILLIS);
+        } while (!followsFirstLeader());
+    }
+
+    private boolean followsFirstLeader() {
+        return reports.all().allMatch(one -> one.canServe() && one.leader().equals(Optional.of(FIRST_LEADER)));
+    }
+
+    private void awaitFirstLeader(double deadline) {
         CompletableFuture<?> transfer = CompletableFuture.completedFuture(null);
-        while (!reports.all().allMatch(one -> one.canServe() && one.leader().equals(Optional.of(FIRST_LEADER)))) {
+        while (!followsFirstLeader()) {
             if (nodes.millis() > deadline) {
                 throw new IllegalStateException(
                         title(protocol) + " has not started within " + START_MILLIS / 1000 + " s: " + nodeViews());
@@ -72,12 +85,21 @@ final class Side {
         }
     }
 
-    void perform(Action action) {
+    boolean isChanging() {
+        return operator.isBusy();
+    }
+
+    void refuse(Action action, String reason) {
         note(action.inWords(), true);
+        note("nothing happens: " + reason, false);
+    }
+
+    void perform(Action action) {
         if (!nodes.names().containsAll(action.nodes())) {
-            note("nothing happens: this cluster has the nodes " + String.join(", ", nodes.names()), false);
+            refuse(action, "this cluster has the nodes " + String.join(", ", nodes.names()));
             return;
         }
+        note(action.inWords(), true);
         switch (action.kind()) {
             case REPLACE -> operator.replaceVoter();
             case SWITCH -> operator.switchProtocol();

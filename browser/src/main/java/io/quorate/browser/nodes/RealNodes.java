@@ -2,6 +2,7 @@ package io.quorate.browser.nodes;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import com.google.common.util.concurrent.Uninterruptibles;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.api.Replica;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** Nodes in this process, with TCP on the loopback address and with logs in a temporary directory. */
@@ -78,7 +78,7 @@ public final class RealNodes implements Nodes {
 
     @Override
     public void waitFor(long millis) {
-        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+        Uninterruptibles.sleepUninterruptibly(millis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.quorate.browser.nodes;
 
 import io.quorate.Quorate;
 import io.quorate.api.Replica;
+import io.quorate.internal.catchup.TransferSettings;
+import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Status;
 import io.quorate.testkit.sim.Fault;
@@ -13,6 +15,10 @@ import java.util.Set;
 
 /** Nodes in the simulator. The same seed and the same calls give the same run. */
 public final class SimulatedNodes implements Nodes {
+    /** Keeps the logs short, because the simulated disks are in the heap. */
+    private static final SnapshotPolicy SNAPSHOTS =
+            new SnapshotPolicy(5_000, 1 << 30, 1_000, 1_000, 1 << 30, 10_000, 1 << 30);
+
     private final SimCluster cluster;
     private Set<String> paused = Set.of();
 
@@ -20,6 +26,7 @@ public final class SimulatedNodes implements Nodes {
     public SimulatedNodes(String protocol, int count, long seed) {
         SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), seed)
                 .withNodes(count)
+                .withSnapshots(SNAPSHOTS, TransferSettings.DEFAULT)
                 .withLater(
                         0, Quorate.with().protocol("omnipaxos"), Quorate.with().protocol("raft"));
         cluster = new SimCluster(setup, Optional.of(Counter.MACHINE));

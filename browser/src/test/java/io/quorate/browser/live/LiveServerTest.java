@@ -9,6 +9,7 @@ import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -33,6 +34,7 @@ class LiveServerTest {
         Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), server.address().getPort());
         sockets.add(socket);
+        socket.setSoTimeout(60_000);
         socket.getOutputStream()
                 .write(("GET /events?speed=0&nodes=3 HTTP/1.0\r\n" + headers + "\r\n\r\n")
                         .getBytes(StandardCharsets.UTF_8));
@@ -56,6 +58,7 @@ class LiveServerTest {
         }
         assertThat(ask("Host: localhost", "data")).contains("4 pages are open already");
         sockets.get(0).close();
-        await().until(() -> !ask("Host: localhost", "event: view").isEmpty());
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> !ask("Host: localhost", "event: view").isEmpty());
     }
 }

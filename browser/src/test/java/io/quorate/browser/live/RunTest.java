@@ -7,6 +7,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.api.Replica;
+import io.quorate.browser.nodes.Counter;
+import io.quorate.browser.nodes.Nodes;
+import io.quorate.browser.nodes.SimulatedNodes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,7 +45,8 @@ class RunTest {
         run.perform(Action.parse("repair"));
         assertThat(at(run, run.millis() + 8_000))
                 .as(run.view().script())
-                .allMatch(cluster -> cluster.service().available());
+                .allMatch(cluster -> cluster.service().available())
+                .allMatch(cluster -> withRole(cluster, "follower").size() == 4, "has five voters");
 
         Run again = simulated(run.view().script());
         at(again, run.millis());
@@ -55,6 +60,72 @@ class RunTest {
         assertThat(both.get(1).phases()).extracting(View.Phase::name).endsWith("catching up", "joint consensus");
         both.forEach(cluster ->
                 assertThat(cluster.nodes()).extracting(View.Node::name).containsExactly("n1", "n2", "n3", "n5", "n6"));
+    }
+
+    @Test
+    void bothClustersKeepTheirFirstLeader() {
+        for (int seed = 1; seed <= 10; seed++) {
+            at(simulated("nodes=3&seed=" + seed), 500).forEach(cluster -> Runs.servesWithLeader(cluster, "n1"));
+        }
+    }
+
+    @Test
+    void anImpatientUserReplacesTheOldestFollowerOfBothClusters() {
+        Run run = simulated("nodes=3");
+        List<View.Cluster> both = List.of();
+        while (both.stream().noneMatch(cluster -> hasEvent(cluster, "n11 is to replace"))) {
+            run.perform(Action.parse("replace"));
+            both = at(run, run.millis() + 250);
+        }
+        assertThat(at(run, run.millis() + 250)).allMatch(cluster -> hasEvent(cluster, "n11 is to replace n9"));
+    }
+
+    @Test
+    void simulatedLogsDoNotFillTheHeap() {
+        Nodes nodes = new SimulatedNodes("raft", 3, 1);
+        nodes.advance(3_000);
+        Replica<Counter> replica = nodes.replica("n1").orElseThrow();
+        for (int i = 0; i < 6_000; i++) {
+            var unused = replica.propose(new Counter.Increment());
+        }
+        nodes.advance(3_000);
+        assertThat(replica.status().base()).isGreaterThan(1_000);
+    }
+
+    @Test
+    void aPausedLeaderIsNotAskedButReplaced() {
+        assertThat(at(simulated("nodes=3&do=0:pause:n1,0:replace"), 3_000))
+                .allMatch(cluster -> hasEvent(cluster, "n4 is to replace n1"));
+    }
+
+    @Test
+    void aPausedVoterIsReplacedFirst() {
+        assertThat(at(simulated("nodes=3&do=0:pause:n3,0:replace"), 2_000))
+                .allMatch(cluster -> hasEvent(cluster, "n4 is to replace n3"));
+    }
+
+    @Test
+    void aChangeEndsWhenItsLeaderIsKilled() {
+        assertThat(at(simulated("nodes=3&do=0:cut:n1:n2,0:cut:n1:n3,0:switch,50:restart:n1"), 200))
+                .allMatch(cluster -> hasEvent(cluster, "unknown: n1 was killed"));
+    }
+
+    private static boolean hasEvent(View.Cluster cluster, String text) {
+        return cluster.events().stream().anyMatch(event -> event.text().contains(text));
+    }
+
+    @Test
+    void oneActionTooManyIsRefusedBeforeItCanEndTheRun() {
+        Playback playback = new Playback(new Query("do=" + "0:repair,".repeat(Script.MAX_ACTIONS - 1)), false);
+        playback.control(new Query("action=repair"));
+        assertThatThrownBy(() -> playback.control(new Query("action=repair")))
+                .hasMessageContaining("at most 200 actions");
+    }
+
+    @Test
+    void actionsOfTheSameMomentKeepTheirOrder() {
+        Script script = Script.of(new Query("do=90:switch,50:pause:n1")).with(50, Action.parse("kill:n1"));
+        assertThat(script.toString()).endsWith("do=50:pause:n1,50:kill:n1,90:switch");
     }
 
     @Test
@@ -86,26 +157,40 @@ class RunTest {
                 .hasMessageContaining(message);
     }
 
+    /** Each condition holds with any leader, because a slow machine causes elections. */
     @Test
     void realNodesObeyTheSameActions() {
         try (Run run = new Run(Script.of(new Query("nodes=3")), true)) {
-            until(run, cluster -> cluster.service().answered() > 0);
-            until(run, cluster -> withRole(cluster, "leader").isEmpty(), "cut:n1:n2", "cut:n1:n3", "pause:n3");
+            until(run, cluster -> lag(cluster, 2) > 50, "pause:n3");
+            until(run, cluster -> lag(cluster, 1) > 50 && lag(cluster, 2) < 20, "resume:n3", "cut:n1:n2", "cut:n2:n3");
+            until(run, cluster -> withRole(cluster, "down").contains("n2"), "kill:n2");
             until(
                     run,
-                    cluster -> cluster.service().available()
-                            && withRole(cluster, "down").contains("n1"),
-                    "kill:n1",
-                    "resume:n3");
-            until(run, cluster -> withRole(cluster, "follower").contains("n4"), "replace");
+                    cluster -> cluster.nodes().stream()
+                            .skip(3)
+                            .anyMatch(added -> added.role().equals("follower")
+                                    || added.role().equals("leader")),
+                    "replace");
         }
     }
 
+    /** Returns the number of decided entries that a node lacks. */
+    private static long lag(View.Cluster cluster, int position) {
+        return cluster.nodes().stream().mapToLong(View.Node::decided).max().orElseThrow()
+                - cluster.nodes().get(position).decided();
+    }
+
+    /** Repeats the actions every five seconds, because an election can end a change. */
     private static void until(Run run, Predicate<View.Cluster> reached, String... actions) {
-        Stream.of(actions).map(Action::parse).forEach(run::perform);
+        long start = run.millis();
         await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(Run.STEP_MILLIS))
                 .atMost(Duration.ofMinutes(1))
-                .untilAsserted(() -> assertThat(at(run, run.millis() + 1)).allMatch(reached));
+                .untilAsserted(() -> {
+                    if ((run.millis() - start) % 5_000 == 0) {
+                        Stream.of(actions).map(Action::parse).forEach(run::perform);
+                    }
+                    assertThat(at(run, run.millis() + 1)).allMatch(reached);
+                });
     }
 }
