@@ -93,9 +93,9 @@ class RunTest {
     }
 
     @Test
-    void aPausedLeaderIsNotAskedButReplaced() {
-        assertThat(at(simulated("nodes=3&do=0:pause:n1,0:replace"), 3_000))
-                .allMatch(cluster -> hasEvent(cluster, "n4 is to replace n1"));
+    void aPausedLeaderIsNotAskedForAChange() {
+        assertThat(at(simulated("nodes=3&do=0:pause:n1,0:switch"), 4_000))
+                .allMatch(cluster -> hasEvent(cluster, "the change is done"));
     }
 
     @Test
