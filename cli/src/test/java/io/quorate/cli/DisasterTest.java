@@ -7,9 +7,12 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StartException;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -197,5 +200,29 @@ class DisasterTest {
             nodes.write("n1");
             assertThat(nodes.sum("n2")).isGreaterThan(sum + 1);
         }
+    }
+
+    @Test
+    void recoverChangesNothingUntilTheOperatorTypesYes() throws IOException {
+        InputStream keyboard = System.in;
+        try (AdminNodes nodes = cluster("orders", "raft")) {
+            NODES.forEach(nodes::start);
+            nodes.write("n3");
+            NODES.forEach(nodes::stop);
+            for (String typed : List.of("", "\n", "no\n", "y\n")) {
+                Answer refused = recover(ExitCode.FAILED, nodes, typed);
+                assertThat(refused.out()).contains("holds everything up to index", "Type yes to continue:");
+                assertThat(refused.err()).contains("not confirmed; nothing has changed");
+            }
+            assertThat(recover(ExitCode.OK, nodes, "yes\n").out())
+                    .contains("n3 is the only member of cluster orders now");
+        } finally {
+            System.setIn(keyboard);
+        }
+    }
+
+    private static Answer recover(int exitCode, AdminNodes nodes, String typed) {
+        System.setIn(new ByteArrayInputStream(typed.getBytes(StandardCharsets.US_ASCII)));
+        return ends(exitCode, "recover", "-c", nodes.file("n3"), "--force");
     }
 }
