@@ -10,6 +10,8 @@ public final class StartException extends RuntimeException {
         STORAGE,
         /** This node cannot listen at its address. */
         ADDRESS,
+        /** The transport cannot start for another reason, for instance an unusable certificate. */
+        TRANSPORT,
         /** The storage belongs to another node or another cluster. */
         NODE,
         /** Another protocol has written the storage. */

@@ -25,8 +25,9 @@ public interface Transport extends AutoCloseable {
      *
      * @param self the introduction of this node
      * @param receiver receives frames and events
-     * @throws IOException if it cannot listen, for instance because the port is in use; the message contains the
-     *     address
+     * @throws java.net.BindException if it cannot listen, for instance because the port is in use; the message contains
+     *     the address
+     * @throws IOException if another setting of the transport is unusable
      */
     void start(Hello self, Receiver receiver) throws IOException;
 

@@ -2,7 +2,8 @@ package io.quorate.examples.transport;
 
 import io.quorate.spi.stream.Streams;
 import java.io.IOException;
-import java.net.SocketException;
+import java.net.BindException;
+import java.net.ConnectException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ByteChannel;
@@ -35,8 +36,8 @@ public final class UnixStreams implements Streams {
         if (Files.exists(file)) {
             try {
                 SocketChannel.open(UnixDomainSocketAddress.of(file)).close();
-                throw new IOException("another node listens at " + address + ", with the file " + file);
-            } catch (SocketException e) {
+                throw new BindException("another node listens at " + address + ", with the file " + file);
+            } catch (ConnectException e) {
                 Files.delete(file); // The process that has created it was killed.
             }
         }

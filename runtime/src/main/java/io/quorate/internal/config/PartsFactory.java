@@ -183,6 +183,7 @@ final class PartsFactory {
         String key = switch (e.subject()) {
             case STORAGE, REFUSED -> chosen(Role.STORAGE).map(Plugin::section).orElse("storage");
             case ADDRESS -> replica.addressKey();
+            case TRANSPORT -> chosen(Role.TRANSPORT).map(Plugin::section).orElse("transport");
             case NODE -> "node";
             case PROTOCOL -> "protocol";
         };

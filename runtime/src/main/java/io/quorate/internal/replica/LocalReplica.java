@@ -34,6 +34,7 @@ import io.quorate.spi.MalformedException;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.WarningLimiter;
 import java.io.IOException;
+import java.net.BindException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
@@ -113,7 +114,10 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             return replica;
         } catch (IOException e) {
             release(parts);
-            throw new StartException(StartException.Subject.ADDRESS, e.getMessage(), e);
+            throw new StartException(
+                    e instanceof BindException ? StartException.Subject.ADDRESS : StartException.Subject.TRANSPORT,
+                    e.getMessage(),
+                    e);
         } catch (RuntimeException e) {
             release(parts);
             throw e;

@@ -15,13 +15,13 @@ import java.util.concurrent.CompletionStage;
 class NoTransport implements Transport {
     Optional<Hello> self = Optional.empty();
     Optional<Receiver> receiver = Optional.empty();
-    Optional<String> trouble = Optional.empty();
+    Optional<IOException> trouble = Optional.empty();
     boolean closed;
 
     @Override
     public void start(Hello self, Receiver receiver) throws IOException {
         if (trouble.isPresent()) {
-            throw new IOException(trouble.get());
+            throw trouble.get();
         }
         this.self = Optional.of(self);
         this.receiver = Optional.of(receiver);

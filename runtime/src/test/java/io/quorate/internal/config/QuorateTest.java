@@ -17,6 +17,8 @@ import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Recovery;
 import io.quorate.spi.SnapshotStore;
+import java.io.IOException;
+import java.net.BindException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
@@ -105,9 +107,17 @@ class QuorateTest extends ConfCase {
     }
 
     @Test
+    void anotherFailureOfTheTransportNamesItsSection() {
+        NoTransport transport = new NoTransport();
+        transport.trouble = Optional.of(new IOException("the certificate has ended"));
+        plugins.set(1, FakePlugin.none(transport));
+        assertThat(trouble(withLines())).startsWith("quorate.transport-none: the certificate has ended");
+    }
+
+    @Test
     void anAddressThatCannotBeUsedIsNamedWithItsLine() {
         NoTransport transport = new NoTransport();
-        transport.trouble = Optional.of("10.0.0.1:7400 is in use");
+        transport.trouble = Optional.of(new BindException("10.0.0.1:7400 is in use"));
         plugins.set(1, FakePlugin.none(transport));
         assertThat(trouble(withLines())).isEqualTo("quorate.members.n1: 10.0.0.1:7400 is in use\n    at n1.conf: 7");
         assertThat(transport.closed).isTrue();

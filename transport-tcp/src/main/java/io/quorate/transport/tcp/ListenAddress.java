@@ -2,6 +2,7 @@ package io.quorate.transport.tcp;
 
 import io.quorate.spi.support.HostPort;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -17,11 +18,11 @@ final class ListenAddress {
         try {
             place = HostPort.parse(address);
         } catch (IllegalArgumentException e) {
-            throw new IOException("cannot listen: " + e.getMessage(), e);
+            throw unusable("cannot listen: " + e.getMessage(), e);
         }
         InetSocketAddress found = new InetSocketAddress(place.host(), place.port());
         if (found.isUnresolved()) {
-            throw new IOException(
+            throw new BindException(
                     "cannot listen at " + place + ": the name '" + place.host() + "' cannot be looked up");
         }
         return found;
@@ -38,10 +39,16 @@ final class ListenAddress {
     }
 
     static IOException failure(InetSocketAddress place, Throwable cause) {
-        return new IOException(
+        return unusable(
                 "cannot listen at " + place.getAddress().getHostAddress() + ":" + place.getPort() + ": "
                         + why(place, cause),
                 cause);
+    }
+
+    private static BindException unusable(String message, Throwable cause) {
+        BindException failure = new BindException(message);
+        failure.initCause(cause);
+        return failure;
     }
 
     private static String why(InetSocketAddress place, Throwable cause) {

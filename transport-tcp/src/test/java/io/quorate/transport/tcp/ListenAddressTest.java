@@ -11,6 +11,7 @@ import io.quorate.spi.support.HostPort;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.ConnectException;
 import java.net.ServerSocket;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class ListenAddressTest extends TcpCase {
 
     private void assertCannotListen(String address, String sentence) {
         TransportNode node = node(N1, address, TcpSettings.defaults());
-        assertThatThrownBy(node::start).isInstanceOf(IOException.class).hasMessageContaining(sentence);
+        assertThatThrownBy(node::start).isInstanceOf(BindException.class).hasMessageContaining(sentence);
     }
 
     @Test
