@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -34,6 +35,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * </pre>
  */
 @EnabledIfSystemProperty(named = "mutants.every", matches = ".*")
+@Isolated
 final class TransportMutantsTest {
     /** The clause, a description of the bug, the class, the text to replace, and the new text. */
     private static final String BUGS = """

@@ -1,6 +1,7 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import io.quorate.api.NodeId;
@@ -27,9 +28,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The common part of transport tests: nodes that are closed after each test, and methods that wait. */
 @ExtendWith(ClauseFailure.class)
@@ -235,13 +237,23 @@ abstract class TransportCase {
     }
 
     /** False if JUnit runs several tests at the same time. Then each thread and file may belong to any of them. */
-    private static boolean isAlone = true;
+    private boolean isAlone = true;
+
+    private boolean looksForLeaks;
 
     @RegisterExtension
-    static final BeforeAllCallback PARALLEL =
-            context -> isAlone = context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled")
-                    .filter("true"::equals)
-                    .isEmpty();
+    final BeforeEachCallback parallel = context -> isAlone = context.getRequiredTestClass()
+                    .isAnnotationPresent(Isolated.class)
+            || !context.getConfigurationParameter("junit.jupiter.execution.parallel.enabled", Boolean::parseBoolean)
+                    .orElse(false);
+
+    /** Reports a clause as skipped if it could not look for leaks. Its other checks have run, and their failures count. */
+    @AfterEach
+    final void reportSkippedLeaks() {
+        assumeTrue(
+                isAlone || !looksForLeaks,
+                "leaks were not checked, because JUnit runs other tests at the same time; annotate the class with @Isolated");
+    }
 
     /** Counts the threads and open files of this process. */
     static long threadsAndFiles() {
@@ -251,8 +263,9 @@ abstract class TransportCase {
         return files + ManagementFactory.getThreadMXBean().getThreadCount();
     }
 
-    /** Waits until the process holds at most this many threads and open files. Does nothing if other tests run. */
+    /** Waits until the process holds at most this many threads and open files. Skipped if other tests run. */
     final void awaitAtMost(long most) {
+        looksForLeaks = true;
         long deadline = System.nanoTime() + patience().toNanos();
         for (long now = threadsAndFiles(); isAlone && now > most; now = threadsAndFiles()) {
             assertThat(System.nanoTime())
@@ -264,7 +277,7 @@ abstract class TransportCase {
     }
 
     /** Returns the used heap after a garbage collection; 0 if this process cannot measure it. */
-    static long usedHeap() {
+    final long usedHeap() {
         WeakReference<Object> garbage = new WeakReference<>(new Object());
         long least = Long.MAX_VALUE;
         // The serial collector may leave garbage in place, except in each fourth collection.
@@ -278,7 +291,7 @@ abstract class TransportCase {
     }
 
     /** Fails if the heap has grown by several MiB. Correct transports differ by much less. */
-    static void assertNoLeak(long before, String done) {
+    final void assertNoLeak(long before, String done) {
         assertThat(usedHeap() - before)
                 .as("%s; the growth of the used heap in bytes", done)
                 .isLessThan(MAX_GROWTH);
