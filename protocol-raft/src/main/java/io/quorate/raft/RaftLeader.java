@@ -258,6 +258,9 @@ final class RaftLeader extends RaftRole {
         if (!alive(to) || peers.find(to).filter(this::caughtUp).isEmpty()) {
             return Admission.LAGGING;
         }
+        if (peers.get(to).match() < server.base().index()) {
+            return Admission.LAGGING; // Clients would wait until the successor has a snapshot.
+        }
         transfer = Optional.of(new LeadershipTransfer(to, server.now(), server.settings.electionTicks()));
         return Admission.ACCEPTED;
     }

@@ -263,6 +263,19 @@ abstract class ReconfigurationContract extends VoterContract {
                 .isEqualTo(Admission.ACCEPTED);
     }
 
+    /** A node lacks only one entry, but needs a snapshot for it. Clients do not wait for a transfer to this node. */
+    @Test
+    public void aTransferDoesNotWaitForASnapshot() {
+        CoreCluster cluster = led();
+        String lagging = leaveBehind(cluster);
+        cluster.run(100);
+        String leader = leader(cluster);
+        cluster.changes().transferLeadership(leader, lagging);
+        assertThat(cluster.propose(leader, "c"))
+                .as("a proposal after a transfer to %s, which needs a snapshot", lagging)
+                .isEqualTo(Admission.ACCEPTED);
+    }
+
     /** Only a voter can become the leader. Late copies of the messages of a transfer change nothing. */
     @Test
     public void aTransferHappensOnce() {
