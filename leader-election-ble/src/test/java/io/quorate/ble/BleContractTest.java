@@ -2,6 +2,7 @@ package io.quorate.ble;
 
 import io.quorate.spi.ElectionFactory;
 import io.quorate.testkit.contract.LeaderElectionContract;
+import java.util.Optional;
 
 final class BleContractTest extends LeaderElectionContract {
     @Override
@@ -12,5 +13,10 @@ final class BleContractTest extends LeaderElectionContract {
     @Override
     protected int patienceTicks() {
         return 5 * BleCluster.T;
+    }
+
+    @Override
+    protected Optional<ElectionFactory> preferred() {
+        return Optional.of(new BleFactory(new BleSettings(BleCluster.T, 1)));
     }
 }

@@ -25,11 +25,13 @@ final class ElectionMutantsTest {
     private static final String HIGHER_LEADER =
             "\n                || hears(true, reply -> reply.leader().compareTo(ballots.own()) > 0);";
 
-    /** Creates the factory of the mutated election. */
-    static final class Making implements Supplier<ElectionFactory> {
+    /** Creates the factories of the mutated election, with the priorities 0 and 1. */
+    static final class Making implements Supplier<ElectionFactory[]> {
         @Override
-        public ElectionFactory get() {
-            return new BleFactory(new BleSettings(BleCluster.T, 0));
+        public ElectionFactory[] get() {
+            return new ElectionFactory[] {
+                new BleFactory(new BleSettings(BleCluster.T, 0)), new BleFactory(new BleSettings(BleCluster.T, 1))
+            };
         }
     }
 
@@ -44,7 +46,8 @@ final class ElectionMutantsTest {
                         bids(),
                         stuckFollowers(),
                         results(),
-                        takingOver())
+                        takingOver(),
+                        limits())
                 .flatMap(some -> some);
         return Mutant.sample(EVERY, all);
     }
@@ -307,16 +310,29 @@ final class ElectionMutantsTest {
                 ballotBug("bids above its promise only", "max(leader, highest).number() + 1", "promise.number() + 1"));
     }
 
+    private static Stream<Mutant> limits() {
+        return Stream.of(
+                bug("is unhappy at the start", "happy = ballots.leads();", "happy = setup.leads();"),
+                bug(
+                        "uses damaged ballots",
+                        "\n                && ballots.plausible(reply.ballot(), reply.leader())",
+                        ""),
+                bug("has no priority", "settings.priority()", "0"),
+                bug(
+                        "a single node waits for a round",
+                        "setup.configuration().voterIds().size() == 1 ? 1 : settings",
+                        "settings"));
+    }
+
     /**
-     * Changes that make another valid election, with the reasons. If a new clause detects one, move it to the bugs. The contract
-     * cannot know settings and limits of this election, so its own tests check them.
+     * Changes that make another correct election, with the reasons. They may change the time or the winner of an election,
+     * but only as the contract allows. If a new clause detects one, move it to the bugs.
      */
     static Stream<Mutant> harmless() {
         return Mutant.sample(
                 EVERY,
                 Stream.of(
-                        // The nodes of a new cluster bid one round earlier.
-                        bug("is unhappy at the start", "happy = ballots.leads();", "happy = setup.leads();"),
+
                         // The Prepare of the next leader names it a few ticks later.
                         ballotBug("follows a leader only after its Prepare", "leader = max(leader, ownOfOther);", ""),
                         // The Prepare or the reply of the same leader is enough: each of the two repairs the other.
@@ -333,7 +349,7 @@ final class ElectionMutantsTest {
                                 "does not learn its own ballot from the protocol",
                                 "own = promise.isOf(self) ? promise : own;",
                                 ""),
-                        // A late reply makes a lost node seem alive for one more round. JudgementTest.
+                        // A late reply makes a lost node seem alive for one more round, as in the election pulse.
                         bug("counts replies of another round", "\n                && reply.round() == round", ""),
                         bug("begins with the same round after each start", "random.below(1L << ROUND_BITS)", "0"),
                         // Nodes that bid at the same time get different ballots, and the highest one leads.
@@ -343,29 +359,20 @@ final class ElectionMutantsTest {
                                 "roundTicks"),
                         // Only nodes with a quorum bid, and each quorum has a happy follower of the working leader.
                         bug("a lost leader is unhappy although another one works", HIGHER_LEADER, ";"),
-                        // The new ballot is above all replies, so no follower is stuck in the next round.
+                        // If a follower is stuck again directly after the bid, the leader helps it earlier.
                         bug("counts on after a bid", "happy = true;\n        stuckRounds = 0;", "happy = true;"),
                         // A follower hears a higher leader that is happy, or no happy node. Then it bids anyway.
                         bug(
                                 "a follower helps stuck nodes",
                                 "ballots.leads() && followerIsStuck()",
                                 "followerIsStuck()"),
-                        // The leader helps a stuck follower earlier. BallotLeaderElectionTest and JudgementTest.
+                        // The leader helps a stuck follower earlier, as in the election pulse. It needs a quorum
+                        // without a happy follower of a higher leader.
                         bug("helps a stuck follower in the first round", "STUCK_ROUNDS = 3", "STUCK_ROUNDS = 1"),
                         bug(
                                 "counts rounds with a stuck follower that are not consecutive",
                                 "stuckRounds + 1 : 0",
-                                "stuckRounds + 1 : stuckRounds"),
-                        // Only this election has these settings and limits. BallotLeaderElectionTest and JudgementTest.
-                        bug(
-                                "uses damaged ballots",
-                                "\n                && ballots.plausible(reply.ballot(), reply.leader())",
-                                ""),
-                        bug("has no priority", "settings.priority()", "0"),
-                        bug(
-                                "a single node waits for a round",
-                                "setup.configuration().voterIds().size() == 1 ? 1 : settings",
-                                "settings")));
+                                "stuckRounds + 1 : stuckRounds")));
     }
 
     @Test
@@ -394,15 +401,20 @@ final class ElectionMutantsTest {
     private static Optional<String> brokenClause(Mutant mutant) {
         boolean inElection = Files.exists(
                 Path.of("src/main/java/io/quorate/ble", mutant.patches().get(0).file()));
-        ElectionFactory wrong = mutant.load(
+        ElectionFactory[] wrong = mutant.load(
                 Path.of(inElection ? "src/main/java" : "../spi/src/main/java"),
                 inElection ? "io.quorate.ble" : "io.quorate.spi.support",
-                ElectionFactory.class,
+                ElectionFactory[].class,
                 Making.class);
         LeaderElectionContract contract = new LeaderElectionContract() {
             @Override
             protected ElectionFactory factory() {
-                return wrong;
+                return wrong[0];
+            }
+
+            @Override
+            protected Optional<ElectionFactory> preferred() {
+                return Optional.of(wrong[1]);
             }
 
             @Override

@@ -15,6 +15,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks that every clause of the contract detects an election that violates it. */
 final class LeaderElectionContractBitesTest {
+    /** {@link ElectionMutantsTest} covers these clauses. */
+    private static final List<String> ELSEWHERE =
+            List.of("theHighestPriorityLeadsFirst", "anImplausibleBallotDoesNotSpread");
+
     @ParameterizedTest
     @EnumSource(ElectionFlaw.class)
     void theClauseCatchesTheFlaw(ElectionFlaw flaw) throws NoSuchMethodException {
@@ -44,6 +48,7 @@ final class LeaderElectionContractBitesTest {
         List<String> clauses = Arrays.stream(LeaderElectionContract.class.getDeclaredMethods())
                 .filter(method -> method.isAnnotationPresent(Test.class))
                 .map(Method::getName)
+                .filter(name -> !ELSEWHERE.contains(name))
                 .toList();
         assertThat(Arrays.stream(ElectionFlaw.values()).map(ElectionFlaw::clause))
                 .containsAll(clauses);

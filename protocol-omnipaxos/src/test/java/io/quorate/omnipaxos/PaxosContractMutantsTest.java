@@ -291,7 +291,12 @@ final class PaxosContractMutantsTest {
                         "transfers to a node that is no voter",
                         "PaxosLeader",
                         "if (!peers.containsKey(to)) {\n            return Admission.UNSUPPORTED;\n        }\n",
-                        ""));
+                        ""),
+                bug(
+                        "asks only once for the rest of a log",
+                        "Preparation",
+                        "ticks = 0;\n        asked = 0;",
+                        "ticks = 0;"));
     }
 
     @ParameterizedTest(name = "{0}")

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Raft with one deliberate bug. The contract must detect every one, without the model of Raft and without its own
  * tests. So it also protects the authors of other protocols.
  *
- * <p>{@code docs/extending.md} lists the bugs that the contract does not detect. {@link WrongRaftTest} covers them.
+ * <p>{@code docs/extending.md} lists the harmless bugs, which the contract does not detect. {@link WrongRaftTest} covers them.
  */
 final class RaftContractMutantsTest {
     /** Creates the factory of the mutated protocol. */
@@ -34,7 +34,16 @@ final class RaftContractMutantsTest {
     }
 
     private static Stream<Mutant> all() {
-        return Stream.of(votes(), elections(), copies(), decisions(), reads(), snapshots(), changes(), members())
+        return Stream.of(
+                        votes(),
+                        elections(),
+                        copies(),
+                        decisions(),
+                        reads(),
+                        snapshots(),
+                        changes(),
+                        members(),
+                        repairs())
                 .flatMap(some -> some);
     }
 
@@ -330,6 +339,22 @@ final class RaftContractMutantsTest {
                         ""));
     }
 
+    private static Stream<Mutant> repairs() {
+        return Stream.of(
+                bug("handles a late rejection", "Progress", "if (stale) {", "if (false) {"),
+                bug("does not notice a shortened message", "Progress", "window.splits(match)", "false"),
+                bug(
+                        "stays in its term after a later snapshot",
+                        "Server",
+                        "if (mark.round() > term()) {",
+                        "if (false) {"),
+                bug(
+                        "transfers to a node that needs a snapshot",
+                        "RaftLeader",
+                        "peers.get(to).match() < server.base().index()",
+                        "false"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     void isCaught(Mutant mutant) {
@@ -338,9 +363,13 @@ final class RaftContractMutantsTest {
                 .isNotEmpty();
     }
 
-    /** The clauses about changing voters are only for protocols that can do it. So the toy protocol cannot break them. */
+    /** Each of these clauses detects its bug alone. The toy protocol lacks the features to break most of them. */
     @ParameterizedTest
     @CsvSource({
+        "oneLossIsRepairedOnce, handles a late rejection",
+        "theRestOfAShortenedMessageFollowsSoon, does not notice a shortened message",
+        "aSnapshotMayComeFromALaterRound, stays in its term after a later snapshot",
+        "aTransferDoesNotWaitForASnapshot, transfers to a node that needs a snapshot",
         "learnersDoNotVote, learners vote",
         "aLearnerReplacesAVoter, a removed leader goes on",
         "aJointDecisionNeedsBothMajorities, asks only the new voters",
@@ -348,7 +377,7 @@ final class RaftContractMutantsTest {
         "aReplacedVoterHasNoRights, takes a replaced node for the old one",
         "aNewLeaderDecidesBeforeItChangesVoters, changes before it has decided anything"
     })
-    void theVoterClausesBite(String clause, String bug) {
+    void theClauseDetectsTheBug(String clause, String bug) {
         Mutant mutant =
                 all().filter(some -> some.description().equals(bug)).findFirst().orElseThrow();
         ProtocolContract contract = contract(mutant);

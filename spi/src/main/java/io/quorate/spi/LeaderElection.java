@@ -12,6 +12,8 @@ import java.util.List;
  * ignore the logs, because Sequence Paxos repairs them. Nodes are connected if messages arrive in both directions.
  *
  * <p>A leader that works stays the leader. A node without a quorum must not depose it when its links are back.
+ * A single voter leads within 5 ticks. An election ignores ballots that are not
+ * {@linkplain io.quorate.spi.support.Rounds#plausible plausible}.
  *
  * <p>It does not check the disk. If the disk fails or does not answer, the runtime stops the core and its election.
  */

@@ -48,7 +48,7 @@ public final class PulseElection implements LeaderElection {
     }
 
     private PulseElection(ElectionSetup setup, int termTicks) {
-        this.termTicks = termTicks;
+        this.termTicks = setup.configuration().voters().size() == 1 ? 1 : termTicks;
         quorums = setup.configuration().quorums();
         ballots = new Ballots(setup, 0);
         outbox = new ElectionOutbox(setup);

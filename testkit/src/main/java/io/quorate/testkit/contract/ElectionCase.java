@@ -8,6 +8,7 @@ import io.quorate.spi.ElectionFactory;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.election.ElectionCluster;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -40,6 +41,15 @@ abstract class ElectionCase {
      * @return the number of ticks
      */
     protected abstract int patienceTicks();
+
+    /**
+     * Returns a factory whose elections have a higher priority than those of {@link #factory}.
+     *
+     * @return empty by default, for an election without priorities; then the contract skips their clause
+     */
+    protected Optional<ElectionFactory> preferred() {
+        return Optional.empty();
+    }
 
     /** Returns a cluster with majority quorums and a working leader. */
     final ElectionCluster settled(int size) {

@@ -1,6 +1,7 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
@@ -49,10 +50,36 @@ public abstract class LeaderElectionContract extends ElectionCase {
         }
     }
 
-    /** A single node leads. */
+    /** The node with the highest priority leads a new cluster whose nodes start together. */
+    @Test
+    public void theHighestPriorityLeadsFirst() {
+        assumeTrue(preferred().isPresent(), "this election has no priorities: preferred() is empty");
+        for (int seed = 0; seed < 30; seed++) {
+            int first = seed % 3;
+            ElectionCluster cluster = new ElectionCluster(
+                    index -> index == first ? preferred().orElseThrow() : factory(), Quorums.majority(3), 3, seed);
+            cluster.run(patienceTicks());
+            assertThat(leader(cluster).owner())
+                    .as("the leader, if n%d has the highest priority.\n%s", first + 1, cluster)
+                    .contains(cluster.id(first));
+        }
+    }
+
+    /** One node has a damaged promise near the end of the number range. The others neither follow nor outbid it. */
+    @Test
+    public void anImplausibleBallotDoesNotSpread() {
+        ElectionCluster cluster = settled(3);
+        Ballot leader = leader(cluster);
+        int damaged = (cluster.owner(leader) + 1) % 3;
+        cluster.restart(damaged, Ballot.of(Long.MAX_VALUE - 9, 0, cluster.id(damaged)));
+        assertStays(cluster, leader, 4 * patienceTicks());
+    }
+
+    /** A single node leads within 5 ticks, because it has no answers to wait for. */
     @Test
     public void aSingleNodeLeads() {
-        ElectionCluster cluster = settled(1);
+        ElectionCluster cluster = ElectionCluster.of(factory(), 1, 1);
+        cluster.run(5);
         assertThat(cluster.elected(0)).as("the elected ballot.\n%s", cluster).isEqualTo(leader(cluster));
     }
 

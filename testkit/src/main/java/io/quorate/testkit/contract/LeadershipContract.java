@@ -276,12 +276,40 @@ abstract class LeadershipContract extends ProtocolCase {
     /** The rest of a shortened message arrives within {@link #catchUpTicks}, because clients wait for it. */
     @Test
     public void theRestOfAShortenedMessageFollowsSoon() {
+        for (int idle = 100; idle < 120; idle += 3) {
+            CoreCluster cluster = withOneDecided();
+            cluster.run(idle);
+            cluster.maxEntriesPerMessage(1);
+            cluster.propose(leader(cluster), "b", "c");
+            cluster.deliverAll();
+            untilCaughtUp(cluster, followers(cluster).get(0), "c");
+        }
+    }
+
+    /**
+     * The first of many messages is lost, so the follower may reject all others. The leader does not repeat the entries
+     * for each rejection. Otherwise, one loss would multiply the load of the link.
+     */
+    @Test
+    public void oneLossIsRepairedOnce() {
         CoreCluster cluster = withOneDecided();
         cluster.run(100);
-        cluster.maxEntriesPerMessage(1);
-        cluster.propose(leader(cluster), "b", "c");
-        cluster.deliverAll();
-        untilCaughtUp(cluster, followers(cluster).get(0), "c");
+        String follower = followers(cluster).get(0);
+        propose(cluster, "lost");
+        cluster.drop(sent -> sent.to().text().equals(follower));
+        for (int i = 0; i < 20; i++) {
+            propose(cluster, "c" + i);
+        }
+        cluster.inFlight().forEach(cluster::deliver);
+        cluster.inFlight().forEach(cluster::deliver);
+        long lost = cluster.log(leader(cluster)).indexOf("lost") + 1L;
+        assertThat(cluster.inFlight())
+                .filteredOn(sent -> sent.to().text().equals(follower))
+                .map(sent -> sent.message().entries())
+                .filteredOn(entries -> entries.first() <= lost && lost <= entries.last())
+                .as("the repetitions of entry %d, after %s has answered 20 later messages", lost, follower)
+                .hasSizeLessThanOrEqualTo(3);
+        untilDecides(cluster, follower, "c19");
     }
 
     /** After a follower has installed a snapshot, the later entries arrive within {@link #catchUpTicks}. */

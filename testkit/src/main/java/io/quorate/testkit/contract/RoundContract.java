@@ -1,6 +1,9 @@
 package io.quorate.testkit.contract;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.api.NodeId;
+import io.quorate.spi.Ballot;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
 import java.util.List;
@@ -71,26 +74,54 @@ abstract class RoundContract extends LeadershipContract {
         for (int sent = 1; sent <= 4 && elects(); sent++) {
             for (long seed = 1; seed <= 4; seed++) {
                 CoreCluster cluster = led(5, seed);
-                decide(cluster, "a");
-                cluster.run(100);
-                cluster.maxEntriesPerMessage(1);
-                String longest = leader(cluster);
-                cluster.propose(longest, "x1", "x2", "x3", "x4", "x5", "x6");
-                cluster.dropAll();
-                cluster.names().forEach(cluster::crash);
-                cluster.names().forEach(cluster::restart);
-                crashAfter(cluster, longest, sent);
+                String longest = restartWithOneLongLog(cluster);
+                deliverEntries(cluster, longest, sent);
+                cluster.crash(longest);
+                cluster.drop(message -> message.from().equals(NodeId.of(longest)));
                 propose(cluster, "b");
                 untilLeaderDecides(cluster, "b");
             }
         }
     }
 
+    /** Messages are lost while a new leader copies the longest log. The quorum needs this log, so the leader asks again. */
+    @Test
+    public void anElectionSurvivesALoss() {
+        for (long seed = 1; seed <= 3 && elects(); seed++) {
+            CoreCluster cluster = led(3, seed);
+            String longest = restartWithOneLongLog(cluster);
+            cluster.crash(others(cluster, longest).get(0));
+            cluster.deliverAll();
+            // Only the clock of the node with the short log runs, so it tries to lead first.
+            for (int i = 0; i < 200 && cluster.inFlight().isEmpty(); i++) {
+                cluster.tick(others(cluster, longest).get(1), 1);
+                cluster.deliverAll(sent -> sent.message().entries().isEmpty());
+            }
+            deliverEntries(cluster, longest, 1);
+            cluster.dropAll();
+            propose(cluster, "b");
+            untilLeaderDecides(cluster, "b");
+        }
+    }
+
+    /** Restarts all nodes. Returns the old leader, which alone has undecided entries for several messages. */
+    private static String restartWithOneLongLog(CoreCluster cluster) {
+        decide(cluster, "a");
+        cluster.run(100);
+        cluster.maxEntriesPerMessage(1);
+        String longest = leader(cluster);
+        cluster.propose(longest, "x1", "x2", "x3", "x4", "x5", "x6");
+        cluster.dropAll();
+        cluster.names().forEach(cluster::crash);
+        cluster.names().forEach(cluster::restart);
+        return longest;
+    }
+
     /**
-     * Delivers the messages from and to a node before all others. Crashes the node when some of its messages with
+     * Delivers the messages from and to a node before all others. Stops when some of its messages with
      * entries have arrived, or when another node leads.
      */
-    private static void crashAfter(CoreCluster cluster, String name, int messages) {
+    private static void deliverEntries(CoreCluster cluster, String name, int messages) {
         NodeId node = NodeId.of(name);
         Predicate<Envelope> fast =
                 message -> message.from().equals(node) || message.to().equals(node);
@@ -107,8 +138,6 @@ abstract class RoundContract extends LeadershipContract {
                 left -= next.from().equals(node) && !next.message().entries().isEmpty() ? 1 : 0;
             }
         }
-        cluster.crash(name);
-        cluster.drop(message -> message.from().equals(node));
     }
 
     /**
@@ -160,5 +189,36 @@ abstract class RoundContract extends LeadershipContract {
             cluster.restart(second);
             decide(cluster, "end");
         }
+    }
+
+    /**
+     * A node installs a snapshot of a round that it has never heard of. If this raises its promise, the node rejects
+     * older leaders at once, and not only after a restart.
+     */
+    @Test
+    public void aSnapshotMayComeFromALaterRound() {
+        CoreCluster cluster = led(5, 1);
+        decide(cluster, "a");
+        cluster.run(100);
+        String lagging = followers(cluster).get(0);
+        cluster.isolate(lagging);
+        for (String command : List.of("b", "c")) {
+            String old = leader(cluster);
+            cluster.crash(old);
+            cluster.restart(old);
+            propose(cluster, command);
+            untilLeaderDecides(cluster, command);
+        }
+        cluster.snapshots().take(leader(cluster));
+        cluster.snapshots().install(leader(cluster), lagging);
+        Ballot promised = cluster.core(lagging).status().promised();
+        cluster.crash(lagging);
+        cluster.restart(lagging);
+        assertThat(cluster.core(lagging).status().promised())
+                .as("the promise of %s after a restart, compared with that after its snapshot", lagging)
+                .isEqualTo(promised);
+        cluster.heal();
+        cluster.snapshots().automatic(1);
+        decide(cluster, "end");
     }
 }
