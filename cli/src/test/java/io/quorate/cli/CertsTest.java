@@ -20,6 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
@@ -188,12 +189,12 @@ final class CertsTest {
 
     /** Each node opens its two connections again. Meanwhile, no command fails. */
     private void renewUnderLoad(AdminNodes nodes, String before) {
-        long connected = logged("connected to");
+        long connected = connections(nodes);
         certs(0);
         List<CompletionStage<Outcome<Long>>> outcomes = new ArrayList<>();
         Awaitility.await("six new connections").atMost(AdminNodes.PATIENCE).until(() -> {
             List.of("n1", "n2", "n3").forEach(node -> outcomes.add(nodes.propose(node)));
-            return logged("connected to") >= connected + 6;
+            return connections(nodes) >= connected + 6 && outcomes.size() > 20;
         });
         for (String node : List.of("n1", "n2", "n3")) {
             assertThat(end(admin(0, nodes, node, "anna", "status"))).isNotEqualTo(before);
@@ -203,6 +204,13 @@ final class CertsTest {
                 .extracting(outcome ->
                         outcome.toCompletableFuture().join().getClass().getSimpleName())
                 .containsOnly("Decided");
+    }
+
+    /** Counts the connections to these nodes. The clusters of other tests write to the same log. */
+    private long connections(AdminNodes nodes) {
+        return Stream.of("n1", "n2", "n3")
+                .mapToLong(node -> logged("connected to " + node + " at " + nodes.address(node)))
+                .sum();
     }
 
     private long logged(String begin) {
