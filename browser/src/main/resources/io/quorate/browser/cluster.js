@@ -4,7 +4,7 @@ export const seconds = millis => (millis / 1000).toFixed(1) + ' s';
 
 /** Returns the status of a node in words. */
 export function describe(node) {
-  const log = node.round && `log up to ${node.last}, decided up to ${node.decided}`;
+  const log = node.last > 0 && `log up to ${node.last}, decided up to ${node.decided}`;
   return [node.role, node.round, log, node.problem].filter(Boolean).join(', ');
 }
 
@@ -45,7 +45,7 @@ function drawNode(element, node) {
   write(element, '.name', node.name);
   write(element, '.role', node.role);
   write(element, '.round', node.round);
-  write(element, '.log', node.round && 'log ' + node.last);
+  write(element, '.log', node.last === 0 ? '' : 'log ' + node.last);
 }
 
 function drawLink(element, {name, one, other, cut, opposite}) {

@@ -6,6 +6,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.browser.nodes.Counter;
 import io.quorate.browser.nodes.Nodes;
+import io.quorate.spi.Ballot;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
@@ -63,6 +64,7 @@ record Reports(Nodes nodes) {
                 .filter(now -> now.protocol().equals("raft"))
                 .isPresent();
         return nodes.round(status.node().text())
+                .filter(round -> !round.equals(Ballot.BOTTOM))
                 .map(round -> (raft ? "term " : "ballot ") + round.number())
                 .orElse("");
     }

@@ -14,30 +14,30 @@ enum Scene {
                     + " adds each command, which is decided once a majority has stored it."),
     LOST_FOLLOWER(
             "One node fails",
-            "nodes=3&do=2000:kill:n3,8000:restart:n3",
+            "nodes=3&do=4000:kill:n3,10000:restart:n3",
             "Two of three nodes are still a majority, so the service goes on. When the third node returns, it fetches what"
                     + " it has missed."),
     LOST_LEADER(
             "The leader fails",
-            "do=2000:kill-leader",
+            "do=4000:kill-leader",
             "Now there are five nodes. When the leader is silent, the others elect a new one, and clients wait for a moment."),
     NO_MAJORITY(
             "No majority, no decisions",
-            "do=2000:kill:n3,2000:kill:n4,2000:kill:n5,7000:repair",
+            "do=4000:kill:n3,4000:kill:n4,4000:kill:n5,9000:repair",
             "Three of five nodes fail, and the other two cannot decide alone. The service continues when a"
                     + " majority is back."),
     QUORUM_LOSS(
             "The leader loses its majority",
-            "do=2000:hub:n2",
+            "do=4000:hub:n2",
             "All nodes run, but only the links of n2 still work. Under both protocols, n2 takes over."),
     CONSTRAINED(
             "Only one node still reaches a majority",
-            "do=2000:cut:n1:n2,2400:hub:n2",
+            "do=4000:cut:n1:n2,4400:hub:n2",
             "Only n2 reaches a majority, but it has missed some commands. OmniPaxos elects n2 and lets it catch up; Raft"
                     + " elects only a node that is up to date, so it must wait."),
     CHAINED(
             "Three nodes in a chain",
-            "nodes=3&do=2000:cut:n1:n2",
+            "nodes=3&do=4000:cut:n1:n2",
             "n2 no longer hears the leader, but n3 hears both. Under both protocols, the leader stays, and the clients of"
                     + " n2 move to another node.");
 

@@ -33,6 +33,7 @@ final class Side {
 
     private final String firstProtocol;
     private String protocol;
+    private long epoch;
     private long millis;
 
     Side(String protocol, Nodes nodes) {
@@ -123,7 +124,13 @@ final class Side {
         if (clients.service().available() != wasAvailable) {
             note(wasAvailable ? "clients get no answers" : "clients get answers again", false);
         }
-        protocol = reports.configuration().map(Configuration::protocol).orElse(protocol);
+        reports.configuration().filter(now -> now.epoch() > epoch).ifPresent(this::noteEpoch);
+    }
+
+    private void noteEpoch(Configuration now) {
+        epoch = now.epoch();
+        protocol = now.protocol();
+        note("epoch " + epoch + " begins, with " + title(protocol), false);
     }
 
     private void noteRole(View.Node node) {

@@ -24,10 +24,10 @@ class SceneTest {
     void theServiceGoesOnAndAllLogsGrow(Scene scene) {
         play(
                 scene,
-                run -> at(run, 10_000).forEach(cluster -> {
+                run -> at(run, 12_000).forEach(cluster -> {
                     servesWithLeader(cluster, "n1");
                     assertThat(cluster.service().outageMillis()).isZero();
-                    assertThat(cluster.service().answered()).isBetween(900L, 1_000L);
+                    assertThat(cluster.service().answered()).isBetween(1_100L, 1_200L);
                     assertThat(cluster.nodes())
                             .hasSize(3)
                             .allMatch(node -> node.decided() > cluster.service().answered());
@@ -38,7 +38,7 @@ class SceneTest {
     void anotherNodeLeadsAfterAMoment() {
         play(
                 Scene.LOST_LEADER,
-                run -> at(run, 6_000).forEach(cluster -> {
+                run -> at(run, 8_000).forEach(cluster -> {
                     assertThat(withRole(cluster, "down")).containsExactly("n1");
                     assertThat(withRole(cluster, "leader")).hasSize(1);
                     assertThat(cluster.service().outageMillis()).isBetween(500L, 3_000L);
@@ -48,20 +48,20 @@ class SceneTest {
     @Test
     void aMinorityDecidesNothing() {
         play(Scene.NO_MAJORITY, run -> {
-            assertThat(at(run, 7_000)).allMatch(cluster -> cluster.service().outageMillis() == 5_000);
-            assertThat(at(run, 11_000)).allMatch(cluster -> cluster.service().available());
+            assertThat(at(run, 9_000)).allMatch(cluster -> cluster.service().outageMillis() == 5_000);
+            assertThat(at(run, 13_000)).allMatch(cluster -> cluster.service().available());
         });
     }
 
     @Test
     void theHubTakesOver() {
-        play(Scene.QUORUM_LOSS, run -> at(run, 8_000).forEach(cluster -> servesWithLeader(cluster, "n2")));
+        play(Scene.QUORUM_LOSS, run -> at(run, 10_000).forEach(cluster -> servesWithLeader(cluster, "n2")));
     }
 
     @Test
     void onlyOmniPaxosElectsALaggingHub() {
         play(Scene.CONSTRAINED, run -> {
-            List<View.Cluster> both = at(run, 12_400);
+            List<View.Cluster> both = at(run, 14_400);
             servesWithLeader(both.get(0), "n2");
             assertThat(withRole(both.get(1), "leader")).isEmpty();
             assertThat(both.get(1).service().outageMillis()).isEqualTo(10_000);

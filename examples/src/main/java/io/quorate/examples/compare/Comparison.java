@@ -26,7 +26,7 @@ public record Comparison(Output out, long seed) {
     /** The election timeout that determines the duration of partial partitions. */
     private static final long UNIT_MILLIS = 750;
 
-    private static final Output.Window WINDOW = new Output.Window("the fault begins", -3_000, Trial.FAULT_MILLIS, 500);
+    private static final Output.Window WINDOW = new Output.Window("start", -3_000, Trial.FAULT_MILLIS, 500);
 
     private interface Play {
         Trial.Result play(ProtocolFactory factory);
