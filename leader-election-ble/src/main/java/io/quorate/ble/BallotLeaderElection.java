@@ -29,6 +29,8 @@ public final class BallotLeaderElection implements LeaderElection {
     private static final int STUCK_ROUNDS = 3;
     /** The first round number is random and below 2 to this power, so that enough numbers follow it. */
     private static final int ROUND_BITS = 32;
+    /** The maximum number of requests to a silent peer in one round. */
+    private static final int REQUESTS_PER_ROUND = 4;
 
     private final Quorums quorums;
     private final int roundTicks;
@@ -76,6 +78,7 @@ public final class BallotLeaderElection implements LeaderElection {
     @Override
     public void tick() {
         if (--ticksLeft > 0) {
+            repeatRequest();
             return;
         }
         if (asked) {
@@ -90,6 +93,14 @@ public final class BallotLeaderElection implements LeaderElection {
         round++;
         replies.clear();
         outbox.sendToAll(new HeartbeatRequest(round));
+    }
+
+    /** Asks the silent peers again, so that a lost message is not taken for a failed node. */
+    private void repeatRequest() {
+        int interval = (roundTicks + REQUESTS_PER_ROUND - 1) / REQUESTS_PER_ROUND;
+        if (asked && (roundTicks - ticksLeft) % interval == 0) {
+            outbox.sendToAllExcept(replies.keySet(), new HeartbeatRequest(round));
+        }
     }
 
     @Override

@@ -8,8 +8,8 @@ package io.quorate.ble;
  * @param priority decides between ballots with the same number: the higher priority wins
  */
 public record BleSettings(int heartbeatTicks, int priority) {
-    /** The values of {@code reference.conf}: T = 500 ms, priority 0. */
-    public static final BleSettings DEFAULTS = new BleSettings(50, 0);
+    /** The values of {@code reference.conf}: T = 450 ms, priority 0. */
+    public static final BleSettings DEFAULTS = new BleSettings(45, 0);
 
     /**
      * Checks the settings.

@@ -96,7 +96,7 @@ final class ElectionMutantsTest {
                 bug("asks only once", "        ask();\n    }\n", "        if (!asked) ask();\n    }\n"),
                 bug("never judges", "asked = true;", "asked = false;"),
                 bug("keeps the replies of dead nodes", "replies.clear();", ""),
-                outboxBug("asks one node only", "peers.forEach(", "peers.stream().limit(1).forEach("),
+                outboxBug("asks one node only", "peers.stream()", "peers.stream().limit(1)"),
                 bug(
                         "asks again in each tick",
                         "if (--ticksLeft > 0) {",
@@ -106,6 +106,7 @@ final class ElectionMutantsTest {
                                         "gives up nodes that were silent once",
                                         "outbox.sendToAll(new HeartbeatRequest(round));",
                                         "voters.stream().filter(voter -> !gone.contains(voter)).forEach(voter -> outbox.send(voter, new HeartbeatRequest(round)));"))
+.and(FILE, "repeatRequest();", "")
                         .and(
                                 FILE,
                                 "private int ticksLeft;",
@@ -126,8 +127,8 @@ final class ElectionMutantsTest {
                         .and(FILE, "replies.put(from, reply)", "replies.put(new Object(), reply)"),
                 outboxBug(
                         "asks a quorum only",
-                        "peers.forEach(",
-                        "peers.stream().limit((peers.size() + 1) / 2).forEach("));
+                        "peers.stream()",
+                        "peers.stream().limit((peers.size() + 1) / 2)"));
     }
 
     private static Stream<Mutant> messages() {

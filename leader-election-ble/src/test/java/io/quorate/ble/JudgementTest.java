@@ -7,8 +7,10 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.spi.Ballot;
+import io.quorate.spi.Channel;
 import io.quorate.spi.ElectionSetup;
 import io.quorate.spi.LeaderElection;
+import io.quorate.spi.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -105,6 +107,18 @@ class JudgementTest {
         election.observe(HIGHER, false);
         election.takeOver();
         assertThat(election.leader()).isGreaterThan(HIGHER);
+    }
+
+    @Test
+    void onlyASilentPeerIsAskedAgain() {
+        reply("n2", round, OWN, true);
+        reply("n3", round, OWN, true);
+        reply("n5", round, OWN, true);
+        for (int i = 1; i < T; i++) {
+            election.tick();
+        }
+        Outgoing request = new Outgoing(NodeId.of("n4"), Channel.ELECTION, new HeartbeatRequest(round));
+        assertThat(election.drain()).containsExactly(request, request, request);
     }
 
     @Test

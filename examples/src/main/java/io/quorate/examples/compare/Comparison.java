@@ -21,7 +21,7 @@ import java.util.TreeMap;
  */
 public record Comparison(Output out, long seed) {
     /** The default election timeouts in milliseconds. */
-    private static final Map<String, Long> TIMEOUTS = new TreeMap<>(Map.of("omnipaxos", 500L, "raft", 750L));
+    private static final Map<String, Long> TIMEOUTS = new TreeMap<>(Map.of("omnipaxos", 450L, "raft", 750L));
 
     /** The election timeout that determines the duration of partial partitions. */
     private static final long UNIT_MILLIS = 750;

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * election.
  */
 class OmniPaxosPartitionsTest {
-    private static final long T = 500;
+    private static final long T = 450;
     private static final int BOUND = 5;
     private static final ProtocolFactory FACTORY = new MakingOmniPaxos().get();
 

@@ -8,6 +8,7 @@ import io.quorate.spi.Message;
 import io.quorate.spi.Outgoing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Collects the messages of a {@link LeaderElection} until the protocol takes them. */
 public final class ElectionOutbox {
@@ -41,7 +42,17 @@ public final class ElectionOutbox {
      * @param message the message
      */
     public void sendToAll(Message message) {
-        peers.forEach(peer -> send(peer, message));
+        sendToAllExcept(Set.of(), message);
+    }
+
+    /**
+     * Sends a message to some of the other voters.
+     *
+     * @param skipped the voters that do not need the message, for instance because they have replied
+     * @param message the message
+     */
+    public void sendToAllExcept(Set<NodeId> skipped, Message message) {
+        peers.stream().filter(peer -> !skipped.contains(peer)).forEach(peer -> send(peer, message));
     }
 
     /**

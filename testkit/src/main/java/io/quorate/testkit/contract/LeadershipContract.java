@@ -18,7 +18,7 @@ abstract class LeadershipContract extends ProtocolCase {
     private static final int SILENCE = 200;
     /** The time in which another node leads after the leader died: 6 s, which is several election rounds. */
     private static final int ELECTION = 600;
-    /** The time without service after the leader died: 2 s, or four heartbeat rounds. */
+    /** The time without service after the leader died: 2 s. */
     private static final int INTERRUPTION = 200;
 
     /**
