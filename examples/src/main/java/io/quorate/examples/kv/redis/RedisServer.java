@@ -26,7 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Serves Redis clients from one replica. Closing the server does not close the replica. */
 public final class RedisServer implements AutoCloseable {
-    private static final int THREADS = 2;
+    /** One thread gives the replica larger batches than two. More threads need idle processors to help. */
+    private static final int THREADS = 1;
+
     private static final byte[] FULL = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private final Replica<KvStore> replica;

@@ -37,8 +37,10 @@ record Request(List<byte[]> words) {
     }
 
     long weight() {
-        return words.stream()
-                .mapToLong(word -> word.length + RequestDecoder.WORD_OVERHEAD)
-                .sum();
+        long weight = 0;
+        for (byte[] word : words) {
+            weight += word.length + RequestDecoder.WORD_OVERHEAD;
+        }
+        return weight;
     }
 }

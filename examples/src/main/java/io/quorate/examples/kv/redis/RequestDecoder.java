@@ -20,6 +20,7 @@ final class RequestDecoder extends ByteToMessageDecoder {
 
     private static final int MAX_WORDS = MAX_REQUEST / (2 * WORD_OVERHEAD);
     private static final int MAX_LINE = 64 << 10;
+    private static final int MAX_DIGITS = 9;
     private static final int LINE_BREAK = 2;
 
     private final RequestMemory memory;
@@ -100,10 +101,20 @@ final class RequestDecoder extends ByteToMessageDecoder {
     }
 
     private static int number(String line, int least, int most, String error) {
-        int number = line.matches(".-?[0-9]{1,9}") ? Integer.parseInt(line.substring(1)) : Integer.MIN_VALUE;
+        int number = hasNumber(line) ? Integer.parseInt(line, 1, line.length(), 10) : Integer.MIN_VALUE;
         if (number < least || number > most) {
             throw new ProtocolException(error);
         }
         return number;
+    }
+
+    /** True if only a number follows the first character. A regular expression would allocate memory for every word. */
+    private static boolean hasNumber(String line) {
+        int start = line.startsWith("-", 1) ? 2 : 1;
+        int end = start;
+        while (end < line.length() && line.charAt(end) >= '0' && line.charAt(end) <= '9') {
+            end++;
+        }
+        return end == line.length() && end > start && end - start <= MAX_DIGITS;
     }
 }

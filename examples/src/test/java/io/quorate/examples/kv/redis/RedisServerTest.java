@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.management.ThreadMXBean;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -16,6 +17,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -155,6 +157,9 @@ class RedisServerTest {
                 "*2\\r\\n$4\\r\\nECHO\\r\\n$-1\\r\\n => -ERR Protocol error: invalid bulk length",
                 "*2\\r\\n*1\\r\\n => -ERR Protocol error: expected '$', got '*'",
                 "*1x\\r\\n => -ERR Protocol error: invalid multibulk length",
+                "*-\\r\\n => -ERR Protocol error: invalid multibulk length",
+                "*+1\\r\\n => -ERR Protocol error: invalid multibulk length",
+                "*9999999999\\r\\n => -ERR Protocol error: invalid multibulk length",
                 "*1\\r\\n:1\\r\\n => -ERR Protocol error: expected '$', got ':'",
                 "$1\\r\\nx\\r\\n => -ERR Protocol error: expected '*' or an inline command",
                 "echo \"a\\r\\n => -ERR Protocol error: unbalanced quotes in request"
@@ -306,6 +311,18 @@ class RedisServerTest {
         channel.writeInbound(Unpooled.copiedBuffer("x".repeat(524_285) + "\r\n", StandardCharsets.US_ASCII));
         Request request = channel.readInbound();
         assertThat(request.text(1)).startsWith("xyzx").hasSize(524_288);
+    }
+
+    @Test
+    void decodingASmallRequestAllocatesLittle() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        ByteBuf requests = Unpooled.copiedBuffer("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n".repeat(1_000), StandardCharsets.US_ASCII);
+        EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder(new RequestMemory(1 << 20)));
+        channel.writeInbound(requests.copy()); // Loads the classes.
+        long before = threads.getCurrentThreadAllocatedBytes();
+        channel.writeInbound(requests);
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / 1_000).isLessThan(1_500);
+        assertThat(channel.inboundMessages()).hasSize(2_000);
     }
 
     @Test
