@@ -69,6 +69,8 @@ class FaultsTest {
         command.addAll(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx768m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
                 "-Dkv.archive=false",
                 "-cp",
                 System.getProperty("java.class.path"),
