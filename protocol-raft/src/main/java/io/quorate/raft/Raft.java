@@ -9,7 +9,6 @@ import io.quorate.raft.RaftMessage.PreVoteResponse;
 import io.quorate.raft.RaftMessage.SuccessorRequest;
 import io.quorate.raft.RaftMessage.VoteRequest;
 import io.quorate.spi.Admission;
-import io.quorate.spi.Ballot;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Message;
@@ -210,7 +209,7 @@ final class Raft implements Protocol {
         return new Status(
                 role.name(),
                 server.leader(),
-                new Ballot(server.term(), 0, Optional.empty()),
+                server.round(),
                 server.promised(),
                 server.membership().configuration(),
                 server.log.last(),

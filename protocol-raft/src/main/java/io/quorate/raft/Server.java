@@ -27,7 +27,8 @@ final class Server {
 
     private final UUID incarnation;
     private final Deque<Unwritten> unwritten = new ArrayDeque<>();
-    private RaftState durableState;
+    private Ballot promised;
+    private Ballot round = Ballot.BOTTOM;
     private RaftState state;
     private Membership membership;
     private Optional<NodeId> leader = Optional.empty();
@@ -52,7 +53,7 @@ final class Server {
         // Begins at a random number, so that answers to an earlier process match no election of this one.
         this.elections = randomness.below(1L << 48);
         this.state = setup.state().map(RaftState::decode).orElse(RaftState.INITIAL);
-        this.durableState = state;
+        this.promised = state.ballot();
         if (setup.state().isEmpty() || log.last() == setup.base().index()) {
             beginAfter(log.round(log.last()));
         }
@@ -160,7 +161,15 @@ final class Server {
 
     /** Returns the term and the vote that are on disk. */
     Ballot promised() {
-        return durableState.ballot();
+        return promised;
+    }
+
+    /** Returns the term as a round. The runtime asks several times in each turn, so the object is reused. */
+    Ballot round() {
+        if (round.number() != term()) {
+            round = new Ballot(term(), 0, Optional.empty());
+        }
+        return round;
     }
 
     Position end() {
@@ -219,7 +228,7 @@ final class Server {
     void persisted(long batch) {
         log.persisted(batch);
         while (!unwritten.isEmpty() && unwritten.peek().batch() <= batch) {
-            durableState = unwritten.remove().state();
+            promised = unwritten.remove().state().ballot();
         }
     }
 

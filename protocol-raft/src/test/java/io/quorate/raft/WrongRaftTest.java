@@ -98,7 +98,7 @@ class WrongRaftTest {
                     "long known = Math.max(decided, log.sealed() ? ",
                     "long known = (log.sealed() ? ",
                     "decidedStaysUp"),
-            follower("Server.java", "return durableState.ballot();", "return state.ballot();", "promisedIsDurable"),
+            follower("Server.java", "return promised;", "return state.ballot();", "promisedIsDurable"),
             flow("RaftLeader.java", "full && undecided.count() > 0", "false", "undecidedIsBounded"),
             flow("RaftLeader.java", "full && undecided.count() > 0", "full", "largeBatchAlone"),
             flow("Progress.java", " && !isSilent(now)", "", "silentPeer"),

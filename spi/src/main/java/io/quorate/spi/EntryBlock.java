@@ -58,6 +58,9 @@ public final class EntryBlock {
      * @throws MalformedException if the bytes are not complete, valid entries
      */
     public static EntryBlock parse(ByteBuffer bytes) {
+        if (!bytes.hasRemaining()) {
+            return EMPTY;
+        }
         ByteBuffer view = bytes.slice();
         int count = 0;
         for (int at = 0; at < view.limit(); at = checkedEnd(view, at)) {

@@ -110,6 +110,9 @@ public final class EntryRange {
     }
 
     private static List<Run> merged(List<Run> runs) {
+        if (runs.size() == 1) {
+            return List.of(runs.get(0));
+        }
         List<Run> merged = new ArrayList<>();
         for (Run run : runs) {
             int end = merged.size() - 1;

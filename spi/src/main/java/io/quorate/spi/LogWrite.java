@@ -39,6 +39,7 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
     /** Copies the collections. */
     public LogWrite {
         blocks = List.copyOf(blocks);
+        // Several cells keep their order, so that equal writes give equal bytes.
         cells = cells.isEmpty() ? Map.of() : Collections.unmodifiableMap(new EnumMap<>(cells));
     }
 
@@ -77,6 +78,20 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
             bytes += block.size();
         }
         return bytes;
+    }
+
+    /**
+     * Adds a cell to this write.
+     *
+     * @param cell the cell
+     * @param content its new content
+     * @return one write with both
+     */
+    public LogWrite and(Cell cell, byte[] content) {
+        Map<Cell, byte[]> all = new EnumMap<>(Cell.class);
+        cells.forEach(all::put);
+        all.put(cell, content);
+        return new LogWrite(truncateFrom, base, first, blocks, all);
     }
 
     /**

@@ -21,7 +21,7 @@ class StatusMutantsTest {
         return Stream.of(Mutant.of(
                 "serves clients without a quorum",
                 "replica/HealthMonitor.java",
-                "if (cutOff || epoch.status().leader().isEmpty()) {",
+                "if (cutOff || !facts.hasLeader) {",
                 "if (false) {"));
     }
 

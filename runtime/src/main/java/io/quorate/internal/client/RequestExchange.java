@@ -65,13 +65,13 @@ public final class RequestExchange {
     }
 
     /** Sends the waiting requests to the leader at the end of a turn. */
-    public void route(KnownLeader next) {
+    public void route(KnownLeader next, Status status) {
         if (!next.equals(leadership)) {
             leadership = next;
             intake.reset();
             requests.lead(next);
         }
-        letTimePass();
+        letTimePass(status);
         leadership.leader().ifPresent(leader -> {
             Proposals proposals = requests.proposals();
             for (Optional<Forward> some = proposals.next(); some.isPresent(); some = proposals.next()) {
@@ -82,8 +82,7 @@ public final class RequestExchange {
     }
 
     /** The core decides if it leads with a quorum, not {@link #leadership}: it may accept commands before that changes. */
-    private void letTimePass() {
-        Status status = protocol.status();
+    private void letTimePass(Status status) {
         if (status.role() == Role.LEADER) {
             requests.clock().lead(new LeaderRound(epoch, status.round()), status.last());
         } else {
@@ -114,7 +113,7 @@ public final class RequestExchange {
      * @return the index of the last one; empty if they are not in the log
      */
     public OptionalLong fire(List<Long> timers) {
-        letTimePass();
+        letTimePass(protocol.status());
         return intake.appendStamp(timers) ? OptionalLong.of(protocol.status().last()) : OptionalLong.empty();
     }
 
@@ -162,7 +161,7 @@ public final class RequestExchange {
     /** Handles a message of a member in this epoch. */
     public void received(Hello from, RuntimeMessage message) {
         if (message instanceof Forward forward) {
-            letTimePass();
+            letTimePass(protocol.status());
             long senderStart = OriginNumber.of(from);
             long through = intake.take(from.node(), senderStart, forward.after(), forward.entries());
             outbox.tell(from.node(), new Taken(senderStart, leadership.round().number(), through));

@@ -73,7 +73,7 @@ public final class Frame {
     public static final class Writer {
         private final MessageCodec codec;
         private final WireOutput head;
-        private final List<ByteBuffer> parts = new ArrayList<>();
+        private final List<ByteBuffer> parts = new ArrayList<>(3);
         private int size = HEADER;
         private int count;
 
@@ -240,7 +240,7 @@ public final class Frame {
          * @throws MalformedException if a message cannot be read; then the whole frame is invalid
          */
         public List<Message> messages(MessageCodec codec) {
-            List<Message> messages = new ArrayList<>();
+            List<Message> messages = new ArrayList<>(1);
             while (frame.hasRemaining()) {
                 if (messages.size() + skipped >= MAX_MESSAGES) {
                     throw new MalformedException("frame of more than " + MAX_MESSAGES + " messages");

@@ -165,9 +165,11 @@ public final class LogCache {
     }
 
     private static Optional<EntryBlock> joined(List<EntryBlock> parts) {
-        return parts.size() > 1
-                ? Optional.of(EntryBlock.joined(parts))
-                : parts.stream().findFirst();
+        return switch (parts.size()) {
+            case 0 -> Optional.empty();
+            case 1 -> Optional.of(parts.get(0));
+            default -> Optional.of(EntryBlock.joined(parts));
+        };
     }
 
     /**
@@ -196,10 +198,10 @@ public final class LogCache {
     public List<EntryBlock> parts(long from, long to, long budget) {
         if (to > last) {
             return List.of();
-        } else if (blocks.floorKey(from) == null) {
+        } else if (blocks.isEmpty() || from < blocks.firstKey()) {
             return pages.read(from, to, budget).stream().toList();
         }
-        List<EntryBlock> parts = new ArrayList<>();
+        List<EntryBlock> parts = new ArrayList<>(1);
         long size = 0;
         for (long next = from; next <= to; ) {
             Map.Entry<Long, EntryBlock> block = blocks.floorEntry(next);

@@ -216,7 +216,7 @@ public final class LogWriter {
     }
 
     private LogWrite counted(LogWrite write) {
-        return write.isEmpty() ? write : write.then(LogWrite.of(Cell.WRITES, IdentityFormat.encode(++begun)));
+        return write.isEmpty() ? write : write.and(Cell.WRITES, IdentityFormat.encode(++begun));
     }
 
     /**

@@ -154,7 +154,7 @@ final class EpochPeers {
 
     /** Returns the announced configuration, unless the log has a newer one. */
     Optional<Configuration> ahead() {
-        return announced.filter(later -> later.id() >= newest.id());
+        return announced.isPresent() && announced.get().id() >= newest.id() ? announced : Optional.empty();
     }
 
     /** Returns all members and all members of the previous epoch, except this node. */

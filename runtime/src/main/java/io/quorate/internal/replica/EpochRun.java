@@ -240,9 +240,9 @@ final class EpochRun {
      *
      * @return true if {@link #addresses} has changed since the last turn
      */
-    public boolean follow() {
+    public boolean follow(Configuration ofCore) {
         Configuration before = peers.configuration();
-        if (peers.follow(protocol.status().configuration())) {
+        if (peers.follow(ofCore)) {
             requests.keep(
                     origin -> isSame(before.member(origin), configuration().member(origin)));
             requests.voters(configuration().voterIds());
@@ -258,9 +258,8 @@ final class EpochRun {
      *
      * @param cutOff true if this node cannot use its leader, or leads without a quorum; then commands and reads wait
      */
-    public void route(boolean cutOff) {
-        Status status = protocol.status();
-        requests.route(cutOff ? KnownLeader.NONE : new KnownLeader(status.leader(), status.round()));
+    public void route(Status status, boolean cutOff) {
+        requests.route(cutOff ? KnownLeader.NONE : new KnownLeader(status.leader(), status.round()), status);
     }
 
     private static boolean isSame(Optional<Member> before, Optional<Member> now) {
@@ -384,7 +383,10 @@ final class EpochRun {
 
     /** Returns the last decided entry on this node's disk. */
     public long held() {
-        Status status = protocol.status();
+        return held(protocol.status());
+    }
+
+    static long held(Status status) {
         return Math.min(status.decided(), status.durable());
     }
 

@@ -69,7 +69,7 @@ final class EpochTransition {
      */
     private void advance(EpochRun now, Status status) {
         Optional<Epoch> goal = now.epoch().goal();
-        long held = Math.min(status.decided(), status.durable());
+        long held = EpochRun.held(status);
         if (goal.isPresent()) {
             if (held >= goal.get().stopSignIndex()) {
                 reach(now, goal.get());

@@ -54,6 +54,7 @@ final class HealthMonitor {
 
     /** Facts from the other parts of the replica. */
     record Facts(
+            boolean hasLeader,
             long applied,
             Optional<String> departed,
             String fetching,
@@ -157,12 +158,12 @@ final class HealthMonitor {
         } else if (!epoch.learning().isEmpty()) {
             return State.CATCHING_UP;
         }
-        return connected(epoch);
+        return connected(epoch, facts);
     }
 
     /** Judges the connection to the other nodes. */
-    private State connected(EpochRun epoch) {
-        if (cutOff || epoch.status().leader().isEmpty()) {
+    private State connected(EpochRun epoch, Facts facts) {
+        if (cutOff || !facts.hasLeader) {
             return hasQuorum(epoch) ? State.NO_LEADER : State.NO_QUORUM;
         } else if (missingSnapshots.isPresent()) {
             return State.NO_QUORUM;

@@ -397,10 +397,11 @@ final class ReplicaLoop<S> {
      */
     private void turn(EpochRun now) {
         pipeline.install(now);
-        if (now.follow()) {
+        Status afterInputs = now.status();
+        if (now.follow(afterInputs.configuration())) {
             connections.dial(now.addresses());
         }
-        now.route(monitor.isCutOff());
+        now.route(afterInputs, monitor.isCutOff());
         pipeline.timers.turn();
         Ready ready = now.turn();
         Status status = now.status();
@@ -408,20 +409,21 @@ final class ReplicaLoop<S> {
         transfers.follow(now.others(), status.leader(), status.decided());
         ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
         pipeline.turn(now, status, transfers.keepAfter());
-        entryServer.turn(now.held(), now.compactedTo(), now.followed());
+        entryServer.turn(EpochRun.held(status), now.compactedTo(), now.followed());
         long applied = pipeline.feeder.applied();
         Optional<String> noMoreResults = now.noMoreResultsReason(applied);
         Optional<String> removed = noMoreResults.or(now::removedReason);
         requests.bar(removed, noMoreResults);
-        publisher.running(status, now.configuration(), progress(now, removed));
+        publisher.running(status, now.configuration(), progress(now, status, removed));
         transition.turn(now, status);
     }
 
-    private StatusPublisher.Progress progress(EpochRun now, Optional<String> departed) {
+    private StatusPublisher.Progress progress(EpochRun now, Status status, Optional<String> departed) {
         long applied = pipeline.feeder.applied();
         Health health = monitor.judge(
                 now,
                 new HealthMonitor.Facts(
+                        status.leader().isPresent(),
                         applied,
                         departed,
                         transfers.progress().orElse(""),

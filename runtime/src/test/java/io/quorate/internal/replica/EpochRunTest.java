@@ -166,7 +166,7 @@ class EpochRunTest {
         reads.add(read);
         reads.applied(5);
         lead(N2, 1);
-        epoch.route(false);
+        epoch.route(epoch.status(), false);
         epoch.received(hello(N2), 0, new RuntimeMessage.Taken(start, 1, 1));
         epoch.received(hello(N2), 0, new RuntimeMessage.ReadAnswer(start, 1, true, 5));
         epoch.received(hello(N2), 1, new RuntimeMessage.ReadAnswer(start - 1, 1, true, 5));
@@ -212,7 +212,7 @@ class EpochRunTest {
         for (long round = 1; round <= 3; round += 2) {
             lead(N1, round);
             calls.clear();
-            epoch.route(false);
+            epoch.route(epoch.status(), false);
             assertThat(calls).as("round %d", round).contains("propose");
             assertThat(isSentAgain()).isFalse();
         }

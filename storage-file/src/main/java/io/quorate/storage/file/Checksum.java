@@ -11,7 +11,9 @@ final class Checksum {
     static int of(ByteBuffer... parts) {
         CRC32C checksum = new CRC32C();
         for (ByteBuffer part : parts) {
-            checksum.update(part.duplicate());
+            int position = part.position();
+            checksum.update(part);
+            part.position(position);
         }
         return (int) checksum.getValue();
     }

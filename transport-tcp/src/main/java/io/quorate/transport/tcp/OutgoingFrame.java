@@ -23,13 +23,14 @@ final class OutgoingFrame {
     private final byte kind;
     private final int length;
     private int next;
+    private boolean hasHead;
 
     /** Shares the bytes of the body. The positions of the given buffers do not change. */
     private OutgoingFrame(byte kind, List<ByteBuffer> body, int length) {
         this.kind = kind;
         this.length = length;
         parts = new ByteBuffer[body.size() + 1];
-        parts[0] = ByteBuffer.allocate(0);
+        parts[0] = ByteBuffer.allocate(HEAD_BYTES);
         for (int i = 0; i < body.size(); i++) {
             parts[i + 1] = body.get(i).duplicate();
         }
@@ -54,14 +55,14 @@ final class OutgoingFrame {
 
     /** Copies as many bytes as fit into the target. Returns true when all bytes are copied. */
     boolean copyTo(ByteBuf target) {
-        if (next == 0 && !parts[0].hasRemaining()) {
-            parts[0] = head();
+        if (!hasHead) {
+            fillHead();
         }
         while (next < parts.length) {
             ByteBuffer part = parts[next];
-            int bytes = Math.min(part.remaining(), target.writableBytes());
-            target.writeBytes(part.slice(part.position(), bytes));
-            part.position(part.position() + bytes);
+            int end = part.limit();
+            target.writeBytes(part.limit(part.position() + Math.min(part.remaining(), target.writableBytes())));
+            part.limit(end);
             if (part.hasRemaining()) {
                 return false;
             }
@@ -70,16 +71,14 @@ final class OutgoingFrame {
         return true;
     }
 
-    private ByteBuffer head() {
+    private void fillHead() {
         CRC32C crc = new CRC32C();
         crc.update(kind);
-        for (ByteBuffer part : parts) {
-            crc.update(part.duplicate());
+        for (int i = 1; i < parts.length; i++) {
+            crc.update(parts[i].mark());
+            parts[i].reset();
         }
-        return ByteBuffer.allocate(HEAD_BYTES)
-                .putInt(length + 1)
-                .putInt((int) crc.getValue())
-                .put(kind)
-                .flip();
+        hasHead = true;
+        parts[0].putInt(length + 1).putInt((int) crc.getValue()).put(kind).flip();
     }
 }
