@@ -316,7 +316,8 @@ class RedisServerTest {
     @Test
     void decodingASmallRequestAllocatesLittle() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        ByteBuf requests = Unpooled.copiedBuffer("*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n".repeat(1_000), StandardCharsets.US_ASCII);
+        ByteBuf requests = Unpooled.copiedBuffer(
+                "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n".repeat(1_000), StandardCharsets.US_ASCII);
         EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder(new RequestMemory(1 << 20)));
         channel.writeInbound(requests.copy()); // Loads the classes.
         long before = threads.getCurrentThreadAllocatedBytes();
