@@ -155,6 +155,7 @@ class ReplicationTest {
         cluster.run(2);
         cluster.crash(old);
         cluster.runUntil(() -> cluster.leader().isPresent(), 5 * T);
+        cluster.run(T); // The other node may have heard no happy node in this round, and then it bids, too.
         String leader = cluster.leader().orElseThrow();
         cluster.propose(leader, "b");
         cluster.restart(old);
