@@ -82,8 +82,8 @@ final class StateComparison {
         }
     }
 
-    /** The first index that is known to differ, and true if the entry of this replica there is of a later round. */
-    record Difference(long index, boolean isLater) {}
+    /** The first index that is known to differ, and true if the two entries there are of different rounds. */
+    record Difference(long index, boolean roundsDiffer) {}
 
     StateComparison(NodeId self) {
         this.self = self;
@@ -166,14 +166,14 @@ final class StateComparison {
     }
 
     /**
-     * Returns the replicas whose logs differ and that are not known to be newer, each with the first index that is known
-     * to differ. This replica helps them to find out which one is outdated.
+     * Returns the replicas whose logs differ, each with the first index that is known to differ. This replica helps
+     * them to find out which one is outdated. A newer replica needs this, too: otherwise it halts if this one leads.
      */
     Map<NodeId, Difference> differences() {
         Map<NodeId, Difference> found = new TreeMap<>();
         logs.forEach((other, result) -> {
-            if (result.isBad() && result.order >= 0) {
-                found.put(other, new Difference(result.differs, result.order > 0));
+            if (result.isBad()) {
+                found.put(other, new Difference(result.differs, result.order != 0));
             }
         });
         return found;

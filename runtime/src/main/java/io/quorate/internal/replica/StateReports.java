@@ -182,7 +182,7 @@ final class StateReports {
     private void reportEarlier(NodeId other, StateComparison.Difference difference) {
         lane.execute(() -> {
             report(other, difference.index());
-            if (!difference.isLater()) {
+            if (!difference.roundsDiffer()) {
                 report(other, applier.beforeRoundOf(difference.index()));
             }
         });
