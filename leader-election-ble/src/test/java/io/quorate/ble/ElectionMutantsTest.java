@@ -106,7 +106,7 @@ final class ElectionMutantsTest {
                                         "gives up nodes that were silent once",
                                         "outbox.sendToAll(new HeartbeatRequest(round));",
                                         "voters.stream().filter(voter -> !gone.contains(voter)).forEach(voter -> outbox.send(voter, new HeartbeatRequest(round)));"))
-.and(FILE, "repeatRequest();", "")
+                        .and(FILE, "repeatRequest();", "")
                         .and(
                                 FILE,
                                 "private int ticksLeft;",
@@ -125,10 +125,7 @@ final class ElectionMutantsTest {
                                 "Map<Object, HeartbeatReply> replies")
                         .and(FILE, "new TreeMap<>()", "new java.util.LinkedHashMap<>()")
                         .and(FILE, "replies.put(from, reply)", "replies.put(new Object(), reply)"),
-                outboxBug(
-                        "asks a quorum only",
-                        "peers.stream()",
-                        "peers.stream().limit((peers.size() + 1) / 2)"));
+                outboxBug("asks a quorum only", "peers.stream()", "peers.stream().limit((peers.size() + 1) / 2)"));
     }
 
     private static Stream<Mutant> messages() {

@@ -112,8 +112,10 @@ final class RandomFaults {
                 payloads[i] = node + "-" + number + "-" + i;
             }
             if (cluster.propose(node, payloads) == Admission.SEALED) {
-assertThat(cluster.changes().sealed(node)).as("%s has a stop-sign", node).isTrue();
-}
+                assertThat(cluster.changes().sealed(node))
+                        .as("%s has a stop-sign", node)
+                        .isTrue();
+            }
         }
         if (random.chance(0.1)) {
             cluster.readIndex(node, ++requests);
@@ -123,7 +125,19 @@ assertThat(cluster.changes().sealed(node)).as("%s has a stop-sign", node).isTrue
         }
         snapshots(node);
         if (changing) {
-            changes.work(node);
+            change(node);
+        }
+    }
+
+    /** Often cuts off a leader with a new stop-sign, so that the next leader removes the stop-sign. */
+    private void change(String node) {
+        boolean wasSealed = cluster.changes().sealed(node);
+        changes.work(node);
+        if (!wasSealed && cluster.changes().sealed(node) && random.chance(0.5)) {
+            cluster.names().stream()
+                    .filter(other -> !other.equals(node))
+                    .forEach(other -> cluster.cutOneWay(node, other));
+            cluster.dropAll();
         }
     }
 

@@ -16,7 +16,8 @@ class OmniPaxosElectionTest {
     private static final long LOSS_MILLIS = 37_500;
 
     private static SimCluster started(int nodes, long seed) {
-        SimCluster cluster = new SimCluster(SimSetup.of(new MakingOmniPaxos().get(), seed).withNodes(nodes));
+        SimCluster cluster =
+                new SimCluster(SimSetup.of(new MakingOmniPaxos().get(), seed).withNodes(nodes));
         cluster.runFor(2_000);
         assertThat(cluster.leader()).isPresent();
         return cluster;
@@ -43,7 +44,9 @@ class OmniPaxosElectionTest {
             String leader = cluster.leader().orElseThrow();
             cluster.crash(leader);
             Operation write = cluster.propose(cluster.others(leader).get(0), "x");
-            assertThat(cluster.runUntil(write::isDecided, 1_500)).as("phase %d ms", phase).isTrue();
+            assertThat(cluster.runUntil(write::isDecided, 1_500))
+                    .as("phase %d ms", phase)
+                    .isTrue();
         }
     }
 }

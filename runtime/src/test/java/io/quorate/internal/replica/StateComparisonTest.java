@@ -168,7 +168,10 @@ class StateComparisonTest {
             elapse(500);
         }
         assertThat(comparison.isContradictedBy(N2)).isFalse();
-        assertThat(comparison.differences()).containsExactly(Map.entry(N2, new StateComparison.Difference(100, true)), Map.entry(N3, new StateComparison.Difference(100, true)));
+        assertThat(comparison.differences())
+                .containsExactly(
+                        Map.entry(N2, new StateComparison.Difference(100, true)),
+                        Map.entry(N3, new StateComparison.Difference(100, true)));
         assertThat(comparison.isOutdated()).isTrue();
     }
 
