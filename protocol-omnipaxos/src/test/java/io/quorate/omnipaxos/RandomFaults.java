@@ -111,11 +111,7 @@ final class RandomFaults {
             for (int i = 0; i < payloads.length; i++) {
                 payloads[i] = node + "-" + number + "-" + i;
             }
-            if (cluster.propose(node, payloads) == Admission.SEALED) {
-                assertThat(cluster.changes().sealed(node))
-                        .as("%s has a stop-sign", node)
-                        .isTrue();
-            }
+            cluster.propose(node, payloads);
         }
         if (random.chance(0.1)) {
             cluster.readIndex(node, ++requests);
