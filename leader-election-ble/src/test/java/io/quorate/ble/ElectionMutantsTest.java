@@ -124,6 +124,7 @@ final class ElectionMutantsTest {
                                 "Map<NodeId, HeartbeatReply> replies",
                                 "Map<Object, HeartbeatReply> replies")
                         .and(FILE, "new TreeMap<>()", "new java.util.LinkedHashMap<>()")
+                        .and(FILE, "outbox.sendToAllExcept(replies.keySet(), new HeartbeatRequest(round));", "")
                         .and(FILE, "replies.put(from, reply)", "replies.put(new Object(), reply)"),
                 outboxBug("asks a quorum only", "peers.stream()", "peers.stream().limit((peers.size() + 1) / 2)"));
     }
