@@ -5,6 +5,9 @@ import java.nio.ByteBuffer;
 
 /** An open file of a {@link Disk}. Only one thread at a time may use it. */
 public interface DiskFile extends AutoCloseable {
+    /** The unit in which {@link #append} may write. */
+    int BLOCK = 4 << 10;
+
     /**
      * Writes all bytes. They survive a crash after {@link #force}.
      *
@@ -13,6 +16,30 @@ public interface DiskFile extends AutoCloseable {
      * @throws IOException if not all bytes could be written
      */
     void write(ByteBuffer bytes, long at) throws IOException;
+
+    /**
+     * Writes all bytes after the used part of a file, and makes them durable. This may be faster than {@link #write} and
+     * {@link #force}. Other writes need not become durable. The bytes up to the next multiple of {@link #BLOCK} may
+     * become zeros.
+     *
+     * @param bytes from position to limit
+     * @param at the offset in the file
+     * @throws IOException if durability is not certain, or if the file is no longer in its directory
+     */
+    default void append(ByteBuffer bytes, long at) throws IOException {
+        write(bytes, at);
+        force();
+    }
+
+    /**
+     * Tells if {@link #append} bypasses the cache of the operating system. It is then slow after a {@link #write} to the
+     * same block.
+     *
+     * @return the answer for the last append; any answer before the first
+     */
+    default boolean appendsDirectly() {
+        return false;
+    }
 
     /**
      * Reads some bytes.

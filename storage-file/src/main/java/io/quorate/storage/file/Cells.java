@@ -11,19 +11,22 @@ import java.util.Optional;
 /** The format of cells on disk. Each cell is: byte code | int length | content. */
 final class Cells {
     private static final int HEAD = 5;
+    private static final Cell[] ALL = Cell.values();
 
     private Cells() {}
 
     static long size(Map<Cell, byte[]> cells) {
         long size = 0;
-        for (byte[] content : cells.values()) {
-            size += HEAD + content.length;
+        for (Cell cell : ALL) {
+            size += cells.containsKey(cell) ? HEAD + cells.get(cell).length : 0;
         }
         return size;
     }
 
-    static ByteBuffer encode(Map<Cell, byte[]> cells) {
-        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(size(cells)));
+    /** Encodes cells into a reused buffer, or into a new one if they do not fit. */
+    static ByteBuffer encode(Map<Cell, byte[]> cells, ByteBuffer reused) {
+        int size = Math.toIntExact(size(cells));
+        ByteBuffer bytes = size <= reused.capacity() ? reused.clear() : ByteBuffer.allocate(size);
         cells.forEach((cell, content) ->
                 bytes.put((byte) code(cell)).putInt(content.length).put(content));
         return bytes.flip();
@@ -35,9 +38,8 @@ final class Cells {
         try {
             while (bytes.hasRemaining()) {
                 byte code = bytes.get();
-                Optional<Cell> cell = Arrays.stream(Cell.values())
-                        .filter(known -> code(known) == code)
-                        .findFirst();
+                Optional<Cell> cell =
+                        Arrays.stream(ALL).filter(known -> code(known) == code).findFirst();
                 int length = bytes.getInt();
                 if (cell.isEmpty() || length < 0 || length > bytes.remaining()) {
                     return Optional.empty();

@@ -1,5 +1,6 @@
 package io.quorate.storage.file;
 
+import java.nio.file.attribute.FileTime;
 import java.util.function.LongSupplier;
 
 /**
@@ -8,10 +9,14 @@ import java.util.function.LongSupplier;
  */
 final class ChangeWatch {
     /** Some file systems round to whole seconds. */
-    private static final long ROUNDING_NANOS = 2_000_000_000;
+    private static final long COARSE_NANOS = 2_000_000_000;
+
+    /** The others use a clock of the kernel, which advances at least every 10 ms. */
+    private static final long FINE_NANOS = 50_000_000;
 
     private final LongSupplier nanos;
-    private Object change = "unknown";
+    private FileTime change;
+    private long rounding;
     private long noticed;
     private boolean certain;
 
@@ -25,14 +30,15 @@ final class ChangeWatch {
      *
      * @param newest the present time of the directory's last change, as the file system reports it
      */
-    boolean isDue(Object newest) {
+    boolean isDue(FileTime newest) {
         if (!newest.equals(change)) {
             change = newest;
+            rounding = newest.toMillis() % 1_000 == 0 ? COARSE_NANOS : FINE_NANOS;
             noticed = nanos.getAsLong();
             certain = false;
         }
         boolean due = !certain;
-        certain = certain || nanos.getAsLong() - noticed > ROUNDING_NANOS;
+        certain = certain || nanos.getAsLong() - noticed > rounding;
         return due;
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.storage.file;
 
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.zip.CRC32C;
 
 /** Computes checksums: CRC32C. */
@@ -9,8 +10,13 @@ final class Checksum {
 
     /** Returns the checksum of all parts together. Their positions do not change. */
     static int of(ByteBuffer... parts) {
+        return of(List.of(parts));
+    }
+
+    static int of(List<ByteBuffer> parts) {
         CRC32C checksum = new CRC32C();
-        for (ByteBuffer part : parts) {
+        for (int i = 0; i < parts.size(); i++) {
+            ByteBuffer part = parts.get(i);
             int position = part.position();
             checksum.update(part);
             part.position(position);

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A log in a directory of segment files. Each write is one checksummed frame, one write call and one fdatasync, or more
+ * A log in a directory of segment files. Each write is one checksummed frame and one sync, or more
  * if it begins a new segment. Cells need no second file. Recovery removes an unfinished write with a warning, and refuses
  * damage. See {@link io.quorate.storage.file the package} for the format.
  *
@@ -62,7 +62,7 @@ public final class FileLogStorage implements LogStorage {
      */
     public FileLogStorage(FileSettings settings) {
         this(
-                new RealDisk(settings.directory()),
+                new RealDisk(settings.directory(), System::nanoTime, settings.directWrites()),
                 settings.segmentBytes(),
                 settings.spareBytes(),
                 new SecureRandom()::nextLong,

@@ -9,8 +9,9 @@ import java.nio.file.Path;
  * @param segmentBytes the size of a segment file once the log has grown, within {@link #MIN_SEGMENT} and
  *     {@link #MAX_SEGMENT}
  * @param spareBytes the maximum size of unused segments that are kept for reuse; at most {@link #MAX_SPARES}
+ * @param directWrites true to bypass the cache of the operating system, if the file system allows it
  */
-public record FileSettings(Path directory, long segmentBytes, long spareBytes) {
+public record FileSettings(Path directory, long segmentBytes, long spareBytes, boolean directWrites) {
     /** The smallest segment: 64 KiB. */
     public static final long MIN_SEGMENT = 64 << 10;
     /** The largest segment: 1 GiB. */
@@ -44,6 +45,6 @@ public record FileSettings(Path directory, long segmentBytes, long spareBytes) {
      * @param directory the directory of the log
      */
     public FileSettings(Path directory) {
-        this(directory, SEGMENT, SPARES);
+        this(directory, SEGMENT, SPARES, true);
     }
 }

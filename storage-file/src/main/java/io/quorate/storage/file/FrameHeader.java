@@ -4,6 +4,7 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.Mark;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 
 /**
  * The header of a frame. A frame is one {@link LogWrite} on disk, all or nothing.
@@ -28,9 +29,9 @@ record FrameHeader(Kind kind, long sequence, long truncateFrom, Mark base, long 
         /** A write. */
         WRITE(1),
         /**
-         * Proves that all earlier frames are durable. A mark follows the newest frame. It is never synced, and the next
-         * frame overwrites it. With a mark, recovery can tell damage to the newest frame of an idle log from an
-         * unfinished write.
+         * Proves that all earlier frames are durable. With a mark, recovery can tell damage to the newest frame
+         * from an unfinished write. A mark is not synced. It follows the newest frame, and the next frame overwrites it.
+         * With direct writes, it is in the last bytes of the segment instead.
          */
         MARK(2),
         /** Ends a segment. Proves that all earlier frames are durable and that the next segment exists. */
@@ -122,12 +123,20 @@ record FrameHeader(Kind kind, long sequence, long truncateFrom, Mark base, long 
     }
 
     private static int checksum(ByteBuffer bytes, int start, SegmentHeader segment, long offset) {
-        return Checksum.of(
-                ByteBuffer.allocate(24)
-                        .putLong(segment.salt())
-                        .putLong(segment.number())
-                        .putLong(offset)
-                        .flip(),
-                bytes.duplicate().limit(start + BYTES).position(start + 4));
+        CRC32C checksum = new CRC32C();
+        add(checksum, segment.salt());
+        add(checksum, segment.number());
+        add(checksum, offset);
+        int position = bytes.position();
+        int limit = bytes.limit();
+        checksum.update(bytes.limit(start + BYTES).position(start + 4));
+        bytes.limit(limit).position(position);
+        return (int) checksum.getValue();
+    }
+
+    private static void add(CRC32C checksum, long number) {
+        for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
+            checksum.update((int) (number >>> shift));
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.storage.file;
 
-import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.disk.DiskFile;
 import io.quorate.spi.support.Invariant;
@@ -9,15 +8,18 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Writes frames through a reused buffer. A frame that fits into the buffer needs one write call. Does not sync. */
+/** Writes frames through a reused buffer. A frame that fits into the buffer needs one call to the file. */
 final class FrameWriter {
-    private static final int BUFFER = 256 << 10;
-
     private final ByteBuffer buffer;
+    /** The body of the current frame. */
+    private final List<ByteBuffer> parts = new ArrayList<>();
+
+    private final ByteBuffer padding = ByteBuffer.allocate(FrameHeader.ALIGNMENT);
+    private ByteBuffer cells = ByteBuffer.allocate(0);
 
     /** Creates a buffer that is not larger than a segment. */
     FrameWriter(long segmentBytes) {
-        buffer = ByteBuffer.allocateDirect((int) Math.min(BUFFER, segmentBytes));
+        buffer = ByteBuffer.allocateDirect((int) Math.min(DirectAppender.MOST_BYTES, segmentBytes));
     }
 
     /** Returns the size of the frame for a write. */
@@ -29,60 +31,73 @@ final class FrameWriter {
         return FrameHeader.BYTES + FrameHeader.padded(body);
     }
 
-    /** Writes a {@link LogWrite} as one frame. */
+    /** Writes a {@link LogWrite} as one frame, and makes it durable. */
+    FrameHeader append(DiskFile file, SegmentHeader segment, long at, long sequence, LogWrite write)
+            throws IOException {
+        FrameHeader head = encode(segment, at, sequence, write);
+        long rest = copyBody(file, at);
+        if (rest == at) {
+            file.append(buffer.flip(), at);
+        } else {
+            flush(file, rest);
+            file.force();
+        }
+        return head;
+    }
+
+    /** Writes a {@link LogWrite} as one frame. Does not sync. */
     FrameHeader write(DiskFile file, SegmentHeader segment, long at, long sequence, LogWrite write) throws IOException {
-        ByteBuffer cells = Cells.encode(write.cells());
-        List<ByteBuffer> parts = new ArrayList<>();
+        FrameHeader head = encode(segment, at, sequence, write);
+        flush(file, copyBody(file, at));
+        return head;
+    }
+
+    /** Writes a mark or a seal. Does not sync. */
+    void note(FrameHeader.Kind kind, DiskFile file, SegmentHeader segment, long at, long sequence) throws IOException {
+        FrameHeader.note(kind, sequence).encode(buffer.clear(), segment, at);
+        flush(file, at);
+    }
+
+    /** Collects the parts of the body, and puts the header into the buffer. */
+    private FrameHeader encode(SegmentHeader segment, long at, long sequence, LogWrite write) {
+        cells = Cells.encode(write.cells(), cells);
         parts.add(cells);
-        for (EntryBlock block : write.blocks()) {
-            parts.add(block.bytes());
+        for (int i = 0; i < write.blocks().size(); i++) {
+            parts.add(write.blocks().get(i).bytes());
         }
         int entryBytes = Math.toIntExact(write.bytes());
         int unpadded = cells.limit() + entryBytes;
-        parts.add(ByteBuffer.allocate(FrameHeader.padded(unpadded) - unpadded));
+        parts.add(padding.clear().limit(FrameHeader.padded(unpadded) - unpadded));
         FrameHeader head = new FrameHeader(
                 FrameHeader.Kind.WRITE,
                 sequence,
                 write.truncateFrom(),
                 write.base(),
                 write.first(),
-                new FrameHeader.Body(
-                        cells.limit(), entryBytes, write.count(), Checksum.of(parts.toArray(ByteBuffer[]::new))));
-        buffer.clear();
-        head.encode(buffer, segment, at);
-        long flushed = at;
-        for (ByteBuffer part : parts) {
-            flushed = copy(part, file, flushed);
-        }
-        flush(file, flushed);
+                new FrameHeader.Body(cells.limit(), entryBytes, write.count(), Checksum.of(parts)));
+        head.encode(buffer.clear(), segment, at);
         return head;
     }
 
-    /** Writes a mark or a seal. */
-    void note(FrameHeader.Kind kind, DiskFile file, SegmentHeader segment, long at, long sequence) throws IOException {
-        buffer.clear();
-        FrameHeader.note(kind, sequence).encode(buffer, segment, at);
-        flush(file, at);
-    }
-
-    private long copy(ByteBuffer part, DiskFile file, long at) throws IOException {
+    /** Copies the body to the buffer, which it writes whenever it is full. Returns the offset for the rest. */
+    private long copyBody(DiskFile file, long at) throws IOException {
         long flushed = at;
-        while (part.hasRemaining()) {
-            int chunk = Math.min(part.remaining(), buffer.remaining());
-            buffer.put(part.slice(part.position(), chunk));
-            part.position(part.position() + chunk);
-            if (!buffer.hasRemaining()) {
+        for (ByteBuffer part : parts) {
+            while (part.remaining() > buffer.remaining()) {
+                int end = part.limit();
+                buffer.put(part.limit(part.position() + buffer.remaining()));
+                part.limit(end);
                 flushed = flush(file, flushed);
             }
+            buffer.put(part);
         }
+        parts.clear();
         return flushed;
     }
 
     private long flush(DiskFile file, long at) throws IOException {
         int count = buffer.flip().limit();
-        if (count > 0) {
-            file.write(buffer, at);
-        }
+        file.write(buffer, at);
         buffer.clear();
         return at + count;
     }

@@ -18,6 +18,9 @@ final class LogScan {
     private final LogState state;
     private final RunList runs = new RunList();
     private SegmentHeader segment;
+    /** The last bytes of the segment. They are read before its frames, because a running replica may add more. */
+    private Optional<FrameHeader> mark = Optional.empty();
+
     private boolean snapshots;
     private long frames;
     private long lastFrame;
@@ -44,6 +47,7 @@ final class LogScan {
         List<Long> numbers = segmentNumbers();
         for (long number : numbers) {
             begin(number);
+            mark = reader.head(segment, segment.markOffset());
             readFrames();
             if (end == SegmentHeader.BYTES) {
                 throw damaged(end, "the first frame of the segment is damaged");
@@ -200,7 +204,8 @@ final class LogScan {
     private void judgeHeads(ByteBuffer bytes, long start) throws IOException {
         for (int i = 0; i + FrameHeader.BYTES <= bytes.limit(); i += FrameHeader.ALIGNMENT) {
             long at = start + i;
-            Optional<FrameHeader> head = FrameHeader.decode(bytes.position(i), segment, at);
+            Optional<FrameHeader> head =
+                    at == segment.markOffset() ? mark : FrameHeader.decode(bytes.position(i), segment, at);
             if (head.isPresent() && isOfThisLog(head.get(), at)) {
                 judgeHead(head.get(), at);
             }
@@ -224,7 +229,8 @@ final class LogScan {
             throw damaged(
                     at, "the log continues in " + SegmentHeader.name(segment.number() + 1) + ", which is missing");
         }
-        if (at != end || head.sequence() != state.nextSequence) {
+        boolean isInPlace = at == end || at == segment.markOffset();
+        if (!isInPlace || head.sequence() != state.nextSequence) {
             throw damaged(
                     end,
                     "frame " + state.nextSequence + ", after index " + state.last()

@@ -88,7 +88,16 @@ final class LogState {
         if (frame.body().count() > 0) {
             index.add(frame.first(), frame.body().count(), segment.number(), offset);
         }
-        written.forEach((cell, content) -> cells.put(cell, content.clone()));
+        written.forEach(this::keep);
         nextSequence = frame.sequence() + 1;
+    }
+
+    private void keep(Cell cell, byte[] content) {
+        byte[] kept = cells.get(cell);
+        if (kept != null && kept.length == content.length) {
+            System.arraycopy(content, 0, kept, 0, content.length);
+        } else {
+            cells.put(cell, content.clone());
+        }
     }
 }

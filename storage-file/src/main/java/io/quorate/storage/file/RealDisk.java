@@ -21,11 +21,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -52,6 +55,11 @@ public final class RealDisk implements Disk {
 
     private final Path directory;
     private final LongSupplier nanos;
+    /** The buffer of a closed {@link DirectAppender}. Only a garbage collection would free it, so it is reused. */
+    private final AtomicReference<ByteBuffer> unusedBuffer = new AtomicReference<>();
+    /** False if the settings forbid direct writes, or if the system has refused them. */
+    private volatile boolean writesDirectly;
+
     private Path held;
     private FileChannel lock;
 
@@ -61,11 +69,12 @@ public final class RealDisk implements Disk {
      * @param directory the directory
      */
     public RealDisk(Path directory) {
-        this(directory, System::nanoTime);
+        this(directory, System::nanoTime, true);
     }
 
     /** Creates the object with a clock in nanoseconds. */
-    RealDisk(Path directory, LongSupplier nanos) {
+    RealDisk(Path directory, LongSupplier nanos, boolean writesDirectly) {
+        this.writesDirectly = writesDirectly;
         this.directory = directory.toAbsolutePath().normalize();
         this.nanos = nanos;
     }
@@ -245,6 +254,8 @@ public final class RealDisk implements Disk {
         private final FileChannel channel;
         private final Object key;
         private final ChangeWatch watch = new ChangeWatch(nanos);
+        /** Null before the first append, and without direct writes. */
+        private DirectAppender direct;
 
         RealFile(Path path, FileChannel channel) throws IOException {
             this.path = path;
@@ -259,10 +270,44 @@ public final class RealDisk implements Disk {
 
         @Override
         public void write(ByteBuffer bytes, long at) throws IOException {
+            if (direct != null) {
+                direct.changedFrom(at);
+            }
             long position = at;
             while (bytes.hasRemaining()) {
                 position += channel.write(bytes, position);
             }
+        }
+
+        @Override
+        public void append(ByteBuffer bytes, long at) throws IOException {
+            if (direct == null && writesDirectly) {
+                openDirectly();
+            }
+            if (direct != null && direct.append(bytes, at)) {
+                checkName();
+            } else {
+                DiskFile.super.append(bytes, at);
+            }
+        }
+
+        @Override
+        public boolean appendsDirectly() {
+            return direct != null;
+        }
+
+        private void openDirectly() throws IOException {
+            try {
+                direct = DirectAppender.open(
+                        path, Objects.requireNonNullElseGet(unusedBuffer.getAndSet(null), DirectAppender::newBuffer));
+            } catch (IOException e) {
+                writesDirectly = false;
+                LOG.info(
+                        "{}: direct writes are not possible ({}). The log uses write and fdatasync, which is as safe",
+                        directory,
+                        e.getMessage());
+            }
+            checkKey(); // The second channel must belong to the same file.
         }
 
         @Override
@@ -273,8 +318,17 @@ public final class RealDisk implements Disk {
         @Override
         public void force() throws IOException {
             channel.force(false);
-            boolean due = watch.isDue(Files.getAttribute(directory, "unix:ctime"));
-            if (due && !keyOf(path).equals(key)) {
+            checkName();
+        }
+
+        private void checkName() throws IOException {
+            if (watch.isDue((FileTime) Files.getAttribute(directory, "unix:ctime"))) {
+                checkKey();
+            }
+        }
+
+        private void checkKey() throws IOException {
+            if (!keyOf(path).equals(key)) {
                 throw new IOException(path + " was replaced by another file while it was in use");
             }
         }
@@ -286,7 +340,13 @@ public final class RealDisk implements Disk {
 
         @Override
         public void close() throws IOException {
-            channel.close();
+            try (channel;
+                    DirectAppender closing = direct) {
+                direct = null;
+                if (closing != null) {
+                    unusedBuffer.set(closing.buffer());
+                }
+            }
         }
     }
 }

@@ -95,4 +95,9 @@ record SegmentHeader(long number, long salt, long previousSalt, long firstSequen
         }
         return header;
     }
+
+    /** Returns the offset of the {@linkplain FrameHeader.Kind#MARK mark} after a direct write. */
+    long markOffset() {
+        return size - FrameHeader.BYTES;
+    }
 }

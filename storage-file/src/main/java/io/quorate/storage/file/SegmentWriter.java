@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 final class SegmentWriter implements AutoCloseable {
     /** The size of the first segment. Each segment doubles the size until the configured size is reached. */
     private static final long FIRST_SIZE = 1 << 20;
-    /** The space after each frame for a mark or a seal. */
+    /** The space after the last frame for a mark or a seal. */
     private static final int NOTE = FrameHeader.BYTES;
 
     private final Disk disk;
@@ -52,7 +52,7 @@ final class SegmentWriter implements AutoCloseable {
         file.force();
         disk.sync();
         reader.forget();
-        mark(sequence);
+        frames.note(FrameHeader.Kind.MARK, file, segment, end, sequence);
         file.force();
     }
 
@@ -63,8 +63,7 @@ final class SegmentWriter implements AutoCloseable {
 
     /** Writes a frame and makes it durable. The frame begins at the previous {@link #end}. Returns its header. */
     FrameHeader append(long sequence, LogWrite write) throws IOException {
-        FrameHeader head = frames.write(file, segment, end, sequence, write);
-        file.force();
+        FrameHeader head = frames.append(file, segment, end, sequence, write);
         end += head.size();
         mark(sequence + 1);
         prepareNext();
@@ -128,9 +127,13 @@ final class SegmentWriter implements AutoCloseable {
         }
     }
 
-    /** Writes a mark without a sync. It states that the earlier frames are durable. */
+    /**
+     * Writes a mark without a sync. It states that the earlier frames are durable. In the block of the next frame, it adds
+     * nothing to a usual sync, but would double the time of a direct write.
+     */
     private void mark(long sequence) throws IOException {
-        frames.note(FrameHeader.Kind.MARK, file, segment, end, sequence);
+        long at = file.appendsDirectly() ? segment.markOffset() : end;
+        frames.note(FrameHeader.Kind.MARK, file, segment, at, sequence);
     }
 
     private long sizeOf(long number) {

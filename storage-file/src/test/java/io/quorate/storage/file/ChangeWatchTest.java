@@ -2,28 +2,32 @@ package io.quorate.storage.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ChangeWatchTest {
-    private static final long SECOND = 1_000_000_000;
 
     private long nanos = 7;
 
-    @Test
-    void aChangeIsDueUntilALaterOneMustHaveAnotherTime() {
+    @ParameterizedTest
+    @CsvSource({"000, 1000000000", "004, 20000000"})
+    void aChangeIsDueUntilALaterOneMustHaveAnotherTime(String fraction, long step) {
         ChangeWatch watch = new ChangeWatch(() -> nanos);
-        for (String change : new String[] {"12:00:01", "12:00:09", "11:59:59"}) {
+        for (String time : new String[] {"12:00:01", "12:00:09", "11:59:59"}) {
+            FileTime change = FileTime.from(Instant.parse("2026-01-01T" + time + "." + fraction + "Z"));
             assertThat(watch.isDue(change)).isTrue();
-            nanos += SECOND;
+            nanos += step;
             assertThat(watch.isDue(change))
                     .as("a second change has the same time")
                     .isTrue();
-            nanos += 2 * SECOND;
+            nanos += 2 * step;
             assertThat(watch.isDue(change))
-                    .as("the last check may be a second old")
+                    .as("the last check may be a step old")
                     .isTrue();
             assertThat(watch.isDue(change)).isFalse();
-            nanos += 3600 * SECOND;
+            nanos += 3600 * step;
             assertThat(watch.isDue(change)).isFalse();
         }
     }

@@ -18,9 +18,14 @@ import java.util.Random;
 final class CrashChecks {
     private CrashChecks() {}
 
+    /** Returns an empty disk. Even seeds use direct writes. */
+    private static SimulatedDisk disk(int seed) {
+        return new SimulatedDisk().appending(seed % 2 == 0);
+    }
+
     /** Checks that a crash loses no acknowledged data and adds none. */
     static int afterACrash(int seed) throws Exception {
-        SimRun run = new SimRun(new SimulatedDisk());
+        SimRun run = new SimRun(disk(seed));
         run.write(new Random(seed), 40);
         return CrashImages.forEach(Map.of(), run.disk.journal(), seed, (done, image) -> {
             assertThat(run.legalAfter(done))
@@ -34,7 +39,7 @@ final class CrashChecks {
 
     /** Checks that a second crash during recovery changes nothing and that the reported data remains. */
     static int afterACrashDuringRecovery(int seed) throws Exception {
-        SimRun run = new SimRun(new SimulatedDisk());
+        SimRun run = new SimRun(disk(seed));
         run.write(new Random(seed), 4);
         int[] images = {0};
         CrashImages.forEach(Map.of(), run.disk.journal(), seed, (done, image) -> {
@@ -56,7 +61,7 @@ final class CrashChecks {
      * reported this data, the data must be durable.
      */
     static int afterAKilledProcess(int seed) throws Exception {
-        SimRun counted = new SimRun(new SimulatedDisk());
+        SimRun counted = new SimRun(disk(seed));
         counted.write(new Random(seed), 20);
         long forces = counted.disk.journal().stream()
                 .filter(Op.Force.class::isInstance)
@@ -80,7 +85,7 @@ final class CrashChecks {
      * Lets an operation fail. After a failed sync, the system treats the data as written, and the next crash loses it.
      */
     static int afterAFault(int seed) throws Exception {
-        SimRun counted = new SimRun(new SimulatedDisk());
+        SimRun counted = new SimRun(disk(seed));
         counted.write(new Random(seed), 20);
         int images = 0;
         for (int at = 0; at < counted.disk.journal().size(); at++) {
@@ -90,7 +95,7 @@ final class CrashChecks {
     }
 
     private static int recoveredThenCrashed(int seed, SimulatedDisk.Fault fault) throws Exception {
-        SimulatedDisk disk = new SimulatedDisk();
+        SimulatedDisk disk = disk(seed);
         SimRun run = new SimRun(disk);
         disk.failWith(fault);
         writeUntilItEnds(run, new Random(seed));

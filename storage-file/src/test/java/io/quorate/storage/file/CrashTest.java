@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
  */
 final class CrashTest {
     private static final int SEEDS = Integer.getInteger("quorate.crash.seeds", 1);
-    private static final int FIRST = Integer.getInteger("quorate.crash.first", 1);
+    private static final int FIRST = Integer.getInteger("quorate.crash.first", 2); // StorageMutantTest runs seed 1.
 
     /** A check of one seed. */
     @FunctionalInterface

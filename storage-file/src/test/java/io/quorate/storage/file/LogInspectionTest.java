@@ -159,4 +159,25 @@ final class LogInspectionTest {
         });
         writing.writeLog(random, 60);
     }
+
+    /** The mark at the end of the segment then names frames that the inspection has not seen. */
+    @Test
+    void directWritesDuringTheSearchAfterTheLastFrameAreNoDamage() throws IOException {
+        SimRun running = new SimRun(new SimulatedDisk().appending(true), 1 << 20);
+        running.write(LogWriteOf.entries(running.state(), "first"));
+        running.disk.failWith(new SimulatedDisk.Fault() {
+            private int reads;
+
+            @Override
+            public void before(SimulatedDisk.Op op) {}
+
+            @Override
+            public void beforeRead() throws IOException {
+                if (++reads % 10 == 0) {
+                    running.write(LogWriteOf.entries(running.state(), "meanwhile"));
+                }
+            }
+        });
+        assertThat(LogInspection.of(running.disk).problem()).isEmpty();
+    }
 }

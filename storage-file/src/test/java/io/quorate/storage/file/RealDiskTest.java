@@ -1,5 +1,6 @@
 package io.quorate.storage.file;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,16 +9,21 @@ import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.disk.DiskFile;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that need a real file system and a real process. */
 final class RealDiskTest {
@@ -36,7 +42,7 @@ final class RealDiskTest {
     }
 
     private FileLogStorage storage() {
-        return new FileLogStorage(new FileSettings(directory, FileSettings.MIN_SEGMENT, 1 << 20));
+        return new FileLogStorage(new FileSettings(directory, FileSettings.MIN_SEGMENT, 1 << 20, true));
     }
 
     /** Locks a directory until the process is killed. */
@@ -121,7 +127,7 @@ final class RealDiskTest {
     @Test
     void aFileThatIsDeletedLongAfterAllOtherChangesIsNoticed() throws IOException {
         AtomicLong nanos = new AtomicLong();
-        try (RealDisk disk = new RealDisk(directory, () -> nanos.addAndGet(3_600_000_000_000L))) {
+        try (RealDisk disk = new RealDisk(directory, () -> nanos.addAndGet(3_600_000_000_000L), true)) {
             disk.acquire();
             DiskFile file = disk.create("a");
             file.force();
@@ -131,6 +137,52 @@ final class RealDiskTest {
                 Files.delete(Files.createFile(directory.resolve("other")));
             }
             assertThatThrownBy(file::force).isInstanceOf(NoSuchFileException.class);
+        }
+    }
+
+    /** A direct write repeats the earlier bytes of its block, also those that were written in the usual way. */
+    @Test
+    void appendsOfAllSizesKeepTheEarlierBytesAndTheSizeOfTheFile() throws IOException {
+        Random random = new Random(1);
+        byte[] expected = new byte[(2 << 20) + 8];
+        try (DiskFile file = new RealDisk(root).create("a")) {
+            file.write(ByteBuffer.wrap(expected), 0);
+            random.nextBytes(expected);
+            for (int at = 0; at < expected.length; ) {
+                int count = Math.min(expected.length - at, sizeOfAppend(random, at));
+                file.append(ByteBuffer.wrap(expected, at, count), at);
+                at += count;
+                if (random.nextInt(5) == 0) {
+                    expected[at - 1]++;
+                    file.write(ByteBuffer.wrap(expected, at - 1, 1), at - 1);
+                }
+            }
+        }
+        assertThat(Arrays.mismatch(Files.readAllBytes(root.resolve("a")), expected))
+                .isEqualTo(-1);
+    }
+
+    private static int sizeOfAppend(Random random, int at) {
+        if (at < 1 << 20 && random.nextInt(20) == 0) {
+            return DirectAppender.MOST_BYTES + random.nextInt(2);
+        }
+        return random.nextInt(5) == 0
+                ? DiskFile.BLOCK - at % DiskFile.BLOCK
+                : 1 + random.nextInt(1 << random.nextInt(16));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void damageToTheNewestFrameIsNotTakenForAnUnfinishedWrite(boolean direct) throws IOException {
+        try (FileLogStorage storage = new FileLogStorage(new FileSettings(directory, 1 << 20, 0, direct))) {
+            storage.recover();
+            storage.write(VOTE);
+            storage.write(LogWriteOf.entries(1, "acknowledged"));
+        }
+        Files.writeString(
+                segment, Files.readString(segment, ISO_8859_1).replace("acknowledged", "Acknowledged"), ISO_8859_1);
+        try (FileLogStorage storage = storage()) {
+            assertThatThrownBy(storage::recover).hasMessageContaining("frame 2, after index 0, is damaged");
         }
     }
 

@@ -32,17 +32,19 @@ final class StorageMutantTest {
     private static Stream<Mutant> ofTheLog() {
         String writer = "SegmentWriter.java";
         String scan = "LogScan.java";
+        String mark = "frames.note(FrameHeader.Kind.MARK, file, segment, end, sequence);";
         return Stream.of(
                 Mutant.of(
                         "acknowledges before the sync",
-                        writer,
-                        "file.force();\n        end += head.size();",
-                        "end += head.size();"),
+                        "FrameWriter.java",
+                        "file.append(buffer.flip(), at);",
+                        "file.write(buffer.flip(), at);"),
                 Mutant.of(
                         "marks before the sync",
                         writer,
-                        "file.force();\n        end += head.size();\n        mark(sequence + 1);",
-                        "end += head.size();\n        mark(sequence + 1);\n        file.force();"),
+                        "FrameHeader head = frames.append(",
+                        "frames.note(FrameHeader.Kind.MARK, file, segment, end + FrameWriter.size(write), sequence + 1);"
+                                + "FrameHeader head = frames.append("),
                 Mutant.of("names a segment before it is durable", writer, "fresh.force();", ""),
                 Mutant.of("forgets to sync the directory", writer, "disk.sync();\n        seal", "seal"),
                 Mutant.of(
@@ -54,8 +56,9 @@ final class StorageMutantTest {
                 Mutant.of(
                         "recovers without a sync",
                         writer,
-                        "file.force();\n        disk.sync();\n        reader.forget();\n        mark(sequence);\n        file.force();",
-                        "disk.sync();\n        reader.forget();\n        mark(sequence);"),
+                        "file.force();\n        disk.sync();\n        reader.forget();\n        " + mark
+                                + "\n        file.force();",
+                        "disk.sync();\n        reader.forget();" + mark),
                 Mutant.of(
                         "recovers without a sync of names",
                         writer,
@@ -63,7 +66,7 @@ final class StorageMutantTest {
                         "file.force();"),
                 Mutant.of("reads what was there before", "FileLogStorage.java", "reader.forget();", ""),
                 Mutant.of("believes a frame without its checksum", "SegmentReader.java", "== body.checksum()", "!= 0"),
-                Mutant.of("takes a torn tail for damage", scan, "if (at != end ||", "if (true ||"),
+                Mutant.of("takes a torn tail for damage", scan, "if (!isInPlace ||", "if (true ||"),
                 Mutant.of("takes entries back", "LogState.java", "Math.min(last(), truncateFrom - 1)", "last()"),
                 Mutant.of(
                         "truncates one too many",

@@ -10,12 +10,15 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Tests the system calls of a {@link RealDisk}. The simulated disk loses data that was not synced; this test shows that
@@ -42,7 +45,7 @@ final class SystemCallsTest {
 
         public static void main(String[] arguments) throws IOException {
             AtomicLong nanos = new AtomicLong();
-            try (RealDisk disk = new RealDisk(Path.of(arguments[0]), () -> nanos.addAndGet(3_600_000_000_000L))) {
+            try (RealDisk disk = new RealDisk(Path.of(arguments[0]), () -> nanos.addAndGet(3_600_000_000_000L), true)) {
                 disk.acquire();
                 try (DiskFile file = disk.create("a")) {
                     file.write(ByteBuffer.wrap(content()), 0);
@@ -52,6 +55,20 @@ final class SystemCallsTest {
                 }
                 disk.rename("a", "b");
                 disk.sync();
+            }
+        }
+    }
+
+    /** Appends the content in pieces to a file of zeros, in a separate process. */
+    static final class Appending {
+        private Appending() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (DiskFile file = new RealDisk(Path.of(arguments[0])).create("a")) {
+                file.write(ByteBuffer.allocate(2 * LENGTH), 0);
+                for (int at = 0; at < LENGTH; at += LENGTH / SYNCS) {
+                    file.append(ByteBuffer.wrap(content(), at, LENGTH / SYNCS), at);
+                }
             }
         }
     }
@@ -102,6 +119,24 @@ final class SystemCallsTest {
                 .as("a sync looks at the file only after a change of the directory")
                 .hasSizeBetween(2, 4);
         assertThat(Files.readAllBytes(directory.resolve("b"))).isEqualTo(content());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"none, 1, 0", "cached, 0, 1", "short, 1, 1"})
+    void anAppendIsOneDirectWriteOrElseEndsWithASync(String fault, int direct, int syncs) throws Exception {
+        assumeThat(FaultyLibc.isAvailable()).as("gcc is on the PATH").isTrue();
+        Path home = root.toRealPath();
+        assumeThat(Files.getFileStore(home).type())
+                .as("a file system with direct writes")
+                .isIn("ext4", "xfs", "btrfs");
+        Path file = Files.createDirectory(home.resolve("n1")).resolve("a");
+
+        assertThat(run(Appending.class, home, fault)).isZero();
+
+        List<String> trace = Files.readAllLines(home.resolve("trace"));
+        assertThat(Collections.frequency(trace, "O_DSYNC " + file)).isEqualTo(direct * SYNCS);
+        assertThat(Collections.frequency(trace, "fdatasync " + file)).isEqualTo(syncs * SYNCS);
+        assertThat(Files.readAllBytes(file)).isEqualTo(Arrays.copyOf(content(), 2 * LENGTH));
     }
 
     /** The replica then removes its unused files and frees space. */

@@ -69,7 +69,7 @@ public final class FaultyLibc {
      * @param files the path with which the names of all its files begin
      * @param trigger a file that holds the name of the fault: {@code sync}, {@code space} or {@code short}. While it
      *     is missing, nothing fails
-     * @param trace a file that gets a line for each call of fsync, fdatasync and statx: the name of the call and the path
+     * @param trace a file that gets a line for each sync and each statx: the name of the call and the path
      * @return variables to add to the environment of the process
      */
     public Map<String, String> environment(String files, Path trigger, Path trace) {

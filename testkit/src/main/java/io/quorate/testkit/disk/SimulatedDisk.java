@@ -101,11 +101,14 @@ public final class SimulatedDisk implements Disk {
         default void beforeRead() throws IOException {}
     }
 
+    private static final int SECTOR = 512;
+
     private final Map<String, SimFile> files = new TreeMap<>();
     private final List<Op> journal = new ArrayList<>();
     private Fault fault = op -> {};
     private int numbers;
     private boolean held;
+    private boolean direct;
     private long bytesRead;
 
     /**
@@ -168,6 +171,17 @@ public final class SimulatedDisk implements Disk {
      */
     public void failWith(Fault next) {
         fault = next;
+    }
+
+    /**
+     * Lets {@link DiskFile#append} imitate direct writes: zeros follow the bytes, up to the end of their sector.
+     *
+     * @param directly false for a write and a sync, which is the default
+     * @return this disk
+     */
+    public SimulatedDisk appending(boolean directly) {
+        direct = directly;
+        return this;
     }
 
     /**
@@ -305,6 +319,19 @@ public final class SimulatedDisk implements Disk {
             }
             size = Math.max(size, end);
             System.arraycopy(copy, 0, bytes, (int) at, copy.length);
+        }
+
+        @Override
+        public void append(ByteBuffer from, long at) throws IOException {
+            long end = at + from.remaining();
+            int zeros = direct && end + SECTOR <= size ? Math.floorMod(-end, SECTOR) : 0;
+            DiskFile.super.append(
+                    ByteBuffer.allocate(from.remaining() + zeros).put(from).clear(), at);
+        }
+
+        @Override
+        public boolean appendsDirectly() {
+            return direct;
         }
 
         @Override

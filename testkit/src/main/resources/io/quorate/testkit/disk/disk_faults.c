@@ -2,16 +2,19 @@
  * A disk that fails on demand, for a process started with LD_PRELOAD. While the file $DISK_FAULT_TRIGGER holds one of the
  * words below, the files under $DISK_FAULT_DIRECTORY fail:
  *
- *   sync   fsync and fdatasync fail with EIO
+ *   sync   fsync, fdatasync and writes with O_DSYNC fail with EIO
  *   space  writes fail with ENOSPC
- *   short  writes take half of what they are given
+ *   short  writes take half of what they are given; with O_DIRECT, in whole blocks
+ *   cached files cannot be opened with O_DIRECT
  *
- * If $DISK_FAULT_TRACE names a file, it gets a line for each fsync, fdatasync and statx under that directory.
+ * If $DISK_FAULT_TRACE names a file, it gets a line for each fsync, fdatasync, write with O_DSYNC and statx
+ * under that directory.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -20,6 +23,7 @@
 #include <unistd.h>
 
 #define MAX_PATH 4096
+#define BLOCK 4096
 
 static int is_ours(const char *path) {
     const char *directory = getenv("DISK_FAULT_DIRECTORY");
@@ -85,7 +89,33 @@ static ssize_t write_or_fail(const char *name, int fd, const void *bytes, size_t
         errno = ENOSPC;
         return -1;
     }
-    return real(fd, bytes, count > 1 && fails("short", fd) ? count / 2 : count, at);
+    int flags = fcntl(fd, F_GETFL);
+    if (count > 1 && fails("short", fd)) {
+        count = flags & O_DIRECT ? count / 2 / BLOCK * BLOCK : count / 2;
+    }
+    ssize_t written = real(fd, bytes, count, at);
+    if (written >= 0 && flags & O_DSYNC) {
+        char path[MAX_PATH];
+        if (fails("sync", fd)) {
+            errno = EIO;
+            return -1;
+        }
+        trace("O_DSYNC", path_of(fd, path));
+    }
+    return written;
+}
+
+int open64(const char *path, int flags, ...) {
+    va_list rest;
+    va_start(rest, flags);
+    int fd = openat(AT_FDCWD, path, flags | O_LARGEFILE, va_arg(rest, int));
+    va_end(rest);
+    if (fd >= 0 && flags & O_DIRECT && fails("cached", fd)) {
+        close(fd);
+        errno = EINVAL;
+        return -1;
+    }
+    return fd;
 }
 
 ssize_t pwrite64(int fd, const void *bytes, size_t count, off64_t at) {

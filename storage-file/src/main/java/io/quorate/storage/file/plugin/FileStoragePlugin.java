@@ -16,6 +16,7 @@ public final class FileStoragePlugin extends Plugin {
         return new FileSettings(
                 settings.directory("directory"),
                 settings.bytes("segment-bytes", FileSettings.MIN_SEGMENT, FileSettings.MAX_SEGMENT),
-                settings.bytes("spare-bytes", 0, FileSettings.MAX_SPARES));
+                settings.bytes("spare-bytes", 0, FileSettings.MAX_SPARES),
+                settings.config().getBoolean("direct-writes"));
     }
 }

@@ -65,9 +65,9 @@ class DeepSimulationTest {
         return Stream.of(
                 Mutant.of(
                         "acknowledges before the sync",
-                        writer,
-                        "file.force();\n        end += head.size();",
-                        "end += head.size();"),
+                        "FrameWriter.java",
+                        "file.append(buffer.flip(), at);",
+                        "file.write(buffer.flip(), at);"),
                 Mutant.of("forgets to sync the directory", writer, "disk.sync();\n        seal", "seal"),
                 Mutant.of("trusts the cache", writer, "file.write(reader.view(segment.number(), at, count), at);", ""),
                 Mutant.of("believes a frame without its checksum", "SegmentReader.java", "== body.checksum()", "!= 0"),
