@@ -292,7 +292,7 @@ final class ElectionMutantsTest {
                 ballotBug("leads any ballot of its own", "return leader.equals(own)", "return leader.isOf(self)"),
                 bug("is unhappy with a new leader", "happy |= ballots.elect();", "ballots.elect();"),
                 outboxBug("sends everything again", "waiting.clear();", ""),
-                outboxBug("loses its messages", "List.copyOf(waiting)", "waiting"));
+                outboxBug("loses its messages", "ShortLists.copy(waiting)", "waiting"));
     }
 
     private static Stream<Mutant> takingOver() {

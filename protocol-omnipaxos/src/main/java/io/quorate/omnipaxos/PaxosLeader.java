@@ -295,9 +295,7 @@ final class PaxosLeader {
     }
 
     Admission propose(EntryRange batch) {
-        Invariant.check(
-                batch.runs().stream().allMatch(run -> run.kind() == EntryKind.COMMAND),
-                () -> "only commands can be proposed, not " + batch);
+        Invariant.check(batch.hasOnlyCommands(), () -> "only commands can be proposed, not " + batch);
         Optional<Admission> closed = closed();
         if (closed.isPresent()) {
             return closed.get();

@@ -98,7 +98,12 @@ public sealed interface PaxosMessage extends Message {
      * @param ballot the leader's ballot
      * @param decided the decided index that ballots have announced to the leader
      */
-    record Decide(Ballot ballot, long decided) implements PaxosMessage {}
+    record Decide(Ballot ballot, long decided) implements PaxosMessage {
+        @Override
+        public boolean canWait() {
+            return true;
+        }
+    }
 
     /**
      * From a follower to the leader: confirms that its log is synchronized in this ballot. All of this, including

@@ -35,7 +35,7 @@ record PaxosState(Ballot promise, Ballot accepted, long learned) {
     }
 
     private static int size(Ballot ballot) {
-        return BALLOT_HEAD + ballot.owner().map(owner -> owner.text().length()).orElse(0);
+        return BALLOT_HEAD + ballot.ownerText().length();
     }
 
     private static void put(byte[] bytes, int at, long value, int width) {
@@ -45,7 +45,7 @@ record PaxosState(Ballot promise, Ballot accepted, long learned) {
     }
 
     private static void put(byte[] bytes, int at, Ballot ballot) {
-        String owner = ballot.owner().map(NodeId::text).orElse("");
+        String owner = ballot.ownerText();
         put(bytes, at, ballot.number(), Long.BYTES);
         put(bytes, at + Long.BYTES, ballot.priority(), Integer.BYTES);
         bytes[at + BALLOT_HEAD - 1] = (byte) owner.length();

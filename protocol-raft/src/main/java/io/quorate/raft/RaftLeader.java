@@ -122,7 +122,7 @@ final class RaftLeader extends RaftRole {
         if (transfer.isPresent()) {
             return Admission.BUSY;
         }
-        if (!batch.runs().stream().allMatch(run -> run.kind() == EntryKind.COMMAND)) {
+        if (!batch.hasOnlyCommands()) {
             return Admission.UNSUPPORTED;
         }
         boolean full = undecided.bytes() + batch.bytes() > server.settings.maxUndecidedBytes();
@@ -387,7 +387,9 @@ final class RaftLeader extends RaftRole {
     }
 
     private void confirmReads() {
-        reads.confirmed(server.quorum().agreed(this::answeredRound), server.out);
+        if (reads.isAsking()) {
+            reads.confirmed(server.quorum().agreed(this::answeredRound), server.out);
+        }
     }
 
     private boolean mayAnswerReads() {

@@ -230,6 +230,11 @@ sealed interface RaftMessage extends Message {
      */
     record Decide(long term, Position decided) implements RaftMessage {
         @Override
+        public boolean canWait() {
+            return true;
+        }
+
+        @Override
         public boolean fromLeader() {
             return true;
         }

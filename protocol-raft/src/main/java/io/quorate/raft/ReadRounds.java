@@ -39,6 +39,11 @@ final class ReadRounds {
         return !waiting.isEmpty() && asked.isEmpty();
     }
 
+    /** True if reads wait for the answers to a round. */
+    boolean isAsking() {
+        return !asked.isEmpty();
+    }
+
     /** Returns the number of the newest round. */
     long number() {
         return number;

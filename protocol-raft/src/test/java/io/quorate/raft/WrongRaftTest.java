@@ -244,7 +244,7 @@ class WrongRaftTest {
             of("Steps.java", "                && byMajority(wish)\n", "", StepsTest.class, "notWithinAnEpoch"),
             of("Steps.java", "if (wish.retain()) {", "if (false) {", StepsTest.class, "retained"),
             of("Steps.java", "if (wish.retain()) {", "if (true) {", StepsTest.class, "dropped"),
-            of("RaftLeader.java", "run.kind() == EntryKind.COMMAND", "true", FlowTest.class, "onlyCommandsAreProposed"),
+            of("RaftLeader.java", "batch.hasOnlyCommands()", "true", FlowTest.class, "onlyCommandsAreProposed"),
             transfers("RaftLeader.java", "        transfer = transfer.filter(this::goesOn);\n", "", "failedTransfer"),
             transfers("RaftLeader.java", "if (transfer.isPresent()) {", "if (false) {", "failedTransfer"),
             transfers(

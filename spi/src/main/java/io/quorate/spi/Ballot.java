@@ -44,7 +44,12 @@ public record Ballot(long number, int priority, Optional<NodeId> owner) implemen
         return order == 0 ? ownerText().compareTo(other.ownerText()) : order;
     }
 
-    private String ownerText() {
+    /**
+     * Returns the name of the owner.
+     *
+     * @return an empty text if there is none
+     */
+    public String ownerText() {
         return owner.isPresent() ? owner.get().text() : "";
     }
 

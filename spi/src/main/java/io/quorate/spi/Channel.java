@@ -1,5 +1,7 @@
 package io.quorate.spi;
 
+import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 
 /** The component that reads a frame. */
@@ -10,6 +12,9 @@ public enum Channel {
     ELECTION(1),
     /** The runtime: cluster formation, forwarded commands, reads. */
     RUNTIME(2);
+
+    private static final List<Optional<Channel>> BY_CODE =
+            Arrays.stream(values()).map(Optional::of).toList();
 
     private final int code;
 
@@ -33,11 +38,6 @@ public enum Channel {
      * @return the channel; empty if the number is unknown
      */
     public static Optional<Channel> of(int code) {
-        return switch (code) {
-            case 0 -> Optional.of(PROTOCOL);
-            case 1 -> Optional.of(ELECTION);
-            case 2 -> Optional.of(RUNTIME);
-            default -> Optional.empty();
-        };
+        return code < 0 || code >= BY_CODE.size() ? Optional.empty() : BY_CODE.get(code);
     }
 }

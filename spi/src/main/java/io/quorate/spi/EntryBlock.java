@@ -58,27 +58,40 @@ public final class EntryBlock {
      * @throws MalformedException if the bytes are not complete, valid entries
      */
     public static EntryBlock parse(ByteBuffer bytes) {
-        if (!bytes.hasRemaining()) {
+        return parseNext(bytes.slice(), bytes.remaining());
+    }
+
+    /**
+     * Reads a block from a part of a buffer, like {@link #parse}.
+     *
+     * @param bytes the buffer; its position moves to the end of the block. Its content and limit must not change
+     * @param length the size of the block
+     * @return the block
+     * @throws MalformedException if the bytes are not complete entries
+     */
+    public static EntryBlock parseNext(ByteBuffer bytes, int length) {
+        if (length == 0) {
             return EMPTY;
         }
-        ByteBuffer view = bytes.slice();
+        int begin = bytes.position();
+        int end = begin + length;
         int count = 0;
-        for (int at = 0; at < view.limit(); at = checkedEnd(view, at)) {
+        for (int at = begin; at < end; at = checkedEnd(bytes, at, end - at)) {
             count++;
         }
         int[] offsets = new int[count + 1];
+        offsets[0] = begin;
         for (int i = 0; i < count; i++) {
-            offsets[i + 1] = end(view, offsets[i]);
+            offsets[i + 1] = end(bytes, offsets[i]);
         }
-        return new EntryBlock(view, offsets, 0, count);
+        return new EntryBlock(bytes.position(end), offsets, 0, count);
     }
 
     private static int end(ByteBuffer view, int position) {
         return position + 4 + view.getInt(position);
     }
 
-    private static int checkedEnd(ByteBuffer view, int position) {
-        int room = view.limit() - position;
+    private static int checkedEnd(ByteBuffer view, int position, int room) {
         if (room < HEADER) {
             throw new MalformedException("entry cut off after " + room + " bytes");
         }
@@ -189,8 +202,11 @@ public final class EntryBlock {
      * @return its kind
      */
     public EntryKind kind(int position) {
-        return EntryKind.of(bytes.get(offset(position) + KIND) & ~OF_SESSION & 0xFF)
-                .orElseThrow();
+        return EntryKind.of(code(position)).orElseThrow();
+    }
+
+    private int code(int position) {
+        return bytes.get(offset(position) + KIND) & ~OF_SESSION & 0xFF;
     }
 
     /**
@@ -259,14 +275,15 @@ public final class EntryBlock {
         return bytes.getLong(offset(position) + SEQUENCE);
     }
 
-    /**
-     * Tells if the next entry has the same kind and round.
-     *
-     * @param position the position of the entry; not the last one
-     * @return true if both are the same
-     */
-    boolean continues(int position) {
-        return kind(position) == kind(position + 1) && round(position) == round(position + 1);
+    /** Returns the position after the consecutive entries that have the kind and the round of the given one. */
+    int endOfRun(int position) {
+        int code = code(position);
+        long round = round(position);
+        int end = position + 1;
+        while (end < count && code(end) == code && round(end) == round) {
+            end++;
+        }
+        return end;
     }
 
     /**

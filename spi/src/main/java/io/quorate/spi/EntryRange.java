@@ -3,7 +3,9 @@ package io.quorate.spi;
 import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.spi.support.Invariant;
+import io.quorate.spi.support.ShortLists;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -45,8 +47,8 @@ public final class EntryRange {
 
     private static int sum(List<Run> runs) {
         int sum = 0;
-        for (Run run : runs) {
-            sum = Math.addExact(sum, run.count());
+        for (int i = 0; i < runs.size(); i++) {
+            sum = Math.addExact(sum, runs.get(i).count());
         }
         return sum;
     }
@@ -74,15 +76,21 @@ public final class EntryRange {
     }
 
     private static List<Run> runs(EntryBlock block) {
-        List<Run> runs = new ArrayList<>(1);
-        int begin = 0;
-        for (int i = 0; i < block.count(); i++) {
-            if (i + 1 == block.count() || !block.continues(i)) {
-                runs.add(new Run(block.round(i), block.kind(i), i + 1 - begin));
-                begin = i + 1;
-            }
+        Run first = run(block, 0);
+        if (first.count() == block.count()) {
+            return List.of(first);
+        }
+        List<Run> runs = new ArrayList<>();
+        for (int begin = 0;
+                begin < block.count();
+                begin += runs.get(runs.size() - 1).count()) {
+            runs.add(run(block, begin));
         }
         return List.copyOf(runs);
+    }
+
+    private static Run run(EntryBlock block, int begin) {
+        return new Run(block.round(begin), block.kind(begin), block.endOfRun(begin) - begin);
     }
 
     /**
@@ -111,7 +119,7 @@ public final class EntryRange {
 
     private static List<Run> merged(List<Run> runs) {
         if (runs.size() == 1) {
-            return List.of(runs.get(0));
+            return ShortLists.copy(runs);
         }
         List<Run> merged = new ArrayList<>();
         for (Run run : runs) {
@@ -238,7 +246,11 @@ public final class EntryRange {
      *
      * @return the indexes of the entries of kind CONFIGURATION and STOP_SIGN, in order
      */
+    @SuppressWarnings("MixedMutabilityReturnType") // A loop over this empty list needs no iterator.
     public List<Long> configured() {
+        if (hasOnlyCommands()) {
+            return Collections.emptyList();
+        }
         List<Long> found = new ArrayList<>();
         long index = first;
         for (Run run : runs) {
@@ -250,9 +262,43 @@ public final class EntryRange {
         return found;
     }
 
+    /**
+     * Tells if all entries are commands.
+     *
+     * @return true also for an empty range
+     */
+    public boolean hasOnlyCommands() {
+        for (int i = 0; i < runs.size(); i++) {
+            if (runs.get(i).kind() != EntryKind.COMMAND) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /**
+     * Tells if a block has exactly the kinds and rounds of this range.
+     *
+     * @param found the bytes of entries
+     * @return false if they belong to other entries
+     */
+    public boolean describes(EntryBlock found) {
+        boolean same = found.count() == count;
+        int begin = 0;
+        for (int i = 0; same && i < runs.size(); i++) {
+            Run run = runs.get(i);
+            same = found.round(begin) == run.round()
+                    && found.kind(begin) == run.kind()
+                    && found.endOfRun(begin) == begin + run.count();
+            begin += run.count();
+        }
+        return same;
+    }
+
     private Run runAt(long index) {
         long left = index - first;
-        for (Run run : runs) {
+        for (int i = 0; i < runs.size(); i++) {
+            Run run = runs.get(i);
             if (left >= 0 && left < run.count()) {
                 return run;
             }
@@ -327,7 +373,7 @@ public final class EntryRange {
      * @return a range that carries them
      */
     public EntryRange with(EntryBlock found) {
-        return new EntryRange(first, runs, Optional.of(found));
+        return block.isPresent() && block.get() == found ? this : new EntryRange(first, runs, Optional.of(found));
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.quorate.spi;
 
+import io.quorate.spi.support.ShortLists;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
@@ -38,9 +37,8 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
 
     /** Copies the collections. */
     public LogWrite {
-        blocks = List.copyOf(blocks);
-        // Several cells keep their order, so that equal writes give equal bytes.
-        cells = cells.isEmpty() ? Map.of() : Collections.unmodifiableMap(new EnumMap<>(cells));
+        blocks = ShortLists.copy(blocks);
+        cells = CellMap.copyOf(cells);
     }
 
     /**
@@ -61,8 +59,8 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
      */
     public int count() {
         int count = 0;
-        for (EntryBlock block : blocks) {
-            count += block.count();
+        for (int i = 0; i < blocks.size(); i++) {
+            count += blocks.get(i).count();
         }
         return count;
     }
@@ -74,8 +72,8 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
      */
     public long bytes() {
         long bytes = 0;
-        for (EntryBlock block : blocks) {
-            bytes += block.size();
+        for (int i = 0; i < blocks.size(); i++) {
+            bytes += blocks.get(i).size();
         }
         return bytes;
     }
@@ -88,10 +86,7 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
      * @return one write with both
      */
     public LogWrite and(Cell cell, byte[] content) {
-        Map<Cell, byte[]> all = new EnumMap<>(Cell.class);
-        cells.forEach(all::put);
-        all.put(cell, content);
-        return new LogWrite(truncateFrom, base, first, blocks, all);
+        return new LogWrite(truncateFrom, base, first, blocks, new CellMap(cells, Map.of(cell, content)));
     }
 
     /**
@@ -106,16 +101,8 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
         List<EntryBlock> merged = keptBetween(begin.index(), cut);
         long start = merged.isEmpty() ? next.first : Math.max(first, begin.index() + 1);
         merged.addAll(next.blocks);
-        return new LogWrite(truncation(next), begin, merged.isEmpty() ? 0 : start, merged, with(next.cells));
-    }
-
-    private Map<Cell, byte[]> with(Map<Cell, byte[]> newer) {
-        if (cells.isEmpty() || newer.isEmpty()) {
-            return cells.isEmpty() ? newer : cells;
-        }
-        Map<Cell, byte[]> all = new EnumMap<>(cells);
-        all.putAll(newer);
-        return all;
+        return new LogWrite(
+                truncation(next), begin, merged.isEmpty() ? 0 : start, merged, new CellMap(cells, next.cells));
     }
 
     /**

@@ -35,4 +35,14 @@ public interface Message {
     default boolean counts() {
         return true;
     }
+
+    /**
+     * Tells if only the receiver's clients wait for this message, as for an announcement of decided entries. If no client
+     * waits there, the runtime may delay it until the next message to that receiver, or until the next tick.
+     *
+     * @return false if the protocol needs the message to make progress
+     */
+    default boolean canWait() {
+        return false;
+    }
 }

@@ -1,5 +1,6 @@
 package io.quorate.spi;
 
+import io.quorate.spi.support.ShortLists;
 import java.util.List;
 
 /**
@@ -25,14 +26,9 @@ public record Ready(
         List<Behind> behind) {
     /** Copies the lists. */
     public Ready {
-        send = copy(send);
-        sendWhenDurable = copy(sendWhenDurable);
-        reads = copy(reads);
-        behind = copy(behind);
-    }
-
-    /** Creates no object for an empty list. Most lists of most turns are empty. */
-    private static <T> List<T> copy(List<T> list) {
-        return list.isEmpty() ? List.of() : List.copyOf(list);
+        send = ShortLists.copy(send);
+        sendWhenDurable = ShortLists.copy(sendWhenDurable);
+        reads = ShortLists.copy(reads);
+        behind = ShortLists.copy(behind);
     }
 }

@@ -139,6 +139,16 @@ public interface Transport extends AutoCloseable {
 
         /** Ends the present wait, or the next one if there is none. Any thread may call it. */
         void wake();
+
+        /**
+         * Creates a thread for polling. Every thread can poll, but a network library may be faster on its own kind.
+         *
+         * @param work the code that polls
+         * @return a thread that has not started yet
+         */
+        default Thread newThread(Runnable work) {
+            return new Thread(work);
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.quorate.spi;
 
+import io.quorate.spi.support.ShortLists;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +20,7 @@ public record WriteBatch(long truncateFrom, Mark base, List<EntryRange> append, 
 
     /** Copies the list. */
     public WriteBatch {
-        append = List.copyOf(append);
+        append = ShortLists.copy(append);
     }
 
     /**

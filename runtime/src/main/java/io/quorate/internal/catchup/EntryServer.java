@@ -36,11 +36,13 @@ public final class EntryServer {
     /** The leadership that each learner was told last. */
     private final Map<NodeId, KnownLeader> lastTold = new TreeMap<>();
 
-    private View view = new View(0, 0, KnownLeader.NONE);
+    // The arguments of the last turn
+    private long held;
+    private long base;
+    private KnownLeader leadership = KnownLeader.NONE;
+
     /** True while entries are read. Only one answer at a time is in memory. */
     private boolean reading;
-
-    private record View(long held, long base, KnownLeader leadership) {}
 
     /**
      * Creates a server without requests.
@@ -101,7 +103,9 @@ public final class EntryServer {
      * @param leadership the current leader, as far as this replica knows
      */
     public void turn(long held, long base, KnownLeader leadership) {
-        view = new View(held, base, leadership);
+        this.held = held;
+        this.base = base;
+        this.leadership = leadership;
         if (wants.isEmpty()) {
             return;
         }
@@ -115,14 +119,14 @@ public final class EntryServer {
 
     /** Forgets the leader, because this replica has entered the next epoch. An answer may still be under way. */
     public void enterEpoch() {
-        view = new View(view.held, view.base, KnownLeader.NONE);
+        leadership = KnownLeader.NONE;
     }
 
     private void serve() {
         while (!reading && rate.isOpen()) {
             Optional<NodeId> next = wants.entrySet().stream()
                     .filter(entry ->
-                            !entry.getValue().isEmpty() && entry.getValue().firstKey() <= view.held)
+                            !entry.getValue().isEmpty() && entry.getValue().firstKey() <= held)
                     .map(Map.Entry::getKey)
                     .findFirst();
             if (next.isEmpty()) {
@@ -135,7 +139,7 @@ public final class EntryServer {
     }
 
     private void answer(NodeId asker, Want want) {
-        if (want.first() <= view.base) {
+        if (want.first() <= base) {
             // The learner needs a snapshot. Its choice of donors depends on the leader.
             offerSnapshot.accept(asker);
             give(asker, EntryRange.EMPTY);
@@ -143,11 +147,11 @@ public final class EntryServer {
         }
         reading = true;
         long before = want.first() - 1;
-        if (want.before() != 0 && before > view.base) {
+        if (want.before() != 0 && before > base) {
             entries.block(before, before, 1, found -> compare(asker, want, found.round(0)));
             return;
         }
-        entries.block(want.first(), Math.min(want.last(), view.held), maxBytes, found -> {
+        entries.block(want.first(), Math.min(want.last(), held), maxBytes, found -> {
             reading = false;
             rate.take(found.size());
             give(asker, EntryRange.of(want.first(), found));
@@ -168,13 +172,8 @@ public final class EntryServer {
     }
 
     private void give(NodeId asker, EntryRange entries) {
-        lastTold.put(asker, view.leadership);
+        lastTold.put(asker, leadership);
         tell.accept(
-                asker,
-                new Ranges(
-                        view.held,
-                        view.leadership.leader(),
-                        view.leadership.round().number(),
-                        entries));
+                asker, new Ranges(held, leadership.leader(), leadership.round().number(), entries));
     }
 }

@@ -42,10 +42,10 @@ public record ClientRequests<S>(
      */
     public void bar(Optional<String> removed, Optional<String> noMoreResults) {
         proposals.bar(noMoreResults);
-        noMoreResults.ifPresent(reason -> {
-            sessions.end(reason);
-            questions.end(reason);
-        });
+        if (noMoreResults.isPresent()) {
+            sessions.end(noMoreResults.get());
+            questions.end(noMoreResults.get());
+        }
         reads.bar(removed);
     }
 

@@ -139,7 +139,9 @@ public final class ClusterClock {
 
     /** Stops the clock, because this replica does not lead, or has no quorum. */
     void rest() {
-        remember();
+        if (leads) {
+            remember();
+        }
         leads = false;
     }
 

@@ -2,6 +2,7 @@ package io.quorate.internal.client;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.Ballot;
+import io.quorate.spi.Status;
 import java.util.Optional;
 
 /**
@@ -22,5 +23,12 @@ public record KnownLeader(Optional<NodeId> leader, Ballot round) {
      */
     public boolean isOf(NodeId node) {
         return leader.isPresent() && leader.get().equals(node);
+    }
+
+    /** Returns the leader of a status: this object, if nothing has changed. */
+    public KnownLeader updated(Status status) {
+        return leader.equals(status.leader()) && round.equals(status.round())
+                ? this
+                : new KnownLeader(status.leader(), status.round());
     }
 }

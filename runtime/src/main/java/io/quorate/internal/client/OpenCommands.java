@@ -58,12 +58,16 @@ public final class OpenCommands {
 
     /** Returns the open command with this sequence; null if there is none. */
     synchronized PendingCommand get(long sequence) {
+        return find(sequence);
+    }
+
+    private PendingCommand find(long sequence) {
         return sequence >= first && sequence < next ? ring.get(slot(sequence)) : null;
     }
 
     /** Removes the open command with this sequence; null if there is none. */
     synchronized PendingCommand remove(long sequence) {
-        PendingCommand command = get(sequence);
+        PendingCommand command = find(sequence);
         if (command != null) {
             ring.set(slot(sequence), null);
             while (first < next && ring.get(slot(first)) == null) {

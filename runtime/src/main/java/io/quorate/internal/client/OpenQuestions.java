@@ -77,7 +77,14 @@ public final class OpenQuestions {
 
     /** Asks all questions again, after the state has changed. Runs on the applier's lane. */
     public void askAll() {
-        waiting.values().forEach(Question::ask);
+        if (!waiting.isEmpty()) {
+            waiting.values().forEach(Question::ask);
+        }
+    }
+
+    /** True if no question waits. */
+    public boolean isEmpty() {
+        return size.get() == 0;
     }
 
     /** Ends the waiting questions, because the state does not change any more. */

@@ -144,7 +144,7 @@ public final class Proposals {
         }
         command.began = open.counters().began();
         arrived.add(command);
-        if (!called.getAndSet(true)) {
+        if (!called.get() && !called.getAndSet(true)) {
             loop.execute(this::takeIn);
         }
         return command.future;
@@ -298,7 +298,8 @@ public final class Proposals {
      */
     private int choose() {
         int size = 0;
-        for (long sequence = Math.max(sent + 1, open.first()); sequence <= open.last(); sequence++) {
+        long last = open.last();
+        for (long sequence = Math.max(sent + 1, open.first()); sequence <= last; sequence++) {
             PendingCommand command = open.get(sequence);
             if (command != null && !isRefused(command)) {
                 int bytes = origin.entryBytes(command.payload.length);
@@ -315,7 +316,9 @@ public final class Proposals {
 
     private boolean isRefused(PendingCommand command) {
         Optional<String> reason = refusal(command.version);
-        reason.ifPresent(why -> open.settle(command.sequence, new Outcome.Dropped<>(why)));
+        if (reason.isPresent()) {
+            open.settle(command.sequence, new Outcome.Dropped<>(reason.get()));
+        }
         return reason.isPresent();
     }
 
@@ -340,7 +343,9 @@ public final class Proposals {
      */
     public void bar(Optional<String> reason) {
         barred = reason;
-        reason.ifPresent(open::settleAll);
+        if (reason.isPresent()) {
+            open.settleAll(reason.get());
+        }
     }
 
     /**

@@ -72,13 +72,20 @@ public final class RequestExchange {
             requests.lead(next);
         }
         letTimePass(status);
-        leadership.leader().ifPresent(leader -> {
-            Proposals proposals = requests.proposals();
-            for (Optional<Forward> some = proposals.next(); some.isPresent(); some = proposals.next()) {
-                propose(leader, some.get());
-            }
-            requests.reads().next().ifPresent(request -> ask(leader, request));
-        });
+        if (leadership.leader().isPresent()) {
+            sendTo(leadership.leader().get());
+        }
+    }
+
+    private void sendTo(NodeId leader) {
+        Proposals proposals = requests.proposals();
+        for (Optional<Forward> some = proposals.next(); some.isPresent(); some = proposals.next()) {
+            propose(leader, some.get());
+        }
+        OptionalLong request = requests.reads().next();
+        if (request.isPresent()) {
+            ask(leader, request.getAsLong());
+        }
     }
 
     /** The core decides if it leads with a quorum, not {@link #leadership}: it may accept commands before that changes. */

@@ -25,9 +25,10 @@ public record EntryLoader(LogCache cache, LogWriter writer) {
         if (range.isEmpty()) {
             return Optional.of(range);
         }
-        Optional<EntryBlock> own = range.block().map(block -> LogCache.fitting(block, 0, block.count(), budget));
-        return own.or(() -> cache.read(range.first(), range.last(), budget))
-                .map(found -> LogCache.attach(range, found));
+        Optional<EntryBlock> found = range.block().isPresent()
+                ? Optional.of(LogCache.fitting(range.block().get(), 0, range.count(), budget))
+                : cache.read(range.first(), range.last(), budget);
+        return found.isPresent() ? Optional.of(LogCache.attach(range, found.get())) : Optional.empty();
     }
 
     /**
@@ -47,7 +48,8 @@ public record EntryLoader(LogCache cache, LogWriter writer) {
         if (range.first() <= base || end > cache.last()) {
             return true;
         }
-        for (EntryRange now : appended) {
+        for (int i = 0; i < appended.size(); i++) {
+            EntryRange now = appended.get(i);
             if (now.first() <= end && end <= now.last()) {
                 return now.round(end) != range.round(end);
             }

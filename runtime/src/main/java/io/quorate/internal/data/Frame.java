@@ -6,11 +6,14 @@ import io.quorate.spi.EntryRange;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Message;
 import io.quorate.spi.Release;
+import io.quorate.spi.support.ShortLists;
 import io.quorate.spi.wire.MessageCodec;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,6 +22,7 @@ import java.util.Optional;
  *
  * <pre>
  * byte format | byte newest format of the sender | long cluster | int group | long epoch | byte channel | long writes
+ * | byte 1 if clients of the sender wait for decided entries, otherwise 0
  * then per message: int length of the head | head | long index of the first entry | int length of the entries | entries
  * </pre>
  *
@@ -30,8 +34,10 @@ public final class Frame {
     public static final int CHANNEL = 22;
 
     private static final int WRITES = CHANNEL + 1;
+    private static final int WAITS = WRITES + 8;
+
     /** The offset of the first message in a frame. */
-    public static final int HEADER = WRITES + 8;
+    public static final int HEADER = WAITS + 1;
     /** The highest size of the head of a message. */
     public static final int MAX_HEAD = 2 << 20;
 
@@ -69,11 +75,18 @@ public final class Frame {
 
     private Frame() {}
 
-    /** Collects messages and encodes them. */
+    /** Collects messages and encodes them, one frame after the other. */
     public static final class Writer {
+        /** Enough for the header and a few usual messages without their entries. */
+        private static final int SMALL = 256;
+
+        private final byte[] header = new byte[HEADER];
         private final MessageCodec codec;
         private final WireOutput head;
-        private final List<ByteBuffer> parts = new ArrayList<>(3);
+        private final List<ByteBuffer> parts = new ArrayList<>();
+        /** The bytes after the last part. Entries are parts of their own, so that they are not copied. */
+        private ByteBuffer rest = ByteBuffer.allocate(SMALL);
+
         private int size = HEADER;
         private int count;
 
@@ -93,15 +106,14 @@ public final class Frame {
         Writer(int format, Address address, Channel channel, MessageCodec codec, WireOutput head) {
             this.codec = codec;
             this.head = head;
-            parts.add(ByteBuffer.allocate(HEADER)
+            ByteBuffer.wrap(header)
                     .put((byte) format)
                     .put((byte) Release.PRESENT.newest())
                     .putLong(address.cluster())
                     .putInt(address.group())
                     .putLong(address.epoch())
-                    .put((byte) channel.code())
-                    .putLong(0)
-                    .flip());
+                    .put((byte) channel.code());
+            rest.put(header);
         }
 
         /**
@@ -114,14 +126,32 @@ public final class Frame {
             codec.write(message, head);
             EntryRange entries = message.entries();
             EntryBlock block = entries.block().orElse(EntryBlock.EMPTY);
-            ByteBuffer part = ByteBuffer.allocate(4 + head.size() + 12).putInt(head.size());
-            head.copyTo(part);
-            parts.add(part.putLong(entries.first()).putInt(block.size()).flip());
-            size += 16 + head.size() + block.size();
+            int needed = 16 + head.size();
+            if (rest.remaining() < needed) {
+                rest = ByteBuffer.allocate(2 * rest.position() + needed).put(rest.flip());
+            }
+            head.copyTo(rest.putInt(head.size()));
+            rest.putLong(entries.first()).putInt(block.size());
+            size += needed + block.size();
             count++;
             if (block.size() > 0) {
+                endPart();
                 parts.add(block.bytes());
             }
+        }
+
+        private void endPart() {
+            if (rest.capacity() > SMALL) {
+                parts.add(rest.flip());
+                rest = ByteBuffer.allocate(SMALL);
+            } else if (rest.position() > 0) {
+                parts.add(ByteBuffer.wrap(Arrays.copyOf(rest.array(), rest.position())));
+                rest.clear();
+            }
+        }
+
+        boolean isEmpty() {
+            return count == 0;
         }
 
         /**
@@ -144,14 +174,21 @@ public final class Frame {
         }
 
         /**
-         * Returns the bytes of the frame.
+         * Returns the bytes of the frame, and begins the next one.
          *
          * @param writes the number of writes on the sender's disk, at least as high as when the last message was added
+         * @param waits true if clients of the sender wait for decided entries
          * @return the parts of the frame
          */
-        public List<ByteBuffer> parts(long writes) {
-            parts.get(0).putLong(WRITES, writes);
-            return parts;
+        public List<ByteBuffer> take(long writes, boolean waits) {
+            endPart();
+            parts.get(0).putLong(WRITES, writes).put(WAITS, (byte) (waits ? 1 : 0));
+            List<ByteBuffer> frame = ShortLists.copy(parts);
+            parts.clear();
+            rest.put(header);
+            size = HEADER;
+            count = 0;
+            return frame;
         }
     }
 
@@ -163,28 +200,52 @@ public final class Frame {
         private final Channel channel;
         private int skipped;
         private final long writes;
+        private final boolean waits;
+        private final WireInput head;
 
         /**
          * Reads the header.
          *
-         * @param frame the whole frame
+         * @param frame the whole frame; its position does not change
          * @throws MalformedException if the header is not valid
          */
         public Reader(ByteBuffer frame) {
-            this.frame = frame.slice();
-            if (this.frame.remaining() < HEADER) {
-                throw new MalformedException("frame of " + this.frame.remaining() + " bytes");
+            this(frame.slice(), new WireInput(new byte[0]));
+        }
+
+        /**
+         * Reads the header, with fewer new objects.
+         *
+         * @param frame the whole frame; it belongs to this reader
+         * @param head a reusable input for the heads of messages
+         * @throws MalformedException if the header is not valid
+         */
+        public Reader(ByteBuffer frame, WireInput head) {
+            this.frame = frame.order(ByteOrder.BIG_ENDIAN);
+            this.head = head;
+            if (frame.remaining() < HEADER) {
+                throw new MalformedException("frame of " + frame.remaining() + " bytes");
             }
-            int format = this.frame.get();
-            newest = this.frame.get();
+            int format = frame.get();
+            newest = frame.get();
             if (!Release.PRESENT.knows(format)) {
                 throw new MalformedException("frame of format " + format + ", and this node runs " + Release.PRESENT
                         + "; upgrade the node with the older release first");
             }
-            address = new Address(this.frame.getLong(), this.frame.getInt(), Plausible.checked(this.frame.getLong()));
-            int code = this.frame.get();
+            address = new Address(frame.getLong(), frame.getInt(), Plausible.checked(frame.getLong()));
+            int code = frame.get();
             channel = Channel.of(code).orElseThrow(() -> new MalformedException("frame for channel " + code));
             writes = number();
+            waits = frame.get() != 0;
+        }
+
+        /**
+         * True if clients of the sender wait for decided entries.
+         *
+         * @return false if messages that {@linkplain Message#canWait can wait} may be delayed
+         */
+        public boolean waits() {
+            return waits;
         }
 
         /**
@@ -240,14 +301,14 @@ public final class Frame {
          * @throws MalformedException if a message cannot be read; then the whole frame is invalid
          */
         public List<Message> messages(MessageCodec codec) {
-            List<Message> messages = new ArrayList<>(1);
+            List<Message> messages = new ArrayList<>(2);
             while (frame.hasRemaining()) {
                 if (messages.size() + skipped >= MAX_MESSAGES) {
                     throw new MalformedException("frame of more than " + MAX_MESSAGES + " messages");
                 }
-                WireInput head = new WireInput(part());
+                head.readNext(frame, length());
                 long first = number();
-                EntryBlock block = EntryBlock.parse(part());
+                EntryBlock block = EntryBlock.parseNext(frame, length());
                 Optional<Message> message = codec.readIfKnown(head, EntryRange.of(first, block));
                 if (message.isPresent()) {
                     messages.add(message.get());
@@ -258,15 +319,13 @@ public final class Frame {
             return messages;
         }
 
-        private ByteBuffer part() {
+        private int length() {
             int length = frame.remaining() < 4 ? -1 : frame.getInt();
             if (length < 0 || length > frame.remaining()) {
                 throw new MalformedException(
                         "part of " + length + " bytes, but only " + frame.remaining() + " bytes are left");
             }
-            ByteBuffer part = frame.slice(frame.position(), length);
-            frame.position(frame.position() + length);
-            return part;
+            return length;
         }
 
         private long number() {

@@ -72,7 +72,9 @@ public final class IdentityFormat {
      */
     public static byte[] encode(long... writes) {
         ByteBuffer bytes = ByteBuffer.allocate(writes.length * Long.BYTES);
-        bytes.asLongBuffer().put(writes);
+        for (long count : writes) {
+            bytes.putLong(count);
+        }
         return bytes.array();
     }
 

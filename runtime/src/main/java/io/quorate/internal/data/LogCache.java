@@ -2,13 +2,11 @@ package io.quorate.internal.data;
 
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
+import io.quorate.spi.support.IndexDeque;
 import io.quorate.spi.support.Invariant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The newest entries of the log in memory, so that recent entries need no read from disk. Owned by the loop.
@@ -32,8 +30,9 @@ public final class LogCache {
     private final long recentBytes;
     private final long fewBytes;
     private final LogCachePages pages = new LogCachePages();
-    private final NavigableMap<Long, EntryBlock> blocks = new TreeMap<>();
+    private final IndexDeque<EntryBlock> blocks = new IndexDeque<>();
     private long bytes;
+    private long appendedBytes;
     private volatile long mostBytes;
     private long last;
 
@@ -59,7 +58,8 @@ public final class LogCache {
     public void append(long first, EntryBlock block) {
         Invariant.check(
                 first == last + 1, () -> "cannot append index " + first + " to a cache that ends at index " + last);
-        blocks.put(first, block);
+        blocks.add(first, block);
+        appendedBytes += block.size();
         bytes += block.size();
         mostBytes = Math.max(mostBytes, bytes());
         last += block.count();
@@ -72,14 +72,12 @@ public final class LogCache {
      */
     public void truncate(long from) {
         pages.truncate(from);
-        while (!blocks.isEmpty() && blocks.lastKey() >= from) {
-            bytes -= blocks.pollLastEntry().getValue().size();
+        int cut = blocks.floor(from - 1);
+        while (blocks.size() > cut + 1) {
+            bytes -= blocks.removeLast().size();
         }
-        Map.Entry<Long, EntryBlock> end = blocks.lastEntry();
-        if (end != null && end.getKey() + end.getValue().count() > from) {
-            EntryBlock kept = end.getValue().slice(0, (int) (from - end.getKey()));
-            bytes -= end.getValue().size() - kept.size();
-            blocks.put(end.getKey(), kept);
+        if (cut >= 0 && lastOf(cut) >= from) {
+            shorten(cut, blocks.index(cut), from - 1);
         }
         last = Math.min(last, from - 1);
     }
@@ -92,17 +90,25 @@ public final class LogCache {
      */
     public void beginAfter(long base) {
         pages.beginAfter(base);
-        while (!blocks.isEmpty() && blocks.firstKey() <= base) {
-            long first = blocks.firstKey();
-            EntryBlock block = blocks.pollFirstEntry().getValue();
-            bytes -= block.size();
-            if (first + block.count() - 1 > base) {
-                EntryBlock kept = block.slice((int) (base + 1 - first), block.count());
-                bytes += kept.size();
-                blocks.put(base + 1, kept);
-            }
+        while (!blocks.isEmpty() && lastOf(0) <= base) {
+            bytes -= blocks.removeFirst().size();
+        }
+        if (!blocks.isEmpty() && blocks.index(0) <= base) {
+            shorten(0, base + 1, lastOf(0));
         }
         last = Math.max(last, base);
+    }
+
+    private long lastOf(int block) {
+        return blocks.index(block) + blocks.value(block).count() - 1;
+    }
+
+    /** Keeps only the entries of a block from one index to another. */
+    private void shorten(int block, long from, long to) {
+        long first = blocks.index(block);
+        EntryBlock kept = blocks.value(block).slice((int) (from - first), (int) (to + 1 - first));
+        bytes -= blocks.value(block).size() - kept.size();
+        blocks.set(block, from, kept);
     }
 
     /**
@@ -111,15 +117,11 @@ public final class LogCache {
      * @param written the last index up to which the log on disk equals this one
      */
     public void evict(long written) {
-        while (bytes > (blocks.size() > FEW_BLOCKS ? recentBytes : fewBytes)) {
-            Map.Entry<Long, EntryBlock> oldest = blocks.firstEntry();
-            EntryBlock block = oldest.getValue();
-            if (oldest.getKey() + block.count() - 1 > written) {
-                break;
-            }
-            blocks.pollFirstEntry();
+        while (bytes > (blocks.size() > FEW_BLOCKS ? recentBytes : fewBytes) && lastOf(0) <= written) {
+            long first = blocks.index(0);
+            EntryBlock block = blocks.removeFirst();
             bytes -= block.size();
-            pages.add(oldest.getKey(), block, maxBytes - bytes);
+            pages.add(first, block, maxBytes - bytes);
         }
         pages.keep(maxBytes - bytes);
     }
@@ -131,6 +133,15 @@ public final class LogCache {
      */
     public long bytes() {
         return bytes + pages.bytes();
+    }
+
+    /**
+     * Returns the size of all entries that were ever appended to this cache.
+     *
+     * @return the number of bytes
+     */
+    public long appendedBytes() {
+        return appendedBytes;
     }
 
     /**
@@ -198,20 +209,21 @@ public final class LogCache {
     public List<EntryBlock> parts(long from, long to, long budget) {
         if (to > last) {
             return List.of();
-        } else if (blocks.isEmpty() || from < blocks.firstKey()) {
+        } else if (blocks.isEmpty() || from < blocks.index(0)) {
             return pages.read(from, to, budget).stream().toList();
         }
-        List<EntryBlock> parts = new ArrayList<>(1);
-        long size = 0;
-        for (long next = from; next <= to; ) {
-            Map.Entry<Long, EntryBlock> block = blocks.floorEntry(next);
-            int skip = (int) (next - block.getKey());
-            if (next > from && size + block.getValue().size(skip, skip + 1) > budget) {
-                break;
-            }
-            EntryBlock part = fitting(block.getValue(), skip, to - next + 1, budget - size);
+        int block = blocks.floor(from);
+        EntryBlock first = fitting(blocks.value(block), (int) (from - blocks.index(block)), to - from + 1, budget);
+        long next = from + first.count();
+        if (next > to) {
+            return List.of(first);
+        }
+        List<EntryBlock> parts = new ArrayList<>(List.of(first));
+        long room = budget - first.size();
+        while (next <= to && next > lastOf(block) && blocks.value(block + 1).size(0, 1) <= room) {
+            EntryBlock part = fitting(blocks.value(++block), 0, to - next + 1, room);
             parts.add(part);
-            size += part.size();
+            room -= part.size();
             next += part.count();
         }
         return parts;
@@ -247,8 +259,9 @@ public final class LogCache {
      */
     public static EntryRange attach(EntryRange range, EntryBlock found) {
         EntryRange beginning = range.upTo(range.first() + found.count() - 1);
-        EntryRange stored = EntryRange.of(range.first(), found);
-        Invariant.check(stored.equals(beginning), () -> "the log holds " + stored + " instead of " + range);
-        return stored;
+        Invariant.check(
+                beginning.describes(found),
+                () -> "the log holds " + EntryRange.of(range.first(), found) + " instead of " + range);
+        return beginning.with(found);
     }
 }

@@ -50,7 +50,7 @@ final class LogCachePages {
             return;
         }
         keep(most - size);
-        if (marks.isEmpty() || end - marks.lastEntry().getValue() >= STRIDE) {
+        if (marks.isEmpty() || end - marks.get(marks.lastKey()) >= STRIDE) {
             marks.put(first, end);
         }
         pages.write(end, block.bytes());

@@ -9,11 +9,11 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.support.Ticks;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -42,6 +42,9 @@ public final class LogWriter {
     private final Deque<Request> waiting = new ArrayDeque<>();
     /** Cells that the next write stores, too. */
     private final Map<Cell, byte[]> notes = new EnumMap<>(Cell.class);
+
+    /** The callbacks of the requests under way. */
+    private final Queue<Runnable> done = new ArrayDeque<>();
 
     private int ticksWithNotes;
     /** The number of the newest write under way, and the number of the newest durable one. */
@@ -186,19 +189,19 @@ public final class LogWriter {
         busy = true;
         ticksUnderWay = 0;
         Request first = waiting.remove();
-        List<Runnable> done = new ArrayList<>(List.of(first.done));
-        Job job = first.isWrite() ? groupCommit(first.write, done) : first.job;
+        done.add(first.done);
+        Job job = first.isWrite() ? groupCommit(first.write) : first.job;
         lane.execute(() -> {
             try {
                 job.run();
-                loop.execute(() -> finished(done));
+                loop.execute(this::finished);
             } catch (Throwable e) {
                 loop.execute(() -> fail(e));
             }
         });
     }
 
-    private Job groupCommit(LogWrite first, List<Runnable> done) {
+    private Job groupCommit(LogWrite first) {
         LogWrite all = first;
         while (!waiting.isEmpty() && waiting.peek().isWrite()) {
             Request request = waiting.remove();
@@ -233,13 +236,15 @@ public final class LogWriter {
         return noted;
     }
 
-    private void finished(List<Runnable> done) {
+    private void finished() {
         if (failed) {
             return;
         }
         ticksUnderWay = 0;
         durable = begun;
-        done.forEach(Runnable::run);
+        while (!done.isEmpty()) {
+            done.remove().run();
+        }
         busy = false;
         next();
     }

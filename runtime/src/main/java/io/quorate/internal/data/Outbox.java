@@ -10,10 +10,12 @@ import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import io.quorate.spi.wire.MessageCodec;
 import io.quorate.spi.wire.WireOutput;
-import java.util.LinkedHashMap;
+import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Queue;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -22,6 +24,10 @@ import java.util.function.LongSupplier;
  *
  * <p>Entries get their bytes when a message is added, not when it leaves. Otherwise, a truncation could replace the
  * entries of a message that waits for the disk.
+ *
+ * <p>A busy leader would send two frames for each batch: its entries, and later the decision. So messages that
+ * {@linkplain Message#canWait can wait} get at most one frame of their own in each tick, unless clients of the receiver
+ * wait. The others leave with the next message.
  */
 public final class Outbox {
     private static final int MAX_NODES = 1_000;
@@ -31,15 +37,57 @@ public final class Outbox {
     private final Function<Channel, MessageCodec> codecs;
     private final int maxMessageBytes;
     private final WireOutput head = new WireOutput(Frame.MAX_HEAD);
-    private final Map<Route, Frame.Writer> frames = new LinkedHashMap<>();
-    /** The newest format that both this node and the peer know. */
-    private final Map<NodeId, Integer> formats = new TreeMap<>();
+    private final Map<NodeId, Recipient> recipients = new HashMap<>();
+    /** The routes with messages, in the order of their first message. */
+    private final Queue<Route> unsent = new ArrayDeque<>();
 
     private final LongSupplier writes;
     private Frame.Address address;
     private boolean closed;
 
-    private record Route(NodeId to, Channel channel) {}
+    /** True if clients of this replica wait for decided entries. */
+    private boolean waits;
+
+    private long now;
+
+    /** Another node, as its newest frame has described it. */
+    private static final class Recipient {
+        final NodeId id;
+        final Map<Channel, Route> routes = new EnumMap<>(Channel.class);
+        /** The newest format that both nodes know. */
+        int format = Release.PRESENT.oldest();
+        /** True if its clients wait for decided entries. */
+        boolean waits;
+
+        Recipient(NodeId id) {
+            this.id = id;
+        }
+    }
+
+    /** The next frame of one channel to one node. */
+    private final class Route {
+        final Recipient to;
+        final Frame.Writer frame;
+        /** True if the frame has a message that cannot wait. */
+        boolean isUrgent;
+        /** The first tick in which a frame may leave that is not urgent. */
+        long notBefore;
+
+        Route(Recipient to, Channel channel) {
+            this.to = to;
+            this.frame = new Frame.Writer(to.format, address, channel, codecs.apply(channel), head);
+        }
+
+        boolean isDue() {
+            return isUrgent || to.waits || now >= notBefore;
+        }
+
+        void send() {
+            notBefore = isUrgent ? notBefore : now + 1;
+            isUrgent = false;
+            transport.send(to.id, frame.take(writes.getAsLong(), waits));
+        }
+    }
 
     /**
      * Creates an empty outbox.
@@ -71,6 +119,7 @@ public final class Outbox {
     public void address(Frame.Address address) {
         flush();
         this.address = address;
+        recipients.values().forEach(recipient -> recipient.routes.clear());
     }
 
     /**
@@ -80,21 +129,34 @@ public final class Outbox {
      * @param peer the other node
      */
     public void connected(NodeId peer) {
-        formats.remove(peer);
+        heard(peer, Release.PRESENT.oldest(), true);
     }
 
     /**
-     * Notes the newest format that a peer knows.
+     * Notes the header of a frame.
      *
      * @param from the sender of a frame
      * @param newest the newest format that it knows
+     * @param clientsWait true if its clients wait for decided entries
      */
-    public void heard(NodeId from, int newest) {
-        if (formats.size() > MAX_NODES) {
-            // Any program can invent node names. Peers get frames of the oldest format until they are heard again.
-            formats.clear();
+    public void heard(NodeId from, int newest, boolean clientsWait) {
+        Recipient recipient = recipient(from);
+        recipient.waits = clientsWait;
+        int format = Math.max(Release.PRESENT.oldest(), Math.min(newest, Release.PRESENT.newest()));
+        if (format != recipient.format) {
+            flush();
+            recipient.format = format;
+            recipient.routes.clear();
         }
-        formats.put(from, Math.max(Release.PRESENT.oldest(), Math.min(newest, Release.PRESENT.newest())));
+    }
+
+    private Recipient recipient(NodeId id) {
+        if (recipients.size() > MAX_NODES) {
+            // Any program can invent node names. Peers get frames of the oldest format until they are heard again.
+            flush();
+            recipients.clear();
+        }
+        return recipients.computeIfAbsent(id, Recipient::new);
     }
 
     /**
@@ -103,9 +165,14 @@ public final class Outbox {
      * @param outgoing the message and its receiver
      */
     public void send(Outgoing outgoing) {
-        Optional<Outgoing> attached = attached(outgoing);
-        if (attached.isPresent()) {
-            sendAttached(attached.get());
+        EntryRange entries = outgoing.message().entries();
+        if (entries.isEmpty()) {
+            sendAttached(outgoing);
+            return;
+        }
+        Optional<EntryRange> hot = bytes.hot(entries, maxMessageBytes);
+        if (hot.isPresent()) {
+            add(outgoing, outgoing.message().withEntries(hot.get()));
         } else {
             sendCold(outgoing);
         }
@@ -128,7 +195,8 @@ public final class Outbox {
      * @return the message with its bytes; empty if they must be read from disk
      */
     public Optional<Outgoing> attached(Outgoing outgoing) {
-        return bytes.hot(outgoing.message().entries(), maxMessageBytes).map(entries -> with(outgoing, entries));
+        Optional<EntryRange> entries = bytes.hot(outgoing.message().entries(), maxMessageBytes);
+        return entries.isEmpty() ? Optional.empty() : Optional.of(with(outgoing, entries.get()));
     }
 
     /**
@@ -141,9 +209,10 @@ public final class Outbox {
     }
 
     private static Outgoing with(Outgoing outgoing, EntryRange entries) {
-        Message message =
-                entries.isEmpty() ? outgoing.message() : outgoing.message().withEntries(entries);
-        return new Outgoing(outgoing.to(), outgoing.channel(), message);
+        return entries.isEmpty()
+                ? outgoing
+                : new Outgoing(
+                        outgoing.to(), outgoing.channel(), outgoing.message().withEntries(entries));
     }
 
     /**
@@ -152,23 +221,30 @@ public final class Outbox {
      * @param outgoing a message with the bytes of its entries
      */
     public void sendAttached(Outgoing outgoing) {
+        add(outgoing, outgoing.message());
+    }
+
+    private void add(Outgoing outgoing, Message attached) {
         if (closed) {
             return;
         }
-        Route route = new Route(outgoing.to(), outgoing.channel());
-        Frame.Writer frame = frames.computeIfAbsent(
-                route,
-                key -> new Frame.Writer(
-                        formats.getOrDefault(key.to(), Release.PRESENT.oldest()),
-                        address,
-                        key.channel(),
-                        codecs.apply(key.channel()),
-                        head));
-        frame.add(outgoing.message());
-        if (frame.isFull(maxMessageBytes)) {
-            frames.remove(route);
-            transport.send(route.to(), frame.parts(writes.getAsLong()));
+        Route route = route(recipient(outgoing.to()), outgoing.channel());
+        if (route.frame.isEmpty()) {
+            unsent.add(route);
         }
+        route.frame.add(attached);
+        route.isUrgent |= !attached.canWait();
+        if (route.frame.isFull(maxMessageBytes)) {
+            unsent.remove(route);
+            route.send();
+        }
+    }
+
+    private Route route(Recipient to, Channel channel) {
+        if (!to.routes.containsKey(channel)) {
+            to.routes.put(channel, new Route(to, channel));
+        }
+        return to.routes.get(channel);
     }
 
     /**
@@ -192,18 +268,41 @@ public final class Outbox {
         Frame.Writer frame =
                 new Frame.Writer(Release.PRESENT.oldest(), known, Channel.RUNTIME, RuntimeMessage.CODEC, head);
         frame.add(message);
-        transport.reply(to, frame.parts(writes.getAsLong()));
+        transport.reply(to, frame.take(writes.getAsLong(), waits));
     }
 
     /** Drops all messages from now on, because the replica has ended. Only {@link #reply} still answers. */
     public void close() {
         closed = true;
-        frames.clear();
+        unsent.clear();
     }
 
-    /** Sends the collected messages. */
+    /** Advances time by one tick. Delayed messages leave at the end of this turn. */
+    public void tick() {
+        now++;
+    }
+
+    /**
+     * Sends the collected messages, except those that can wait.
+     *
+     * @param clientsWait true if clients of this replica wait for decided entries
+     */
+    public void endTurn(boolean clientsWait) {
+        waits = clientsWait;
+        for (int left = unsent.size(); left > 0; left--) {
+            Route route = unsent.remove();
+            if (route.isDue()) {
+                route.send();
+            } else {
+                unsent.add(route);
+            }
+        }
+    }
+
+    /** Sends all collected messages. */
     public void flush() {
-        frames.forEach((route, frame) -> transport.send(route.to(), frame.parts(writes.getAsLong())));
-        frames.clear();
+        while (!unsent.isEmpty()) {
+            unsent.remove().send();
+        }
     }
 }

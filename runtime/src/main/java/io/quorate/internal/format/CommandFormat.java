@@ -9,6 +9,7 @@ import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.lang.reflect.ParameterizedType;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -166,10 +167,9 @@ public final class CommandFormat {
     public byte[] encode(Command<?, ?> command) {
         Kind kind = kind(command);
         byte[] content = kind.codec.encode(command);
-        return new WireOutput(ValueFormat.MOST_BYTES)
-                .raw(kind.number)
-                .raw(content)
-                .toBytes();
+        byte[] all = Arrays.copyOf(kind.number, Math.addExact(kind.number.length, content.length));
+        System.arraycopy(content, 0, all, kind.number.length, content.length);
+        return all;
     }
 
     /**

@@ -36,7 +36,9 @@ final class EventLoop implements Loop {
     private volatile boolean gone;
 
     EventLoop(String name, Optional<Transport.Poll> work) {
-        thread = Lane.daemon(name, this::run);
+        thread = work.map(poll -> poll.newThread(this::run)).orElseGet(() -> new Thread(this::run));
+        thread.setName(name);
+        thread.setDaemon(true);
         parking = new Parking(thread);
         rest = work.orElse(parking);
         thread.start();
@@ -52,10 +54,15 @@ final class EventLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
-        tasks.add(task);
+        executeInNextTurn(task);
         if (resting.get() && Thread.currentThread() != thread && resting.compareAndSet(true, false)) {
             rest.wake();
         }
+    }
+
+    @Override
+    public void executeInNextTurn(Runnable task) {
+        tasks.add(task);
         if (gone) {
             runRest();
         }

@@ -1,10 +1,11 @@
 package io.quorate.internal.lanes;
 
 import java.time.Duration;
-import java.util.concurrent.BlockingQueue;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * A thread that runs tasks from a queue, until it reads the task {@link #END}. A task that throws does not end the
@@ -15,7 +16,7 @@ final class Lane implements Executor {
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PATIENCE_AFTER_INTERRUPT = Duration.ofSeconds(1);
 
-    private final BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Thread thread;
 
     Lane(String name) {
@@ -33,6 +34,7 @@ final class Lane implements Executor {
     @Override
     public void execute(Runnable task) {
         tasks.add(task);
+        LockSupport.unpark(thread);
     }
 
     private void run() {
@@ -49,24 +51,19 @@ final class Lane implements Executor {
      */
     private Runnable next() {
         boolean interrupted = false;
-        try {
-            while (true) {
-                try {
-                    return tasks.take();
-                } catch (InterruptedException e) {
-                    interrupted = true;
-                }
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+        while (tasks.isEmpty()) {
+            interrupted |= Thread.interrupted();
+            LockSupport.park(this);
         }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return tasks.remove();
     }
 
     /** Runs the waiting tasks and waits for the end of the thread, unless the caller is this thread. */
     boolean end() {
-        tasks.add(END);
+        execute(END);
         return hasEnded(thread);
     }
 

@@ -28,6 +28,14 @@ public interface Loop extends Executor {
     void execute(Runnable task);
 
     /**
+     * Adds a task like {@link #execute}, but does not wake the loop. The task runs in the next turn, which begins with the
+     * next tick at the latest.
+     *
+     * @param task the task
+     */
+    void executeInNextTurn(Runnable task);
+
+    /**
      * True if the calling thread is the loop's own thread. Then the caller must not wait for a task.
      *
      * @return true within a turn

@@ -23,10 +23,21 @@ final class ApplierTasks {
     private final SnapshotScheduler scheduler;
     private Optional<ApplyFailure> failure = Optional.empty();
 
+    /**
+     * True if the end of a task must wake the loop. The applier reads it after it has added its report, and the loop
+     * looks for reports after it has set it. So one of them notices the other.
+     */
+    private volatile boolean isAwaited;
+
     ApplierTasks(ReplicaLoop<?> replica, Applier applier, SnapshotScheduler scheduler) {
         this.replica = replica;
         this.applier = applier;
         this.scheduler = scheduler;
+    }
+
+    /** Notes if the loop has work as soon as the current task is done. Otherwise it learns of that in its next turn. */
+    void awaited(boolean awaited) {
+        isAwaited = awaited;
     }
 
     void apply(Feeder.Chunk chunk) {
@@ -78,11 +89,14 @@ final class ApplierTasks {
                 ClusterTime due = applier.timers().nextDue();
                 int version = applier.version();
                 Map<Long, Optional<byte[]>> exceptions = applier.takeExceptions();
-                replica.loop.execute(() -> {
+                replica.inNextTurn(() -> {
                     replica.versions.applied(version);
                     done(time, due);
                     replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);
                 });
+                if (isAwaited) {
+                    replica.loop.execute(() -> {});
+                }
             } catch (ApplyFailure e) {
                 replica.loop.execute(() -> degrade(e));
             } catch (Throwable e) {

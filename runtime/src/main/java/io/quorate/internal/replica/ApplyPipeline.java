@@ -75,6 +75,9 @@ final class ApplyPipeline<S> {
      * work of the protocol is taken.
      */
     void install(EpochRun now) {
+        if (!fetchedSnapshots.awaitsJudgement()) {
+            return;
+        }
         fetchedSnapshots
                 .judge(now.number, now.status().decided(), now::continueFrom)
                 .ifPresent(snapshot -> {
@@ -102,6 +105,7 @@ final class ApplyPipeline<S> {
                 .map(now -> peers.heldByAll(now.others()))
                 .orElse(0L));
         reports.tick(feeder.applied(), fetched, peers);
+        feeder.tick();
         timers.tick();
         subscriptions.tick();
     }
@@ -111,9 +115,22 @@ final class ApplyPipeline<S> {
      * log keeps the entries after {@code keepAfter} for other replicas.
      */
     void turn(EpochRun epoch, Status status, long keepAfter) {
-        feeder.turn(status.decided());
+        feeder.turn(status.decided(), clientsWait() || timers.areFiring());
+        tasks.awaited(feeder.awaitsApplier() || timers.areFiring() || readersWait());
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
         scheduler.turn(status, feeder.settled(), epoch::snapshotMark).ifPresent(epoch::compact);
+    }
+
+    /** True if clients of this replica wait until further entries are applied. */
+    boolean clientsWait() {
+        return replica.requests.proposals().open().bytes().now() > 0
+                || !replica.requests.questions().isEmpty()
+                || readersWait();
+    }
+
+    /** True for the clients that the loop serves after the applier. The applier answers the others itself. */
+    private boolean readersWait() {
+        return replica.requests.reads().open() > 0 || !subscriptions.isEmpty();
     }
 
     /** Ends the pipeline, because the replica has ended or its state machine has failed. */

@@ -105,7 +105,7 @@ final class ClusterFormation {
 
     /** Handles a message of another node. Returns true if this node must now contact one more node. */
     public boolean heard(Hello from) {
-        return forming.filter(now -> now.heard(from)).isPresent();
+        return forming.isPresent() && forming.get().heard(from);
     }
 
     public void blank(Hello from, Blank message) {

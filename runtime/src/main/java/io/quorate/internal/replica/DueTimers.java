@@ -62,6 +62,11 @@ final class DueTimers {
         now.filter(time -> last.isEmpty() && isDue(time)).ifPresent(this::fire);
     }
 
+    /** True while due timers are in the log and not applied yet. Further ones may wait for them. */
+    boolean areFiring() {
+        return last.isPresent();
+    }
+
     private boolean isDue(ClusterTime now) {
         return next.running() <= now.running() || next.calendar() <= now.calendar();
     }

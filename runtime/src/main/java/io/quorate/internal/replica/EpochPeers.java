@@ -144,10 +144,10 @@ final class EpochPeers {
 
     /** True if this node is a member by the newest configuration that it knows. */
     boolean isMember(Hello me) {
-        Optional<Configuration> later = ahead().filter(known -> !known.equals(newest));
+        Optional<Configuration> later = ahead();
         return is(
                 me,
-                later.isEmpty()
+                later.isEmpty() || later.get().equals(newest)
                         ? members.get(me.node())
                         : later.get().member(me.node()).orElse(null));
     }

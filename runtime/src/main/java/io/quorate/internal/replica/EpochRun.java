@@ -129,11 +129,9 @@ final class EpochRun {
      * members no longer need to answer this node.
      */
     public Optional<Configuration> leftOut() {
-        return executor.epoch()
-                .goal()
-                .map(Epoch::configuration)
-                .or(peers::ahead)
-                .filter(later -> !later.contains(me.node(), me.incarnation()));
+        Optional<Configuration> later =
+                epoch().goal().isPresent() ? epoch().goal().map(Epoch::configuration) : peers.ahead();
+        return later.isEmpty() || later.get().contains(me.node(), me.incarnation()) ? Optional.empty() : later;
     }
 
     /** True once the newest configuration is decided. Only then may this node announce it. */
@@ -259,7 +257,7 @@ final class EpochRun {
      * @param cutOff true if this node cannot use its leader, or leads without a quorum; then commands and reads wait
      */
     public void route(Status status, boolean cutOff) {
-        requests.route(cutOff ? KnownLeader.NONE : new KnownLeader(status.leader(), status.round()), status);
+        requests.route(cutOff ? KnownLeader.NONE : followed().updated(status), status);
     }
 
     private static boolean isSame(Optional<Member> before, Optional<Member> now) {
@@ -270,13 +268,15 @@ final class EpochRun {
     public Ready turn() {
         Ready ready = protocol.ready();
         executor.carryOut(ready);
-        ready.reads().forEach(requests::answer);
+        if (!ready.reads().isEmpty()) {
+            ready.reads().forEach(requests::answer);
+        }
         return ready;
     }
 
     /** Returns the progress towards the next epoch, or an empty text if this node is not learning. */
     public String learning() {
-        return learner.filter(here -> isMember()).map(LearnerCore::progress).orElse("");
+        return learner.isPresent() && isMember() ? learner.get().progress() : "";
     }
 
     /**
@@ -284,11 +284,9 @@ final class EpochRun {
      * {@link #noMoreResultsReason}.
      */
     public Optional<String> removedReason() {
-        return executor.epoch()
-                .goal()
-                .flatMap(goal -> leftOut())
-                .map(without ->
-                        "removed from the cluster by the next epoch; stop this node when the change is complete");
+        return epoch().goal().isPresent() && leftOut().isPresent()
+                ? Optional.of("removed from the cluster by the next epoch; stop this node when the change is complete")
+                : Optional.empty();
     }
 
     /**
@@ -345,7 +343,9 @@ final class EpochRun {
             return false;
         }
         boolean counts = peers.counts(from);
-        for (Message message : frame.messages(core.factory.codec(frame.channel()))) {
+        List<Message> messages = frame.messages(core.factory.codec(frame.channel()));
+        for (int i = 0; i < messages.size(); i++) {
+            Message message = messages.get(i);
             if (counts || !message.counts()) {
                 protocol.receive(from.node(), message);
             }

@@ -57,7 +57,9 @@ final class EpochTransition {
     public void turn(EpochRun now, Status status) {
         Optional<Epoch> news = announced;
         announced = Optional.empty();
-        news.ifPresent(epoch -> handle(now, epoch));
+        if (news.isPresent()) {
+            handle(now, news.get());
+        }
         if (current.active().isPresent()) {
             advance(now, status);
         }
@@ -80,7 +82,7 @@ final class EpochTransition {
         if (sign.isPresent() && sign.get().getKey() <= held) {
             Mark seal = now.protocol.mark(sign.get().getKey());
             open(now, new Epoch(seal, sign.get().getValue(), Optional.of(now.configuration()), Optional.empty()));
-        } else if (now.core.factory().feedsLearners()) {
+        } else if (now.learner.isPresent() && now.core.factory().feedsLearners()) {
             now.learner.filter(LearnerCore::hasCaughtUp).ifPresent(learner -> becomeCore(now, learner));
         }
     }

@@ -33,6 +33,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.WarningLimiter;
+import io.quorate.spi.wire.WireInput;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.ByteBuffer;
@@ -72,6 +73,8 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     private final ReplicaLoop<?> replicaLoop;
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
     private final AtomicBoolean closed;
+    /** Reads the heads of all received messages. Owned by the loop. */
+    private final WireInput heads = new WireInput(new byte[0]);
 
     private LocalReplica(ReplicaParts<S> parts, Application<S> application, RecoveredState recovered, Hello me) {
         this.parts = parts;
@@ -428,7 +431,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     private void readFrame(Hello from, ByteBuffer frame) {
         try {
-            Frame.Reader reader = new Frame.Reader(frame);
+            Frame.Reader reader = new Frame.Reader(frame, heads);
             replicaLoop.router.received(from, reader);
             if (reader.skipped() > 0) {
                 replicaLoop.metrics.skipped.add(reader.skipped());

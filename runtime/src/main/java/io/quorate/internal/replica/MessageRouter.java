@@ -112,7 +112,7 @@ final class MessageRouter {
         if (!replica.hears() || !replica.directories.heard(from, frame.writes())) {
             return;
         }
-        replica.outbox.heard(from.node(), frame.newest());
+        replica.outbox.heard(from.node(), frame.newest(), frame.waits());
         if (replica.announcer.heard(from.node(), address.epoch())) {
             replica.epoch.active().ifPresent(now -> now.connected(from));
         }
@@ -123,8 +123,8 @@ final class MessageRouter {
             for (Message message : frame.messages(RuntimeMessage.CODEC)) {
                 receivedOfRuntime(from, address.epoch(), (RuntimeMessage) message);
             }
-        } else {
-            replica.epoch.active().ifPresent(now -> receivedOfProtocol(now, from, frame));
+        } else if (replica.epoch.active().isPresent()) {
+            receivedOfProtocol(replica.epoch.get(), from, frame);
         }
     }
 

@@ -102,7 +102,8 @@ final class ReadyExecutor {
         }
         // The write comes first. The writer does its tasks in order, and a message may need entries of this batch from
         // disk.
-        for (Outgoing outgoing : ready.send()) {
+        for (int i = 0; i < ready.send().size(); i++) {
+            Outgoing outgoing = ready.send().get(i);
             if (isAlive(outgoing, ready.writes())) {
                 outbox.send(outgoing);
             }
@@ -115,6 +116,17 @@ final class ReadyExecutor {
     }
 
     private void write(Ready ready, LogWrite write) {
+        for (int i = 0; i < ready.sendWhenDurable().size(); i++) {
+            if (!ready.sendWhenDurable().get(i).message().entries().isEmpty()) {
+                writeAndAttach(ready, write);
+                return;
+            }
+        }
+        log.writer().write(write, () -> durable(ready.batch(), ready.sendWhenDurable()));
+    }
+
+    /** Handles the rare case that messages with entries wait for the write. The log may change meanwhile. */
+    private void writeAndAttach(Ready ready, LogWrite write) {
         List<Outgoing> hot = new ArrayList<>();
         List<Outgoing> cold = new ArrayList<>();
         for (Outgoing outgoing : ready.sendWhenDurable()) {
@@ -129,7 +141,9 @@ final class ReadyExecutor {
     }
 
     private void durable(long batch, List<Outgoing> waiting) {
-        waiting.forEach(outbox::sendAttached);
+        for (int i = 0; i < waiting.size(); i++) {
+            outbox.sendAttached(waiting.get(i));
+        }
         protocol.persisted(batch);
         evict();
     }
@@ -141,29 +155,35 @@ final class ReadyExecutor {
 
     /** Adds the bytes and rounds to the entries, and puts them into the cache. */
     private LogWrite placed(WriteBatch writes) {
-        Map<Cell, byte[]> cells = new EnumMap<>(Cell.class);
-        writes.state().ifPresent(state -> cells.put(Cell.PROTOCOL, state));
         if (writes.truncateFrom() != 0) {
             log.truncate(writes.truncateFrom());
         }
-        if (writes.base().index() > base) {
+        boolean moves = writes.base().index() > base;
+        if (moves) {
             base = writes.base().index();
             log.cache().beginAfter(base);
             upcoming.forEach(log.configurations()::replaceUpTo);
             upcoming.clear();
             epoch = epoch.with(inForce(base));
-            cells.put(Cell.EPOCH, IdentityFormat.encode(epoch));
         }
-        List<EntryBlock> blocks = new ArrayList<>();
+        EntryBlock[] blocks = new EntryBlock[writes.append().size()];
+        for (int i = 0; i < blocks.length; i++) {
+            blocks[i] = appended(writes.append().get(i));
+        }
         long first = writes.append().isEmpty() ? 0 : writes.append().get(0).first();
-        for (EntryRange range : writes.append()) {
-            EntryBlock block = range.block().orElseGet(() -> made(range));
-            stamp(block, range);
-            log.cache().append(range.first(), block);
-            log.configurations().append(range.with(block));
-            blocks.add(block);
-        }
-        return new LogWrite(writes.truncateFrom(), writes.base(), first, blocks, cells);
+        Map<Cell, byte[]> cells = writes.state().isPresent()
+                ? Map.of(Cell.PROTOCOL, writes.state().get())
+                : Map.of();
+        LogWrite write = new LogWrite(writes.truncateFrom(), writes.base(), first, List.of(blocks), cells);
+        return moves ? write.and(Cell.EPOCH, IdentityFormat.encode(epoch)) : write;
+    }
+
+    private EntryBlock appended(EntryRange range) {
+        EntryBlock block = range.block().isPresent() ? range.block().get() : made(range);
+        stamp(block, range);
+        log.cache().append(range.first(), block);
+        log.configurations().append(range.with(block));
+        return block;
     }
 
     /**

@@ -180,7 +180,7 @@ final class ReplicaLoop<S> {
 
     /** Returns the last index before the log. */
     long base() {
-        return epoch.running().map(EpochRun::compactedTo).orElse(0L);
+        return epoch.running().isPresent() ? epoch.get().compactedTo() : 0;
     }
 
     private MessageCodec codec(Channel channel) {
@@ -308,6 +308,11 @@ final class ReplicaLoop<S> {
         Guard.run("answering the operators", () -> changes.end(reason));
     }
 
+    /** Adds a task without waking the loop. Any thread may call it. */
+    void inNextTurn(Runnable task) {
+        parts.lanes().loop().executeInNextTurn(() -> guarded(task));
+    }
+
     /** Runs a task, and halts the replica if it throws. A defect must not end the loop silently. */
     private void guarded(Runnable task) {
         try {
@@ -329,6 +334,7 @@ final class ReplicaLoop<S> {
 
     private void tick() {
         writer.tick();
+        outbox.tick();
         metrics.tick(writer.ticksUnderWay(), transfers.fetched());
         directories.tick();
         requests.tick();
@@ -363,10 +369,17 @@ final class ReplicaLoop<S> {
         if (directories.admits()) {
             open(entering.orElseThrow());
         }
-        epoch.active().ifPresent(this::turn);
-        formation.waitsFor().or(directories::waitsFor).ifPresent(publisher::forming);
-        if (ended.isEmpty()) {
-            outbox.flush();
+        if (epoch.active().isPresent()) {
+            turn(epoch.get());
+        }
+        Optional<String> missing = formation.waitsFor();
+        missing = missing.isPresent() ? missing : directories.waitsFor();
+        if (missing.isPresent()) {
+            publisher.forming(missing.get());
+        }
+        outbox.endTurn(pipeline.clientsWait());
+        if (epoch.active().isEmpty()) {
+            outbox.flush(); // The other members need the decision of a stop-sign to open the next epoch.
         }
     }
 
@@ -407,12 +420,14 @@ final class ReplicaLoop<S> {
         Status status = now.status();
         parts.observer().turned(status);
         transfers.follow(now.others(), status.leader(), status.decided());
-        ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
+        if (!ready.behind().isEmpty()) {
+            ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
+        }
         pipeline.turn(now, status, transfers.keepAfter());
         entryServer.turn(EpochRun.held(status), now.compactedTo(), now.followed());
         long applied = pipeline.feeder.applied();
         Optional<String> noMoreResults = now.noMoreResultsReason(applied);
-        Optional<String> removed = noMoreResults.or(now::removedReason);
+        Optional<String> removed = noMoreResults.isPresent() ? noMoreResults : now.removedReason();
         requests.bar(removed, noMoreResults);
         publisher.running(status, now.configuration(), progress(now, status, removed));
         transition.turn(now, status);

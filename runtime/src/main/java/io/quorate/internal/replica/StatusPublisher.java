@@ -24,7 +24,12 @@ final class StatusPublisher {
     private final NodeId node;
     private final List<StatusListener> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder leaderChanges = new LongAdder();
-    private volatile ReplicaStatus status;
+    /** The newest status, except for its indexes. They change in almost every turn, and are rarely read. */
+    private ReplicaStatus status;
+
+    private long last;
+    private long decided;
+    private long applied;
 
     /** Values that the runtime adds to the protocol's status: see {@link ReplicaStatus}. */
     record Progress(
@@ -47,7 +52,22 @@ final class StatusPublisher {
                 new Health(State.WAITING_FOR_MEMBERS, "is starting"));
     }
 
-    ReplicaStatus status() {
+    synchronized ReplicaStatus status() {
+        if (status.last() != last || status.decided() != decided || status.applied() != applied) {
+            status = new ReplicaStatus(
+                    node,
+                    status.role(),
+                    status.leader(),
+                    status.configuration(),
+                    status.waiting(),
+                    last,
+                    decided,
+                    applied,
+                    status.base(),
+                    status.snapshot(),
+                    status.version(),
+                    status.health());
+        }
         return status;
     }
 
@@ -70,10 +90,18 @@ final class StatusPublisher {
      */
     void running(Status protocol, Configuration configuration, Progress progress) {
         boolean deposed = progress.cutOff && protocol.role() == Role.LEADER;
+        Role role = deposed ? Role.FOLLOWER : protocol.role();
+        Optional<NodeId> leader = progress.cutOff ? Optional.empty() : protocol.leader();
+        synchronized (this) {
+            if (status.role() == role && status.leader().equals(leader) && shows(configuration, progress)) {
+                advance(protocol.last(), protocol.decided(), progress.applied);
+                return;
+            }
+        }
         show(new ReplicaStatus(
                 node,
-                deposed ? Role.FOLLOWER : protocol.role(),
-                progress.cutOff ? Optional.empty() : protocol.leader(),
+                role,
+                leader,
                 Optional.of(configuration),
                 progress.waiting,
                 protocol.last(),
@@ -83,6 +111,28 @@ final class StatusPublisher {
                 progress.snapshot,
                 progress.version,
                 progress.health));
+    }
+
+    private boolean shows(Configuration configuration, Progress progress) {
+        return configuration.equals(status.configuration().orElse(null))
+                && (progress.waiting.isEmpty() ? status.waiting().isEmpty() : progress.waiting.equals(status.waiting()))
+                && progress.base == status.base()
+                && progress.snapshot == status.snapshot()
+                && progress.version == status.version()
+                && progress.health.equals(status.health());
+    }
+
+    private void advance(long last, long decided, long applied) {
+        this.last = last;
+        this.decided = decided;
+        this.applied = applied;
+    }
+
+    private synchronized ReplicaStatus replace(ReplicaStatus next) {
+        ReplicaStatus before = status;
+        status = next;
+        advance(next.last(), next.decided(), next.applied());
+        return before;
     }
 
     private void log(ReplicaStatus before, ReplicaStatus next) {
@@ -109,25 +159,24 @@ final class StatusPublisher {
      * follows.
      */
     void aside(Health health) {
-        ReplicaStatus last = status;
+        ReplicaStatus before = status();
         show(new ReplicaStatus(
                 node,
                 Role.FOLLOWER,
                 Optional.empty(),
-                last.configuration(),
+                before.configuration(),
                 List.of(),
-                last.last(),
-                last.decided(),
-                last.applied(),
-                last.base(),
-                last.snapshot(),
-                last.version(),
+                before.last(),
+                before.decided(),
+                before.applied(),
+                before.base(),
+                before.snapshot(),
+                before.version(),
                 health));
     }
 
     private void show(ReplicaStatus next) {
-        ReplicaStatus before = status;
-        status = next;
+        ReplicaStatus before = replace(next);
         if (next.leader().isPresent() && !next.leader().equals(before.leader())) {
             leaderChanges.increment();
         }

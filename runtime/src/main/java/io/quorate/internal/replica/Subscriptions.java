@@ -145,6 +145,10 @@ final class Subscriptions {
         return Math.max(log.begin(), replica.base());
     }
 
+    boolean isEmpty() {
+        return open.isEmpty();
+    }
+
     /** Creates a subscription. Any thread may call this. */
     Subscription open(long after, Subscriber subscriber) {
         Delivery added = new Delivery(after, subscriber);

@@ -121,11 +121,12 @@ public final class Applier {
         ByteBuffer bytes = block.bytes();
         ByteBuffer payloads = block.bytes().asReadOnlyBuffer();
         for (int i = 0; i < block.count(); i++) {
-            long epoch = origins.epoch() + (block.kind(i) == EntryKind.STOP_SIGN ? 1 : 0);
+            EntryKind kind = block.kind(i);
+            long epoch = origins.epoch() + (kind == EntryKind.STOP_SIGN ? 1 : 0);
             log.add(bytes, block.size(i, i + 1), epoch, block.round(i));
             context.index++;
             current.lazySet(context.index);
-            switch (block.kind(i)) {
+            switch (kind) {
                 case COMMAND -> {
                     if (block.sequence(i) == SessionEntry.OF_LEADER) {
                         applyOfLeader(entry(block.payload(i)));
@@ -221,7 +222,7 @@ public final class Applier {
      * used the same start numbers.
      */
     private boolean isOwn() {
-        return origin.node().equals(self) && origin.start() == start && origins.isMember(self, incarnation);
+        return origin.start() == start && origin.node().equals(self) && origins.isMember(self, incarnation);
     }
 
     /**

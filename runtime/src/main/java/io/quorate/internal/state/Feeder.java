@@ -1,6 +1,7 @@
 package io.quorate.internal.state;
 
 import io.quorate.internal.data.EntryLoader;
+import io.quorate.internal.data.LogCache;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Snapshot;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.function.LongUnaryOperator;
 /**
  * Sends decided entries to the applier's lane, one limited chunk at a time. So a slow state machine does not fill the
  * memory. Owned by the loop.
+ *
+ * <p>Waking the applier costs more than applying a few commands. So while no client waits, only the first decision of
+ * each tick is applied at once. Later ones are collected until the next tick, or until the log has grown considerably.
  */
 public final class Feeder {
     /**
@@ -22,12 +26,21 @@ public final class Feeder {
      */
     public record Chunk(long first, List<EntryBlock> entries, boolean due) {}
 
+    /** Collecting ends when the log has grown by this part of a chunk. The cache then still has the entries. */
+    private static final int COLLECTED_PART = 8;
+
     private final int chunkBytes;
     private final EntryLoader entries;
     private final LongUnaryOperator nextDue;
     private final Consumer<Chunk> chunks;
     private final Consumer<Snapshot> load;
     private long decided;
+    /** The last decided entry that must be applied without delay. */
+    private long released;
+    /** The number of releases in this tick. */
+    private int releases;
+    /** The value of {@link LogCache#appendedBytes} at the last release. */
+    private long appendedAtRelease;
     /**
      * Invariant: applied <= handed <= decided. Entries that are handed out but not applied are one chunk or one
      * snapshot.
@@ -67,20 +80,47 @@ public final class Feeder {
      * Sends the next chunk or snapshot, unless the applier is busy. Call this at the end of each turn.
      *
      * @param index the last decided index
+     * @param clientsWait true if all decided entries must be applied without delay
      */
-    public void turn(long index) {
+    public void turn(long index, boolean clientsWait) {
         decided = Math.max(decided, index);
+        release(clientsWait);
         if (stopped || fetching || handed != applied) {
             return;
         }
         if (jumpEnd() > handed) {
             handed = jumpEnd();
             load.accept(jump.orElseThrow());
-        } else if (handed < decided) {
+        } else if (handed < released) {
             fetching = true;
             long due = nextDue.applyAsLong(handed);
             entries.blocks(handed + 1, Math.min(due, decided), chunkBytes, chunk -> hand(chunk, due));
         }
+    }
+
+    private void release(boolean clientsWait) {
+        long appended = entries.cache().appendedBytes();
+        boolean hasGrown = appended - appendedAtRelease >= chunkBytes / COLLECTED_PART;
+        if (decided > released && (clientsWait || releases == 0 || hasGrown)) {
+            released = decided;
+            releases++;
+            appendedAtRelease = appended;
+        }
+    }
+
+    /** Advances time by one tick. */
+    public void tick() {
+        releases = 0;
+    }
+
+    /**
+     * True if {@link #done} should follow without delay. Either more work waits, or this replica is not busy, so that
+     * no other turn will update its status soon.
+     *
+     * @return false if the next turn is early enough
+     */
+    public boolean awaitsApplier() {
+        return handed < released || !settled() || releases <= 1;
     }
 
     /**

@@ -78,6 +78,11 @@ public final class FetchedSnapshots {
         judged = false;
     }
 
+    /** True if {@link #judge} has a snapshot to judge. */
+    public boolean awaitsJudgement() {
+        return !judged && found.isPresent();
+    }
+
     /**
      * Decides about a waiting snapshot at the end of a turn, before the work of the protocol is taken. The snapshot may
      * replace older ones if all its entries are decided, even if they are not on disk yet: after a crash, the protocol
@@ -90,7 +95,7 @@ public final class FetchedSnapshots {
      * @return the snapshot if the protocol continues from it; the state machine must load it, too
      */
     public Optional<Snapshot> judge(long epoch, long decided, BiPredicate<Mark, Configuration> continueFrom) {
-        if (judged || found.isEmpty()) {
+        if (!awaitsJudgement()) {
             return Optional.empty();
         }
         judged = true;

@@ -1,7 +1,6 @@
 package io.quorate.internal.state;
 
-import java.util.Map;
-import java.util.TreeMap;
+import io.quorate.spi.support.IndexDeque;
 
 /**
  * The size of the entries after an index, as far as this process has applied them. The values are approximate, because
@@ -10,7 +9,7 @@ import java.util.TreeMap;
 final class LogSizeIndex {
     private final long grain;
     /** The size of all entries up to an index, by index. */
-    private final TreeMap<Long, Long> points = new TreeMap<>();
+    private final IndexDeque<Long> points = new IndexDeque<>();
 
     private long total;
 
@@ -22,20 +21,22 @@ final class LogSizeIndex {
     /** Adds the size of the next entries. The last of them has the index {@code last}. */
     void add(long last, long bytes) {
         total += bytes;
-        if (points.isEmpty() || total - points.lastEntry().getValue() >= grain) {
-            points.put(last, total);
+        if (points.isEmpty() || total - points.value(points.size() - 1) >= grain) {
+            point(last);
         }
     }
 
     /** Adds a point, so that the size of the entries after the last one is exact. */
     void point(long last) {
-        points.put(last, total);
+        if (points.isEmpty() || points.index(points.size() - 1) < last) {
+            points.add(last, total);
+        }
     }
 
     /** Returns the size of the entries after an index. It is too high by one grain at most. */
     long after(long index) {
-        Map.Entry<Long, Long> point = points.floorEntry(index);
-        return point == null ? total : total - point.getValue();
+        int point = points.floor(index);
+        return point < 0 ? total : total - points.value(point);
     }
 
     /**
@@ -43,19 +44,18 @@ final class LogSizeIndex {
      * is none. The result is too early by one grain at most.
      */
     long before(long index, long bytes) {
-        Map.Entry<Long, Long> end = points.floorEntry(index);
-        Map.Entry<Long, Long> start = end;
-        while (start != null && end.getValue() - start.getValue() < bytes) {
-            start = points.lowerEntry(start.getKey());
+        int end = points.floor(index);
+        int start = end;
+        while (start >= 0 && points.value(end) - points.value(start) < bytes) {
+            start--;
         }
-        return start == null ? 0 : start.getKey();
+        return start < 0 ? 0 : points.index(start);
     }
 
     /** Removes points that are no longer needed, because no caller asks for earlier indexes. */
     void forget(long index) {
-        Long kept = points.floorKey(index);
-        if (kept != null) {
-            points.headMap(kept).clear();
+        for (int earlier = points.floor(index); earlier > 0; earlier--) {
+            points.removeFirst();
         }
     }
 }

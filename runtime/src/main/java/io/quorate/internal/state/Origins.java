@@ -8,6 +8,7 @@ import io.quorate.internal.data.OriginNumber;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Origin;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +27,7 @@ final class Origins {
      */
     static final int MOST_DEPARTED = 128;
 
-    private final Map<NodeId, Place> members = new TreeMap<>();
+    private final Map<NodeId, Place> members = new HashMap<>();
     /** The rows of removed members, in the order of their removal. */
     private final List<DepartedOrigin> departed = new ArrayList<>();
 
@@ -75,7 +76,7 @@ final class Origins {
 
     /** Returns the number of the epoch, or 0 before the first configuration is known. */
     long epoch() {
-        return inForce.map(Configuration::epoch).orElse(0L);
+        return inForce.isPresent() ? inForce.get().epoch() : 0;
     }
 
     /** Returns the head of a snapshot with this mark and this digest of the log. */
@@ -92,7 +93,7 @@ final class Origins {
      */
     void configure(Configuration next) {
         inForce = Optional.of(next);
-        for (Place place : List.copyOf(members.values())) {
+        for (Place place : new TreeMap<>(members).values()) {
             if (!next.contains(place.member.id(), place.member.incarnation())) {
                 depart(place);
             }

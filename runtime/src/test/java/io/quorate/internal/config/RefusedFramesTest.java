@@ -44,7 +44,7 @@ class RefusedFramesTest extends ConfCase {
                 new WireOutput(100));
         writer.add(message);
         ByteBuffer frame = ByteBuffer.allocate(writer.size());
-        writer.parts(0).forEach(frame::put);
+        writer.take(0, true).forEach(frame::put);
         return frame.flip();
     }
 

@@ -38,7 +38,7 @@ class FrameTest {
         Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeMessage.CODEC, new WireOutput(1000));
         MESSAGES.forEach(writer::add);
         ByteBuffer whole = ByteBuffer.allocate(writer.size());
-        writer.parts(12).forEach(whole::put);
+        writer.take(12, true).forEach(whole::put);
         assertThat(whole.hasRemaining()).isFalse();
         return whole.array();
     }
@@ -61,7 +61,9 @@ class FrameTest {
             writer.add(new RuntimeMessage.Taken(1, 3, 2));
         }
         assertThat(messages(writer)).hasSize(Frame.MAX_MESSAGES);
-        writer.add(new RuntimeMessage.Taken(1, 3, 2));
+        for (int i = 0; i <= Frame.MAX_MESSAGES; i++) {
+            writer.add(new RuntimeMessage.Taken(1, 3, 2));
+        }
         assertThatThrownBy(() -> messages(writer)).isInstanceOf(MalformedException.class);
     }
 
@@ -75,7 +77,7 @@ class FrameTest {
 
     private static List<Message> messages(Frame.Writer writer) {
         ByteBuffer whole = ByteBuffer.allocate(writer.size());
-        writer.parts(0).forEach(part -> whole.put(part.duplicate()));
+        writer.take(0, true).forEach(part -> whole.put(part.duplicate()));
         return new Frame.Reader(whole.flip()).messages(RuntimeMessage.CODEC);
     }
 

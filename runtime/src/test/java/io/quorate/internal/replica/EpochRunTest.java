@@ -185,7 +185,7 @@ class EpochRunTest {
                 new Frame.Address(1, 0, epoch), Channel.PROTOCOL, RuntimeMessage.CODEC, new WireOutput(100));
         frame.add(new RuntimeMessage.Entering());
         ByteBuffer bytes = ByteBuffer.allocate(frame.size());
-        frame.parts(0).forEach(bytes::put);
+        frame.take(0, true).forEach(bytes::put);
         return new Frame.Reader(bytes.flip());
     }
 

@@ -61,7 +61,7 @@ public final class ElectionOutbox {
      * @return the messages since the last call
      */
     public List<Outgoing> drain() {
-        List<Outgoing> drained = List.copyOf(waiting);
+        List<Outgoing> drained = ShortLists.copy(waiting);
         waiting.clear();
         return drained;
     }

@@ -37,7 +37,9 @@ public final class ReadyBuilder {
      * @param messages the messages
      */
     public void send(List<Outgoing> messages) {
-        now.addAll(messages);
+        if (!messages.isEmpty()) {
+            now.addAll(messages);
+        }
     }
 
     /**

@@ -11,7 +11,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -24,8 +23,8 @@ public final class ReplicaLog {
     /** The number of newest entries with a known size. Older entries count as 0 bytes. */
     private static final int SIZES = 1 << 14;
 
-    /** Maps the first index of each run to that run. */
-    private final TreeMap<Long, Run> runs = new TreeMap<>();
+    /** The round and the kind from each index on, until the next one or the end of the log. The counts are not used. */
+    private final IndexDeque<Run> runs = new IndexDeque<>();
     /** Batches that were handed out and are not on disk yet, with the last index that each makes durable. */
     private final Deque<Pending> pending = new ArrayDeque<>();
 
@@ -122,7 +121,7 @@ public final class ReplicaLog {
      * @return its round; 0 for index 0
      */
     public long round(long index) {
-        return index == base.index() ? base.round() : runAt(index).getValue().round();
+        return index == base.index() ? base.round() : runs.value(runAt(index)).round();
     }
 
     /**
@@ -132,14 +131,18 @@ public final class ReplicaLog {
      * @return its kind
      */
     public EntryKind kind(long index) {
-        return runAt(index).getValue().kind();
+        return runs.value(runAt(index)).kind();
     }
 
-    private Map.Entry<Long, Run> runAt(long index) {
+    private int runAt(long index) {
         Invariant.check(
                 index > base.index() && index <= last,
                 () -> "index " + index + " is not in (" + base.index() + ", " + last + "]");
-        return runs.floorEntry(index);
+        return runs.floor(index);
+    }
+
+    private long lastOf(int run) {
+        return run + 1 < runs.size() ? runs.index(run + 1) - 1 : last;
     }
 
     /**
@@ -151,13 +154,11 @@ public final class ReplicaLog {
      * @return the index of the entry; the index of {@link #base} if there is none
      */
     public long lastUpToRound(long index, long round) {
-        Map.Entry<Long, Run> run = runs.floorEntry(index);
-        while (run != null && run.getValue().round() > round) {
-            run = runs.lowerEntry(run.getKey());
+        int run = runs.floor(index);
+        while (run >= 0 && runs.value(run).round() > round) {
+            run--;
         }
-        return run == null
-                ? base.index()
-                : Math.min(index, run.getKey() + run.getValue().count() - 1);
+        return run < 0 ? base.index() : Math.min(index, lastOf(run));
     }
 
     /**
@@ -242,15 +243,10 @@ public final class ReplicaLog {
             return;
         }
         Invariant.check(range.first() == last + 1, () -> "appending " + range + " to a log that ends at " + last);
-        for (Run run : range.runs()) {
-            Map.Entry<Long, Run> before = runs.lastEntry();
-            if (before != null
-                    && before.getValue().round() == run.round()
-                    && before.getValue().kind() == run.kind()) {
-                int count = Math.addExact(before.getValue().count(), run.count());
-                runs.put(before.getKey(), new Run(run.round(), run.kind(), count));
-            } else {
-                runs.put(last + 1, run);
+        for (int i = 0; i < range.runs().size(); i++) {
+            Run run = range.runs().get(i);
+            if (runs.isEmpty() || round(last) != run.round() || kind(last) != run.kind()) {
+                runs.add(last + 1, run);
             }
             last += run.count();
         }
@@ -275,13 +271,10 @@ public final class ReplicaLog {
         if (from > last) {
             return;
         }
-        Map.Entry<Long, Run> cut = runAt(from);
-        runs.tailMap(from, true).clear();
-        configurations.tailMap(from, true).clear();
-        if (cut.getKey() < from) {
-            Run run = cut.getValue();
-            runs.put(cut.getKey(), new Run(run.round(), run.kind(), (int) (from - cut.getKey())));
+        while (!runs.isEmpty() && runs.index(runs.size() - 1) >= from) {
+            runs.removeLast();
         }
+        configurations.tailMap(from, true).clear();
         last = from - 1;
         durable = Math.min(durable, last);
         pending.forEach(batch -> batch.durable = Math.min(batch.durable, last));
@@ -322,12 +315,11 @@ public final class ReplicaLog {
     }
 
     private void dropRuns(long index) {
-        Map.Entry<Long, Run> cut = runs.floorEntry(index);
-        runs.headMap(index, true).clear();
-        long left = cut == null ? 0 : cut.getKey() + cut.getValue().count() - 1 - index;
-        if (left > 0) {
-            Run run = cut.getValue();
-            runs.put(index + 1, new Run(run.round(), run.kind(), (int) left));
+        while (!runs.isEmpty() && lastOf(0) <= index) {
+            runs.removeFirst();
+        }
+        if (!runs.isEmpty()) {
+            runs.set(0, index + 1, runs.value(0));
         }
     }
 
@@ -361,16 +353,14 @@ public final class ReplicaLog {
         if (to < from) {
             return EntryRange.EMPTY;
         }
-        List<Run> found = new ArrayList<>();
-        Map.Entry<Long, Run> start = runAt(from);
-        runAt(to);
-        for (Map.Entry<Long, Run> entry :
-                runs.subMap(start.getKey(), true, to, true).entrySet()) {
-            long low = Math.max(from, entry.getKey());
-            long high = Math.min(to, entry.getKey() + entry.getValue().count() - 1);
-            found.add(new Run(entry.getValue().round(), entry.getValue().kind(), (int) (high - low + 1)));
+        int first = runAt(from);
+        Run[] found = new Run[runAt(to) - first + 1];
+        for (int i = 0; i < found.length; i++) {
+            Run run = runs.value(first + i);
+            long count = Math.min(to, lastOf(first + i)) - Math.max(from, runs.index(first + i)) + 1;
+            found[i] = new Run(run.round(), run.kind(), Math.toIntExact(count));
         }
-        return EntryRange.of(from, found);
+        return EntryRange.of(from, List.of(found));
     }
 
     /**

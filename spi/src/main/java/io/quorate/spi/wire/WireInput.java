@@ -15,6 +15,7 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -26,13 +27,17 @@ import java.util.function.Supplier;
  * before it allocates memory. Invalid data causes a {@link MalformedException}.
  */
 public final class WireInput {
-    /** The largest valid size of an encoded configuration. */
+
     private static final int MAX_TEXT = 512;
 
     private static final int MAX_PROTOCOLS = 64;
     private static final int MAX_CONFIGURATION = 1 << 20;
 
     private final Input input;
+    /** The last ballot that was read, and its bytes. Nearly all messages repeat the ballot of the previous one. */
+    private Ballot ballot;
+
+    private byte[] ballotBytes;
 
     /**
      * Creates an input for a whole array.
@@ -49,13 +54,29 @@ public final class WireInput {
      * @param bytes the bytes, copied if the buffer has no array; must not change meanwhile
      */
     public WireInput(ByteBuffer bytes) {
+        input = new Input();
+        select(bytes, bytes.remaining());
+    }
+
+    /**
+     * Reuses this input for the next bytes of a buffer.
+     *
+     * @param bytes the buffer; its position moves to the end of these bytes, which must not change meanwhile
+     * @param length the number of bytes; at most the remaining ones
+     */
+    public void readNext(ByteBuffer bytes, int length) {
+        select(bytes, length);
+        bytes.position(bytes.position() + length);
+    }
+
+    private void select(ByteBuffer bytes, int length) {
         if (bytes.hasArray()) {
-            input = new Input(bytes.array(), bytes.arrayOffset() + bytes.position(), bytes.remaining());
-            return;
+            input.setBuffer(bytes.array(), bytes.arrayOffset() + bytes.position(), length);
+        } else {
+            byte[] copy = new byte[length];
+            bytes.get(bytes.position(), copy);
+            input.setBuffer(copy);
         }
-        byte[] copy = new byte[bytes.remaining()];
-        bytes.duplicate().get(copy);
-        input = new Input(copy);
     }
 
     /**
@@ -317,6 +338,23 @@ public final class WireInput {
      * @return the ballot
      */
     public Ballot ballot() {
+        int begin = input.position();
+        if (ballot != null && comesNext(ballotBytes)) {
+            input.setPosition(begin + ballotBytes.length);
+        } else {
+            ballot = newBallot();
+            ballotBytes = Arrays.copyOfRange(input.getBuffer(), begin, input.position());
+        }
+        return ballot;
+    }
+
+    private boolean comesNext(byte[] bytes) {
+        int at = input.position();
+        return bytes.length <= remaining()
+                && Arrays.equals(bytes, 0, bytes.length, input.getBuffer(), at, at + bytes.length);
+    }
+
+    private Ballot newBallot() {
         long number = number();
         int priority = signed32();
         String owner = text(64);

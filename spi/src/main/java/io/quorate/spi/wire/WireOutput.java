@@ -192,10 +192,8 @@ public final class WireOutput {
      * @return this output
      */
     public WireOutput ballot(Ballot ballot) {
-        Optional<NodeId> owner = ballot.owner();
-        return number(ballot.number())
-                .signed(ballot.priority())
-                .text(owner.map(NodeId::text).orElse(""));
+
+        return number(ballot.number()).signed(ballot.priority()).text(ballot.ownerText());
     }
 
     /**

@@ -31,6 +31,15 @@ final class SimLoop extends SimThread implements Loop {
         wake();
     }
 
+    @Override
+    public void executeInNextTurn(Runnable task) {
+        if (dead) {
+            execute(task);
+        } else {
+            tasks.add(task);
+        }
+    }
+
     /** True, because there is only one real thread. It must never wait. */
     @Override
     public boolean isCaller() {

@@ -17,6 +17,9 @@ import java.util.function.LongSupplier;
 /**
  * A subscriber on one machine. It keeps its position through all restarts, and checks that it gets exactly the applied
  * commands, once and in order. Sometimes it fails or subscribes again.
+ *
+ * <p>Seeds that are multiples of three run without subscribers. Only a replica without waiting clients delays decisions,
+ * and the simulator must reach that code, too.
  */
 final class SimSubscriber implements Subscriber {
     private static final double FAILURES = 0.002;
@@ -50,6 +53,9 @@ final class SimSubscriber implements Subscriber {
 
     /** Continues with a new process of the machine. */
     void begin(Replica<Ledger> next) {
+        if (world.setup.seed() % 3 == 0) {
+            return;
+        }
         fetchedBefore = next == replica ? fetchedBefore : fetched.getAsLong();
         waitsAt = -1;
         replica = next;
@@ -129,10 +135,10 @@ final class SimSubscriber implements Subscriber {
         });
     }
 
-    /** True if this subscriber has all commands up to an index. */
+    /** True if this subscriber has all commands up to an index, or takes no part in this run. */
     boolean has(long index) {
         Long last = applied.floorKey(index);
-        return last == null || last <= position;
+        return subscription == null || last == null || last <= position;
     }
 
     /** Returns the number of times when the log did not have the next command. */

@@ -71,7 +71,7 @@ final class WildNumbers {
         for (int i = 0; i < messages.size(); i++) {
             writer.add(i == chosen ? wild(messages.get(i)) : messages.get(i));
         }
-        return SimNetwork.joined(writer.parts(reader.writes()));
+        return SimNetwork.joined(writer.take(reader.writes(), true));
     }
 
     private long wild(long number) {

@@ -19,21 +19,20 @@ final class OutgoingFrame {
     /** The approximate memory of the buffer object of each part. A frame can consist of many tiny parts. */
     private static final int PART_BYTES = 64;
 
-    private final ByteBuffer[] parts;
+    private final List<ByteBuffer> parts;
     private final byte kind;
     private final int length;
+    /** The next byte to copy: its part, and its offset after the position of that part. */
     private int next;
+
+    private int offset;
     private boolean hasHead;
 
     /** Shares the bytes of the body. The positions of the given buffers do not change. */
     private OutgoingFrame(byte kind, List<ByteBuffer> body, int length) {
         this.kind = kind;
         this.length = length;
-        parts = new ByteBuffer[body.size() + 1];
-        parts[0] = ByteBuffer.allocate(HEAD_BYTES);
-        for (int i = 0; i < body.size(); i++) {
-            parts[i + 1] = body.get(i).duplicate();
-        }
+        this.parts = List.copyOf(body);
     }
 
     static OutgoingFrame data(List<ByteBuffer> body, int length) {
@@ -50,35 +49,44 @@ final class OutgoingFrame {
     }
 
     long cost() {
-        return cost(length) + (long) PART_BYTES * (parts.length - 1);
+        return cost(length) + (long) PART_BYTES * parts.size();
     }
 
-    /** Copies as many bytes as fit into the target. Returns true when all bytes are copied. */
+    /** Copies as many bytes as fit into the target, but no partial head. Returns true when all bytes are copied. */
     boolean copyTo(ByteBuf target) {
-        if (!hasHead) {
-            fillHead();
+        if (!hasHead && target.isWritable(HEAD_BYTES)) {
+            target.writeInt(length + 1).writeInt(checksum()).writeByte(kind);
+            hasHead = true;
         }
-        while (next < parts.length) {
-            ByteBuffer part = parts[next];
-            int end = part.limit();
-            target.writeBytes(part.limit(part.position() + Math.min(part.remaining(), target.writableBytes())));
-            part.limit(end);
-            if (part.hasRemaining()) {
+        while (hasHead && next < parts.size()) {
+            ByteBuffer part = parts.get(next);
+            int count = Math.min(part.remaining() - offset, target.writableBytes());
+            if (part.hasArray()) {
+                target.writeBytes(part.array(), part.arrayOffset() + part.position() + offset, count);
+            } else {
+                target.writeBytes(part.slice(part.position() + offset, count));
+            }
+            offset += count;
+            if (offset < part.remaining()) {
                 return false;
             }
             next++;
+            offset = 0;
         }
-        return true;
+        return hasHead;
     }
 
-    private void fillHead() {
+    private int checksum() {
         CRC32C crc = new CRC32C();
         crc.update(kind);
-        for (int i = 1; i < parts.length; i++) {
-            crc.update(parts[i].mark());
-            parts[i].reset();
+        for (int i = 0; i < parts.size(); i++) {
+            ByteBuffer part = parts.get(i);
+            if (part.hasArray()) {
+                crc.update(part.array(), part.arrayOffset() + part.position(), part.remaining());
+            } else {
+                crc.update(part.duplicate());
+            }
         }
-        hasHead = true;
-        parts[0].putInt(length + 1).putInt((int) crc.getValue()).put(kind).flip();
+        return (int) crc.getValue();
     }
 }

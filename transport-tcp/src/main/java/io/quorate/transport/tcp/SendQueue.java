@@ -12,8 +12,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The frames that wait for one connection, with a limit in bytes. Any thread adds frames. The event loop is woken once,
- * copies all waiting frames into chunks, and flushes them together. It copies only as much as the socket can take.
+ * The frames that wait for one connection, with a limit in bytes. Any thread adds frames. The event loop writes its own
+ * frame at once if no other one waits. Otherwise it is woken once, copies all waiting frames into chunks, and flushes
+ * them together. It copies only as much as the socket can take.
  * Frames that are left when the connection ends are lost.
  */
 final class SendQueue {
@@ -56,7 +57,11 @@ final class SendQueue {
         }
         counters.mostWaiting.accumulate(waiting.get());
         queue.add(frame);
-        wake();
+        if (sum == cost && channel.eventLoop().inEventLoop()) {
+            drain();
+        } else {
+            wake();
+        }
         return true;
     }
 
@@ -109,7 +114,7 @@ final class SendQueue {
         ByteBuf chunk = channel.alloc().directBuffer(capacity, capacity);
         long freed = 0;
         int frames = 0;
-        while (chunk.isWritable() && hasMore()) {
+        while (chunk.isWritable(OutgoingFrame.HEAD_BYTES) && hasMore()) {
             current = current == null ? queue.remove() : current;
             if (current.copyTo(chunk)) {
                 freed += current.cost();

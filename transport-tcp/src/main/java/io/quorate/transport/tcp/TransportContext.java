@@ -25,7 +25,9 @@ record TransportContext(
      */
     boolean isPeer(Hello hello) {
         PeerLink link = links.get(hello.node());
-        return link != null && link.confirmed().map(hello::isSameDirectory).orElse(true);
+        return link != null
+                && (link.confirmed().isEmpty()
+                        || hello.isSameDirectory(link.confirmed().get()));
     }
 
     /** True if exactly this process has answered at the address of the peer, and not a copy of its directory. */

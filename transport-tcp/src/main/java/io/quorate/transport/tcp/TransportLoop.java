@@ -7,6 +7,7 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ManualIoEventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.quorate.spi.Transport;
 import java.util.ArrayDeque;
@@ -155,6 +156,12 @@ final class TransportLoop implements Transport.Poll, AutoCloseable {
     public void wake() {
         woken = true;
         events.wakeup();
+    }
+
+    /** Netty reuses its small objects only on its own kind of thread. */
+    @Override
+    public Thread newThread(Runnable work) {
+        return new FastThreadLocalThread(work);
     }
 
     /** Prepares a socket that accepts connections. The caller adds the handler. */
