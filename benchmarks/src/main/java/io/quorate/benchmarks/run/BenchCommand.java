@@ -41,7 +41,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             description =
-                    "The candidates to measure; 'ideal' is always added. All without TLS and Micrometer by default.")
+                    "The candidates to measure; 'ideal' is always added. By default, all but the variants with -tls, -metrics and -cached.")
     private List<String> only = List.of();
 
     @Option(names = "--rounds", description = "Number of rounds; 9 by default, 3 with --quick.")
@@ -49,6 +49,11 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Option(names = "--seconds", description = "Seconds for each load; 5 by default, 1 with --quick.")
     private Double seconds;
+
+    @Option(
+            names = "--warmup",
+            description = "Seconds of load before each trial, for the compiler; 25 by default, 1.5 with --quick.")
+    private Double warmup;
 
     @Option(names = "--windows", split = ",", description = "Closed loops: number of outstanding commands.")
     private List<Integer> windows = List.of();
@@ -106,6 +111,7 @@ public final class BenchCommand implements Callable<Integer> {
         List.of(windows, open, reads, payloads, replicas).forEach(Mistakes::checkMeasurable);
         UsageException.check(rounds() > 0, "--rounds must be 1 or more, not " + rounds);
         Mistakes.checkSeconds(seconds());
+        UsageException.check(warmup() >= 0, "--warmup must be 0 or more, not " + warmup);
         List<String> candidates = candidates();
         try (Claim claim = claim()) {
             return measure(candidates, claim.directory());
@@ -121,7 +127,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     private int measure(List<String> candidates, Path logs) throws IOException {
         Runner runner = new Runner(
-                new Runner.Settings(rounds(), (long) (seconds() * 1000), quick ? 1500 : 5000, heap, logs),
+                new Runner.Settings(rounds(), (long) (seconds() * 1000), (long) (warmup() * 1000), heap, logs),
                 candidates,
                 out);
         Files.createDirectories(out);
@@ -134,6 +140,10 @@ public final class BenchCommand implements Callable<Integer> {
 
     private int rounds() {
         return rounds != null ? rounds : quick ? 3 : 9;
+    }
+
+    private double warmup() {
+        return warmup != null ? warmup : quick ? 1.5 : 25;
     }
 
     private double seconds() {

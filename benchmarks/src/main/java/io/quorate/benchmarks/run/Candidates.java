@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.run;
 
+import io.quorate.benchmarks.cluster.CachedQuorates;
 import io.quorate.benchmarks.cluster.EncryptedQuorates;
 import io.quorate.benchmarks.cluster.MonitoredQuorates;
 import io.quorate.benchmarks.cluster.Quorates;
@@ -21,6 +22,8 @@ final class Candidates {
             new EncryptedQuorates("raft"),
             new MonitoredQuorates("omnipaxos"),
             new MonitoredQuorates("raft"),
+            new CachedQuorates("omnipaxos"),
+            new CachedQuorates("raft"),
             new Ideal());
 
     static List<Candidate> all() {
@@ -33,11 +36,11 @@ final class Candidates {
         return all().stream().map(Candidate::name).toList();
     }
 
-    /** Returns the candidates of a run that names none: all without TLS and Micrometer. */
+    /** Returns the candidates of a run that names none: all with their default settings. */
     static List<String> usual() {
         return all().stream()
                 .filter(candidate ->
-                        !(candidate instanceof EncryptedQuorates || candidate instanceof MonitoredQuorates))
+                        candidate instanceof Quorates || candidate instanceof Ideal || !OWN.contains(candidate))
                 .map(Candidate::name)
                 .toList();
     }

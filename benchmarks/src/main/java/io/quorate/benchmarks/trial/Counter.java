@@ -22,6 +22,8 @@ public enum Counter {
      * for them.
      */
     WRITE_CALLS,
+    /** The times that a thread has slept and was woken: for a task, a frame, the disk or a timer. */
+    WAKE_UPS,
     /** Processor time in nanoseconds. */
     CPU_NANOS,
     /** Bytes allocated by the threads that run the protocols. */

@@ -2,13 +2,16 @@ package io.quorate.benchmarks.trial;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 
@@ -38,6 +41,12 @@ public final class Meters {
         }
         // Linux does not include calls that work only on sockets.
         readSystem("io", "syscw:", count -> now.put(Counter.WRITE_CALLS, count));
+        for (String thread : Objects.requireNonNullElse(new File("/proc/self/task").list(), new String[0])) {
+            readSystem(
+                    "task/" + thread + "/status",
+                    "voluntary_ctxt_switches:",
+                    count -> now.merge(Counter.WAKE_UPS, count, Long::sum));
+        }
         return now;
     }
 
@@ -57,7 +66,7 @@ public final class Meters {
         try (Stream<String> lines = Files.lines(Path.of("/proc/self", file))) {
             lines.filter(line -> line.startsWith(name))
                     .forEach(line -> reader.accept(Long.parseLong(line.replaceAll("\\D", ""))));
-        } catch (IOException e) {
+        } catch (IOException | UncheckedIOException e) {
             return;
         }
     }

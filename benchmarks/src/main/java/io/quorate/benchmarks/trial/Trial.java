@@ -17,6 +17,7 @@ import java.util.function.Consumer;
  */
 public final class Trial {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int WARMUP_STEPS = 12;
 
     private final Cluster cluster;
     private final Driver driver;
@@ -41,7 +42,7 @@ public final class Trial {
      *
      * @param cluster a cluster with a leader
      * @param payload bytes per command
-     * @param warmupNanos the warm-up time before the first load; every load has a warm-up of a fifth of it
+     * @param warmupNanos the warm-up time before the first load; every load has a warm-up of a twelfth of it
      * @param nanos the duration of each load
      */
     public Trial(Cluster cluster, int payload, long warmupNanos, long nanos) {
@@ -65,17 +66,21 @@ public final class Trial {
      * @throws IllegalStateException if the whole trial is void; the message is the reason
      */
     public Results run(List<Load> loads, Consumer<String> progress) {
-        int widest = loads.stream()
-                .filter(load -> load.kind() == Load.Kind.CLOSED)
-                .mapToInt(Load::amount)
-                .max()
-                .orElse(1);
-        driver.closed(widest, warmupNanos);
+        warmUp(loads);
         for (Load load : possible(loads)) {
             progress.accept(measure(load));
         }
         check();
         return new Results(measured, voids, driver.sent());
+    }
+
+    /** Alternates between all windows. Otherwise the compiler would begin again when the window changes. */
+    private void warmUp(List<Load> loads) {
+        List<Load> closed =
+                loads.stream().filter(load -> load.kind() == Load.Kind.CLOSED).toList();
+        for (int i = 0; i < WARMUP_STEPS; i++) {
+            run(closed.isEmpty() ? Load.closed(1) : closed.get(i % closed.size()), warmupNanos / WARMUP_STEPS);
+        }
     }
 
     private List<Load> possible(List<Load> loads) {
@@ -94,7 +99,7 @@ public final class Trial {
         long failed = driver.failed();
         driver.takeFailure();
         driver.aimAt(cluster.target());
-        run(load, warmupNanos / 5);
+        run(load, warmupNanos / WARMUP_STEPS);
         Map<Counter, Long> before = cluster.counts();
         Driver.Outcome outcome = run(load, nanos);
         Measurement measurement = Measurement.of(load, outcome, Meters.between(before, cluster.counts()));

@@ -68,7 +68,7 @@ final class DamagedTransport extends CountedTransport {
             Frame.Address address, Channel channel, MessageCodec codec, List<? extends Message> messages, long writes) {
         Frame.Writer writer = new Frame.Writer(address, channel, codec, new WireOutput(Frame.MAX_HEAD));
         messages.forEach(writer::add);
-        return writer.parts(writes);
+        return writer.take(writes, true);
     }
 
     /** Finds the fields by reflection, so that new messages are damaged, too. */

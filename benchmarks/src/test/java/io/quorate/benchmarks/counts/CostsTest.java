@@ -10,6 +10,7 @@ import io.quorate.benchmarks.trial.Load;
 import io.quorate.benchmarks.trial.LocalCluster;
 import io.quorate.benchmarks.trial.Measurement;
 import io.quorate.benchmarks.trial.Trial;
+import io.quorate.spi.support.Ticks;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,16 +50,26 @@ class CostsTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void commandsShareSyncsAndAllocateLittle(String protocol, @TempDir Path directory) throws Exception {
         List<Measurement> measured = measure(protocol, directory);
+
         // Measured: 2,650 to 3,030; 210 to 300, and 640 on an overloaded machine; 16 to 25.
         assertThat(measured.get(0).figure(Measurement.SYNCS)).isBetween(1800.0, 3600.0);
         assertThat(measured.get(1).figure(Measurement.SYNCS)).isLessThan(1000);
         assertThat(measured.get(2).figure(Measurement.SYNCS)).isLessThan(50);
-        // Measured for all three replicas together: loop 710 to 940 (with the 480 bytes of the entry itself), writer 34
-        // to 55, applier 150: one small object for each command. The loop also does the transport's work. Late
+        checkASingleCommand(measured.get(0));
+        // Measured for all three replicas together: loop 670 to 705 (with the 480 bytes of the entry itself), writer 38
+        // to 46, applier 105: one small object for each command. The loop also does the transport's work. Late
         // compilation only increases these values.
-        assertThat(least(measured, "allocated_loop_per_op")).isLessThan(1000);
+        assertThat(least(measured, "allocated_loop_per_op")).isLessThan(900);
         assertThat(least(measured, "allocated_writer_per_op")).isLessThan(90);
-        assertThat(least(measured, "allocated_applier_per_op")).isLessThan(250);
+        assertThat(least(measured, "allocated_applier_per_op")).isLessThan(180);
+    }
+
+    /** Each bound has a part for the command, and a part for the ticks in its time. So it holds on slow disks, too. */
+    private static void checkASingleCommand(Measurement single) {
+        double ticks = 1_000.0 / Ticks.MILLIS / single.figure(Measurement.OPS);
+        // Measured: 4.2 frames; 21 KB, because the compiler has hardly begun.
+        assertThat(single.figure(Measurement.MESSAGES) / 1_000).isLessThan(4.2 + 4 * ticks);
+        assertThat(single.figure(Measurement.ALLOCATED)).isLessThan(24_000 + 20_000 * ticks);
     }
 
     /** Returns the lowest value of the measurements with the largest window. */

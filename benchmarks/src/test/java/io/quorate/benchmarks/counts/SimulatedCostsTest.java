@@ -3,7 +3,9 @@ package io.quorate.benchmarks.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.quorate.api.Command;
 import io.quorate.api.Replica;
+import io.quorate.api.Subscriber;
 import io.quorate.benchmarks.cluster.CountedStorage;
 import io.quorate.benchmarks.cluster.Quorates;
 import io.quorate.storage.file.FileLogStorage;
@@ -12,17 +14,24 @@ import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the costs of whole replicas in the simulator. The same seed gives the same counts on every machine. */
 class SimulatedCostsTest {
     private static final long PATIENCE_MILLIS = 60_000;
     private static final int SEEDS = 20;
     private static final int WINDOW = 32;
+    private static final int SAMPLES = 3_000;
+
+    /** A seed in which the simulator adds no subscribers of its own. */
+    private static final long WITHOUT_SUBSCRIBERS = 6;
+
     private static final long BATCHES = 100;
     private static final long SETTLED_MILLIS = 1_000;
 
@@ -139,6 +148,54 @@ class SimulatedCostsTest {
                     .as("ratio of %s to %s", omnipaxos, raft)
                     .isCloseTo(1, within(0.05));
         }
+    }
+
+    /** Measured: 4.2 frames. There are 5.1 if no decision is delayed, and 3.9 if ticks do not end the delay. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void mostDecisionsNeedNoFrameOfTheirOwn(String protocol) {
+        Counting counting = new Counting(protocol, WITHOUT_SUBSCRIBERS);
+        counting.keepBusy(1);
+        Costs costs = counting.costsOf(1_000);
+        assertThat((double) costs.frames / costs.commands).isBetween(4.05, 4.5);
+    }
+
+    /** Measured: 2.8, 0.61, 0.33, 0.57 and 0.31 entries. A tick has about six commands. */
+    @ParameterizedTest
+    @CsvSource({"none, 4", "command, 0.75", "read, 0.45", "question, 0.75", "subscription, 0.45"})
+    void aFollowerWithWaitingClientsKeepsUpWithABusyLeader(String client, double mostEntries) {
+        Counting counting = new Counting("raft", WITHOUT_SUBSCRIBERS);
+        Replica<Ledger> leader = counting.cluster.replica(counting.leader()).orElseThrow();
+        Replica<Ledger> follower = counting.cluster.replica(counting.follower()).orElseThrow();
+        counting.keepBusy(1);
+        switch (client) {
+            case "command" -> counting.proposeOn(follower);
+            case "read" -> readOn(follower);
+            case "question" ->
+                assertThat(follower.await(ledger -> Optional.empty())).isNotDone();
+            case "subscription" -> follower.subscribe(0, new IdleSubscriber());
+            default -> {}
+        }
+        double lag = 0;
+        for (int i = 0; i < SAMPLES; i++) {
+            counting.cluster.runFor(1);
+            lag += leader.status().decided() - follower.status().applied();
+        }
+        assertThat(lag / SAMPLES)
+                .as("decided entries that the follower has not applied")
+                .isLessThan(mostEntries);
+    }
+
+    private static void readOn(Replica<Ledger> replica) {
+        replica.read(ledger -> null).thenRun(() -> readOn(replica));
+    }
+
+    private static final class IdleSubscriber implements Subscriber {
+        @Override
+        public void applied(long index, Command<?, ?> command) {}
+
+        @Override
+        public void behind(long index) {}
     }
 
     @ParameterizedTest
