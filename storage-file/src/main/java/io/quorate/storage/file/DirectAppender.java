@@ -8,9 +8,11 @@ import io.quorate.spi.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.util.Set;
 
 /**
  * Appends to a file with O_DIRECT and O_DSYNC. One system call then writes and syncs, without the cache of the operating
@@ -23,6 +25,8 @@ final class DirectAppender implements AutoCloseable {
 
     private static final int BLOCK = DiskFile.BLOCK;
     private static final long UNKNOWN = -1;
+    /** These file systems sync a direct write. FUSE with {@code direct_io} accepts O_DSYNC, but requests no sync. */
+    private static final Set<String> SYNCING = Set.of("ext4", "xfs", "btrfs");
 
     private final FileChannel channel;
     private final ByteBuffer buffer;
@@ -60,6 +64,10 @@ final class DirectAppender implements AutoCloseable {
     private static FileChannel directChannel(Path file) throws IOException {
         if (!"Linux".equals(System.getProperty("os.name"))) {
             throw new IOException("outside Linux, O_DSYNC may leave data in the cache of the disk");
+        }
+        String type = Files.getFileStore(file.getParent()).type();
+        if (!SYNCING.contains(type)) {
+            throw new IOException("the file system " + type + " may ignore O_DSYNC");
         }
         try {
             // A reduced Java runtime may lack this class.

@@ -3,6 +3,7 @@ package io.quorate.storage.file;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
@@ -160,6 +161,21 @@ final class RealDiskTest {
         }
         assertThat(Arrays.mismatch(Files.readAllBytes(root.resolve("a")), expected))
                 .isEqualTo(-1);
+    }
+
+    /** Since Linux 6.6, tmpfs accepts O_DIRECT. It stands for FUSE here, which a test cannot mount. */
+    @Test
+    void anUnknownFileSystemGetsNoDirectWrites() throws IOException {
+        Path memory = Path.of("/dev/shm");
+        assumeThat(Files.isWritable(memory)).as("a tmpfs exists").isTrue();
+        Path path = Files.createTempFile(memory, "quorate", null);
+        try (DiskFile file = new RealDisk(memory).open(path.getFileName().toString())) {
+            file.write(ByteBuffer.allocate(2 * DiskFile.BLOCK), 0);
+            file.append(ByteBuffer.allocate(1), 0);
+            assertThat(file.appendsDirectly()).isFalse();
+        } finally {
+            Files.delete(path);
+        }
     }
 
     private static int sizeOfAppend(Random random, int at) {
