@@ -58,11 +58,20 @@ final class SendQueue {
         counters.mostWaiting.accumulate(waiting.get());
         queue.add(frame);
         if (sum == cost && channel.eventLoop().inEventLoop()) {
-            drain();
+            drainAtOnce();
         } else {
             wake();
         }
         return true;
+    }
+
+    /** Sending never throws. Without direct memory, the event loop tries again, and logs a second failure. */
+    private void drainAtOnce() {
+        try {
+            drain();
+        } catch (OutOfMemoryError e) {
+            wake();
+        }
     }
 
     /** Sends a keep-alive, unless other frames wait. Only the event loop calls it. */
