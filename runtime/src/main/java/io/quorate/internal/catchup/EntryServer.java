@@ -117,6 +117,11 @@ public final class EntryServer {
         });
     }
 
+    /** True if a learner waits for entries that are not decided here yet. */
+    public boolean awaitsDecisions() {
+        return !wants.isEmpty() && wants.values().stream().anyMatch(open -> open.higherKey(held) != null);
+    }
+
     /** Forgets the leader, because this replica has entered the next epoch. An answer may still be under way. */
     public void enterEpoch() {
         leadership = KnownLeader.NONE;

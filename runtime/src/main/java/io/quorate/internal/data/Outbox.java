@@ -49,6 +49,8 @@ public final class Outbox {
     private boolean waits;
 
     private long now;
+    /** The first tick in which the last call of {@link #awaitDecisions} has no effect. */
+    private long awaitsUntil;
 
     /** Another node, as its newest frame has described it. */
     private static final class Recipient {
@@ -58,6 +60,8 @@ public final class Outbox {
         int format = Release.PRESENT.oldest();
         /** True if its clients wait for decided entries. */
         boolean waits;
+        /** True if the last frame to it said that clients of this replica wait. */
+        boolean knowsOfClients;
 
         Recipient(NodeId id) {
             this.id = id;
@@ -85,6 +89,7 @@ public final class Outbox {
         void send() {
             notBefore = isUrgent ? notBefore : now + 1;
             isUrgent = false;
+            to.knowsOfClients = waits;
             transport.send(to.id, frame.take(writes.getAsLong(), waits));
         }
     }
@@ -283,12 +288,29 @@ public final class Outbox {
     }
 
     /**
+     * Tells the leader that clients wait here, in an empty frame if necessary. This lasts until the end of the next tick,
+     * so that many short waits cost only one frame.
+     *
+     * @param leader another node, which may have delayed a decision
+     */
+    public void awaitDecisions(NodeId leader) {
+        awaitsUntil = now + 2;
+        waits = true;
+        Recipient to = recipient(leader);
+        if (!closed && !to.knowsOfClients) {
+            Route route = route(to, Channel.RUNTIME);
+            unsent.remove(route);
+            route.send();
+        }
+    }
+
+    /**
      * Sends the collected messages, except those that can wait.
      *
      * @param clientsWait true if clients of this replica wait for decided entries
      */
     public void endTurn(boolean clientsWait) {
-        waits = clientsWait;
+        waits = clientsWait || now < awaitsUntil;
         for (int left = unsent.size(); left > 0; left--) {
             Route route = unsent.remove();
             if (route.isDue()) {

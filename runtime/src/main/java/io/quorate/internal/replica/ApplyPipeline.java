@@ -128,6 +128,11 @@ final class ApplyPipeline<S> {
                 || readersWait();
     }
 
+    /** True if questions or subscriptions wait. Unlike commands and reads, they send nothing to the leader. */
+    boolean isWatched() {
+        return !replica.requests.questions().isEmpty() || !subscriptions.isEmpty();
+    }
+
     /** True for the clients that the loop serves after the applier. The applier answers the others itself. */
     private boolean readersWait() {
         return replica.requests.reads().open() > 0 || !subscriptions.isEmpty();

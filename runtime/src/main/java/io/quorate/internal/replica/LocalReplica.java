@@ -358,7 +358,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
      */
     public CompletionStage<Void> releaseLeadership() {
         CompletableFuture<Void> left = new CompletableFuture<>();
-        replicaLoop.loop.execute(() -> replicaLoop.changes.leave(left));
+        replicaLoop.loop.execute(() -> replicaLoop.leave(left));
         return left;
     }
 

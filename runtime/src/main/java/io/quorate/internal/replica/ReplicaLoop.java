@@ -284,6 +284,14 @@ final class ReplicaLoop<S> {
         }
     }
 
+    /** Prepares the end: sends delayed decisions, because there may be no next leader, and hands over leadership. */
+    void leave(CompletableFuture<Void> left) {
+        if (hears()) {
+            outbox.flush();
+        }
+        changes.leave(left);
+    }
+
     /** Closes the replica. This is the last task of the loop. */
     void close() {
         if (ended.isEmpty()) {
@@ -377,9 +385,19 @@ final class ReplicaLoop<S> {
         if (missing.isPresent()) {
             publisher.forming(missing.get());
         }
+        sendFrames();
+    }
+
+    private void sendFrames() {
         outbox.endTurn(pipeline.clientsWait());
         if (epoch.active().isEmpty()) {
             outbox.flush(); // The other members need the decision of a stop-sign to open the next epoch.
+        } else if (pipeline.isWatched() || entryServer.awaitsDecisions()) {
+            epoch.get()
+                    .followed()
+                    .leader()
+                    .filter(leader -> !leader.equals(me.node()))
+                    .ifPresent(outbox::awaitDecisions);
         }
     }
 

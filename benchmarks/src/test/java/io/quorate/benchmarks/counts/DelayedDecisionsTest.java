@@ -1,0 +1,114 @@
+package io.quorate.benchmarks.counts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.benchmarks.cluster.Quorates;
+import io.quorate.internal.replica.LocalReplica;
+import io.quorate.testkit.sim.Ledger;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimSetup;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A busy leader delays its decisions. Clients of other replicas must not notice that. */
+class DelayedDecisionsTest {
+    /** A seed in which the simulator adds no subscribers of its own. */
+    private static final long WITHOUT_SUBSCRIBERS = 6;
+
+    private static final int ROUNDS = 50;
+
+    private SimCluster cluster;
+    private String leader;
+    private int commands;
+
+    private void start(String protocol, int voters) {
+        cluster = new SimCluster(SimSetup.of(new Quorates(protocol).factory(), WITHOUT_SUBSCRIBERS)
+                .withNodes(voters)
+                .withLater(1));
+        runUntil(() -> cluster.leader().isPresent());
+        cluster.runFor(1_000);
+        leader = cluster.leader().orElseThrow();
+    }
+
+    /** Runs in smaller steps than {@link SimCluster#runUntil}. */
+    private void runUntil(BooleanSupplier done) {
+        for (int millis = 0; !done.getAsBoolean(); millis++) {
+            assertThat(millis).isLessThan(20_000);
+            cluster.runFor(1);
+        }
+    }
+
+    private Replica<Ledger> replica(String node) {
+        return cluster.replica(node).orElseThrow();
+    }
+
+    private void addLearner(String node) {
+        cluster.runFor(2_000);
+        runUntil(replica(leader).addLearner(NodeId.of(node), true).result().toCompletableFuture()::isDone);
+        cluster.runFor(2_000);
+    }
+
+    /** Decides some commands, one after the other. Returns the last index. */
+    private long burst(String node) {
+        for (int i = 0; i < 3; i++) {
+            runUntil(replica(node).propose(new Ledger.Line("command " + ++commands))::isDone);
+        }
+        return replica(node).status().decided();
+    }
+
+    /** Returns the average time until a node knows the last decision of a burst. */
+    private double millisUntilDecided(String node, Supplier<Future<?>> afterBurst) {
+        double millis = 0;
+        for (int i = 0; i < ROUNDS; i++) {
+            long last = burst(leader);
+            long began = cluster.nowMillis();
+            Future<?> call = afterBurst.get();
+            runUntil(() -> replica(node).status().decided() >= last);
+            millis += cluster.nowMillis() - began;
+            call.cancel(false);
+            cluster.runFor(i);
+        }
+        return millis / ROUNDS;
+    }
+
+    /** Measured: 1.9 and 2.3 ms. If the follower does not tell the leader: 3.2 and 3.4 ms. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aNewQuestionOfAFollowerDoesNotWaitForATick(String protocol) {
+        start(protocol, 3);
+        String follower = cluster.others(leader).get(0);
+        assertThat(millisUntilDecided(follower, () -> replica(follower).await(ledger -> Optional.empty())))
+                .isLessThan(2.8);
+    }
+
+    /** Measured: 3.8 and 4.3 ms. OmniPaxos needs 9.9 ms if the donors of the learner do not tell the leader. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aCommandOfALearnerDoesNotWaitForATick(String protocol) {
+        start(protocol, 3);
+        addLearner("n4");
+        long began = cluster.nowMillis();
+        for (int i = 0; i < ROUNDS; i++) {
+            burst("n4");
+        }
+        double millis = (double) (cluster.nowMillis() - began) / commands;
+        assertThat(millis).isLessThan(6);
+    }
+
+    /** Measured: 2.0 ms. If the decisions wait for a tick, which a closed leader never has: 3.4 ms. */
+    @Test
+    void aLeaderWithoutASuccessorSendsItsDecisionsBeforeItCloses() {
+        start("raft", 1);
+        addLearner("n2");
+        LocalReplica<Ledger> closing = (LocalReplica<Ledger>) replica(leader);
+        assertThat(millisUntilDecided("n2", () -> closing.releaseLeadership().toCompletableFuture()))
+                .isLessThan(2.7);
+    }
+}
