@@ -100,7 +100,7 @@ public sealed interface PaxosMessage extends Message {
      */
     record Decide(Ballot ballot, long decided) implements PaxosMessage {
         @Override
-        public boolean canWait() {
+        public boolean isDeferrable() {
             return true;
         }
     }

@@ -230,7 +230,7 @@ sealed interface RaftMessage extends Message {
      */
     record Decide(long term, Position decided) implements RaftMessage {
         @Override
-        public boolean canWait() {
+        public boolean isDeferrable() {
             return true;
         }
 

@@ -39,9 +39,13 @@ final class CellMap extends AbstractMap<Cell, byte[]> {
     }
 
     @Override
-    @SuppressWarnings("EnumOrdinal") // The number stays in this object.
     public byte[] get(Object key) {
-        return key instanceof Cell cell ? contents[cell.ordinal()] : null;
+        for (int i = 0; i < CELLS.length; i++) {
+            if (CELLS[i] == key) {
+                return contents[i];
+            }
+        }
+        return null;
     }
 
     @Override

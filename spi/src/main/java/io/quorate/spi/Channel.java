@@ -1,7 +1,5 @@
 package io.quorate.spi;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 /** The component that reads a frame. */
@@ -12,9 +10,6 @@ public enum Channel {
     ELECTION(1),
     /** The runtime: cluster formation, forwarded commands, reads. */
     RUNTIME(2);
-
-    private static final List<Optional<Channel>> BY_CODE =
-            Arrays.stream(values()).map(Optional::of).toList();
 
     private final int code;
 
@@ -38,6 +33,11 @@ public enum Channel {
      * @return the channel; empty if the number is unknown
      */
     public static Optional<Channel> of(int code) {
-        return code < 0 || code >= BY_CODE.size() ? Optional.empty() : BY_CODE.get(code);
+        return switch (code) {
+            case 0 -> Optional.of(PROTOCOL);
+            case 1 -> Optional.of(ELECTION);
+            case 2 -> Optional.of(RUNTIME);
+            default -> Optional.empty();
+        };
     }
 }

@@ -246,10 +246,9 @@ public final class EntryRange {
      *
      * @return the indexes of the entries of kind CONFIGURATION and STOP_SIGN, in order
      */
-    @SuppressWarnings("MixedMutabilityReturnType") // A loop over this empty list needs no iterator.
     public List<Long> configured() {
         if (hasOnlyCommands()) {
-            return Collections.emptyList();
+            return Collections.emptyList(); // A loop over this list allocates no iterator.
         }
         List<Long> found = new ArrayList<>();
         long index = first;
@@ -259,7 +258,7 @@ public final class EntryRange {
             }
             index += run.count();
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /**

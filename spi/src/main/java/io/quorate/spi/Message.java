@@ -37,12 +37,12 @@ public interface Message {
     }
 
     /**
-     * Tells if only the receiver's clients wait for this message, as for an announcement of decided entries. If no client
-     * waits there, the runtime may delay it until the next message to that receiver, or until the next tick.
+     * Tells if this message may arrive a tick later, because it only announces decided entries. Unless clients or
+     * learners wait at the receiver, the runtime may defer it until the next message or the next tick.
      *
      * @return false if the protocol needs the message to make progress
      */
-    default boolean canWait() {
+    default boolean isDeferrable() {
         return false;
     }
 }

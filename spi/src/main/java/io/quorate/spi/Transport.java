@@ -63,7 +63,8 @@ public interface Transport extends AutoCloseable {
      * connection. Never blocks and never throws.
      *
      * @param to the receiver
-     * @param frame the parts of one frame, which may be empty; they are read later and must not change
+     * @param frame the parts of one frame, which may be empty. They are read later, so their content, position and
+     *     limit must not change
      */
     void send(NodeId to, List<ByteBuffer> frame);
 

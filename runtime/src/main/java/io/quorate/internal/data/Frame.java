@@ -22,7 +22,7 @@ import java.util.Optional;
  *
  * <pre>
  * byte format | byte newest format of the sender | long cluster | int group | long epoch | byte channel | long writes
- * | byte 1 if clients of the sender wait for decided entries, otherwise 0
+ * | byte 1 if clients or learners of the sender wait for decided entries, otherwise 0
  * then per message: int length of the head | head | long index of the first entry | int length of the entries | entries
  * </pre>
  *
@@ -34,10 +34,10 @@ public final class Frame {
     public static final int CHANNEL = 22;
 
     private static final int WRITES = CHANNEL + 1;
-    private static final int WAITS = WRITES + 8;
+    private static final int CLIENTS_WAIT = WRITES + 8;
 
     /** The offset of the first message in a frame. */
-    public static final int HEADER = WAITS + 1;
+    public static final int HEADER = CLIENTS_WAIT + 1;
     /** The highest size of the head of a message. */
     public static final int MAX_HEAD = 2 << 20;
 
@@ -177,12 +177,12 @@ public final class Frame {
          * Returns the bytes of the frame, and begins the next one.
          *
          * @param writes the number of writes on the sender's disk, at least as high as when the last message was added
-         * @param waits true if clients of the sender wait for decided entries
+         * @param clientsWait true if clients or learners of the sender wait for decided entries
          * @return the parts of the frame
          */
-        public List<ByteBuffer> take(long writes, boolean waits) {
+        public List<ByteBuffer> take(long writes, boolean clientsWait) {
             endPart();
-            parts.get(0).putLong(WRITES, writes).put(WAITS, (byte) (waits ? 1 : 0));
+            parts.get(0).putLong(WRITES, writes).put(CLIENTS_WAIT, (byte) (clientsWait ? 1 : 0));
             List<ByteBuffer> frame = ShortLists.copy(parts);
             parts.clear();
             rest.put(header);
@@ -200,7 +200,7 @@ public final class Frame {
         private final Channel channel;
         private int skipped;
         private final long writes;
-        private final boolean waits;
+        private final boolean clientsWait;
         private final WireInput head;
 
         /**
@@ -236,16 +236,16 @@ public final class Frame {
             int code = frame.get();
             channel = Channel.of(code).orElseThrow(() -> new MalformedException("frame for channel " + code));
             writes = number();
-            waits = frame.get() != 0;
+            clientsWait = frame.get() != 0;
         }
 
         /**
-         * True if clients of the sender wait for decided entries.
+         * True if clients or learners of the sender wait for decided entries.
          *
-         * @return false if messages that {@linkplain Message#canWait can wait} may be delayed
+         * @return false if messages to the sender may be {@linkplain Message#isDeferrable deferred}
          */
-        public boolean waits() {
-            return waits;
+        public boolean clientsWait() {
+            return clientsWait;
         }
 
         /**
@@ -306,7 +306,7 @@ public final class Frame {
                 if (messages.size() + skipped >= MAX_MESSAGES) {
                     throw new MalformedException("frame of more than " + MAX_MESSAGES + " messages");
                 }
-                head.readNext(frame, length());
+                head.resetTo(frame, length());
                 long first = number();
                 EntryBlock block = EntryBlock.parseNext(frame, length());
                 Optional<Message> message = codec.readIfKnown(head, EntryRange.of(first, block));

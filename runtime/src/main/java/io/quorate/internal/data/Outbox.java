@@ -25,9 +25,9 @@ import java.util.function.LongSupplier;
  * <p>Entries get their bytes when a message is added, not when it leaves. Otherwise, a truncation could replace the
  * entries of a message that waits for the disk.
  *
- * <p>A busy leader would send two frames for each batch: its entries, and later the decision. So messages that
- * {@linkplain Message#canWait can wait} get at most one frame of their own in each tick, unless clients of the receiver
- * wait. The others leave with the next message.
+ * <p>A busy leader would send two frames for each batch: its entries, and later the decision. So
+ * {@linkplain Message#isDeferrable deferrable} messages get at most one frame of their own in each tick, unless clients
+ * of the receiver wait. Further ones leave with the next urgent message, or in the next tick.
  */
 public final class Outbox {
     private static final int MAX_NODES = 1_000;
@@ -46,7 +46,7 @@ public final class Outbox {
     private boolean closed;
 
     /** True if clients of this replica wait for decided entries. */
-    private boolean waits;
+    private boolean ownClientsWait;
 
     private long now;
     /** The first tick in which the last call of {@link #awaitDecisions} has no effect. */
@@ -59,7 +59,7 @@ public final class Outbox {
         /** The newest format that both nodes know. */
         int format = Release.PRESENT.oldest();
         /** True if its clients wait for decided entries. */
-        boolean waits;
+        boolean clientsWait;
         /** True if the last frame to it said that clients of this replica wait. */
         boolean knowsOfClients;
 
@@ -72,7 +72,7 @@ public final class Outbox {
     private final class Route {
         final Recipient to;
         final Frame.Writer frame;
-        /** True if the frame has a message that cannot wait. */
+        /** True if the frame has a message that is not deferrable. */
         boolean isUrgent;
         /** The first tick in which a frame may leave that is not urgent. */
         long notBefore;
@@ -83,14 +83,16 @@ public final class Outbox {
         }
 
         boolean isDue() {
-            return isUrgent || to.waits || now >= notBefore;
+            return isUrgent || to.clientsWait || now >= notBefore;
         }
 
         void send() {
-            notBefore = isUrgent ? notBefore : now + 1;
+            if (!isUrgent) {
+                notBefore = now + 1;
+            }
             isUrgent = false;
-            to.knowsOfClients = waits;
-            transport.send(to.id, frame.take(writes.getAsLong(), waits));
+            to.knowsOfClients = ownClientsWait;
+            transport.send(to.id, frame.take(writes.getAsLong(), ownClientsWait));
         }
     }
 
@@ -134,7 +136,7 @@ public final class Outbox {
      * @param peer the other node
      */
     public void connected(NodeId peer) {
-        heard(peer, Release.PRESENT.oldest(), true);
+        heard(peer, Release.PRESENT.oldest(), true); // Its clients may wait, too.
     }
 
     /**
@@ -146,7 +148,7 @@ public final class Outbox {
      */
     public void heard(NodeId from, int newest, boolean clientsWait) {
         Recipient recipient = recipient(from);
-        recipient.waits = clientsWait;
+        recipient.clientsWait = clientsWait;
         int format = Math.max(Release.PRESENT.oldest(), Math.min(newest, Release.PRESENT.newest()));
         if (format != recipient.format) {
             flush();
@@ -165,19 +167,14 @@ public final class Outbox {
     }
 
     /**
-     * Sends a message in this turn, or later if its entries must be read from disk.
+     * Adds a message to the next frame for its receiver, or to a later one if its entries must be read from disk.
      *
      * @param outgoing the message and its receiver
      */
     public void send(Outgoing outgoing) {
-        EntryRange entries = outgoing.message().entries();
-        if (entries.isEmpty()) {
-            sendAttached(outgoing);
-            return;
-        }
-        Optional<EntryRange> hot = bytes.hot(entries, maxMessageBytes);
-        if (hot.isPresent()) {
-            add(outgoing, outgoing.message().withEntries(hot.get()));
+        Optional<Outgoing> attached = attached(outgoing);
+        if (attached.isPresent()) {
+            sendAttached(attached.get());
         } else {
             sendCold(outgoing);
         }
@@ -194,7 +191,7 @@ public final class Outbox {
     }
 
     /**
-     * Adds the bytes to the entries of a message, so that it can wait.
+     * Adds the bytes to the entries of a message, so that it can wait for the disk.
      *
      * @param outgoing the message and its receiver
      * @return the message with its bytes; empty if they must be read from disk
@@ -221,15 +218,11 @@ public final class Outbox {
     }
 
     /**
-     * Sends a message in this turn.
+     * Adds a message to the next frame for its receiver.
      *
      * @param outgoing a message with the bytes of its entries
      */
     public void sendAttached(Outgoing outgoing) {
-        add(outgoing, outgoing.message());
-    }
-
-    private void add(Outgoing outgoing, Message attached) {
         if (closed) {
             return;
         }
@@ -237,8 +230,8 @@ public final class Outbox {
         if (route.frame.isEmpty()) {
             unsent.add(route);
         }
-        route.frame.add(attached);
-        route.isUrgent |= !attached.canWait();
+        route.frame.add(outgoing.message());
+        route.isUrgent |= !outgoing.message().isDeferrable();
         if (route.frame.isFull(maxMessageBytes)) {
             unsent.remove(route);
             route.send();
@@ -273,7 +266,7 @@ public final class Outbox {
         Frame.Writer frame =
                 new Frame.Writer(Release.PRESENT.oldest(), known, Channel.RUNTIME, RuntimeMessage.CODEC, head);
         frame.add(message);
-        transport.reply(to, frame.take(writes.getAsLong(), waits));
+        transport.reply(to, frame.take(writes.getAsLong(), ownClientsWait));
     }
 
     /** Drops all messages from now on, because the replica has ended. Only {@link #reply} still answers. */
@@ -282,7 +275,7 @@ public final class Outbox {
         unsent.clear();
     }
 
-    /** Advances time by one tick. Delayed messages leave at the end of this turn. */
+    /** Advances time by one tick. Deferred messages leave at the end of this turn. */
     public void tick() {
         now++;
     }
@@ -291,11 +284,11 @@ public final class Outbox {
      * Tells the leader that clients wait here, in an empty frame if necessary. This lasts until the end of the next tick,
      * so that many short waits cost only one frame.
      *
-     * @param leader another node, which may have delayed a decision
+     * @param leader another node, which may have deferred a decision
      */
     public void awaitDecisions(NodeId leader) {
         awaitsUntil = now + 2;
-        waits = true;
+        ownClientsWait = true;
         Recipient to = recipient(leader);
         if (!closed && !to.knowsOfClients) {
             Route route = route(to, Channel.RUNTIME);
@@ -305,12 +298,12 @@ public final class Outbox {
     }
 
     /**
-     * Sends the collected messages, except those that can wait.
+     * Sends each frame that is due. The other frames stay until an urgent message or the next tick.
      *
      * @param clientsWait true if clients of this replica wait for decided entries
      */
     public void endTurn(boolean clientsWait) {
-        waits = clientsWait || now < awaitsUntil;
+        ownClientsWait = clientsWait || now < awaitsUntil;
         for (int left = unsent.size(); left > 0; left--) {
             Route route = unsent.remove();
             if (route.isDue()) {

@@ -18,16 +18,18 @@ import java.util.Optional;
  * loop.
  */
 final class ApplierTasks {
+    private static final Runnable WAKE_UP = () -> {};
+
     private final ReplicaLoop<?> replica;
     private final Applier applier;
     private final SnapshotScheduler scheduler;
     private Optional<ApplyFailure> failure = Optional.empty();
 
     /**
-     * True if the end of a task must wake the loop. The applier reads it after it has added its report, and the loop
-     * looks for reports after it has set it. So one of them notices the other.
+     * The applier adds its result to the tasks of the loop, and then reads this flag. The loop sets this flag, and then
+     * checks its tasks before it sleeps. So no wake-up is lost.
      */
-    private volatile boolean isAwaited;
+    private volatile boolean wakesLoop;
 
     ApplierTasks(ReplicaLoop<?> replica, Applier applier, SnapshotScheduler scheduler) {
         this.replica = replica;
@@ -36,8 +38,8 @@ final class ApplierTasks {
     }
 
     /** Notes if the loop has work as soon as the current task is done. Otherwise it learns of that in its next turn. */
-    void awaited(boolean awaited) {
-        isAwaited = awaited;
+    void wakeLoopWhenDone(boolean wake) {
+        wakesLoop = wake;
     }
 
     void apply(Feeder.Chunk chunk) {
@@ -94,8 +96,8 @@ final class ApplierTasks {
                     done(time, due);
                     replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);
                 });
-                if (isAwaited) {
-                    replica.loop.execute(() -> {});
+                if (wakesLoop) {
+                    replica.loop.execute(WAKE_UP);
                 }
             } catch (ApplyFailure e) {
                 replica.loop.execute(() -> degrade(e));

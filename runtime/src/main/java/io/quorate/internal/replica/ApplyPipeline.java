@@ -116,7 +116,7 @@ final class ApplyPipeline<S> {
      */
     void turn(EpochRun epoch, Status status, long keepAfter) {
         feeder.turn(status.decided(), clientsWait() || timers.areFiring());
-        tasks.awaited(feeder.awaitsApplier() || timers.areFiring() || readersWait());
+        tasks.wakeLoopWhenDone(feeder.awaitsApplier() || timers.areFiring() || hasReadsOrSubscriptions());
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
         scheduler.turn(status, feeder.settled(), epoch::snapshotMark).ifPresent(epoch::compact);
     }
@@ -125,7 +125,7 @@ final class ApplyPipeline<S> {
     boolean clientsWait() {
         return replica.requests.proposals().open().bytes().now() > 0
                 || !replica.requests.questions().isEmpty()
-                || readersWait();
+                || hasReadsOrSubscriptions();
     }
 
     /** True if questions or subscriptions wait. Unlike commands and reads, they send nothing to the leader. */
@@ -133,8 +133,8 @@ final class ApplyPipeline<S> {
         return !replica.requests.questions().isEmpty() || !subscriptions.isEmpty();
     }
 
-    /** True for the clients that the loop serves after the applier. The applier answers the others itself. */
-    private boolean readersWait() {
+    /** True if a read or a subscription is open. The loop serves these clients; the applier serves the others. */
+    private boolean hasReadsOrSubscriptions() {
         return replica.requests.reads().open() > 0 || !subscriptions.isEmpty();
     }
 

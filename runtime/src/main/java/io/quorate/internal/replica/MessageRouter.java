@@ -112,7 +112,7 @@ final class MessageRouter {
         if (!replica.hears() || !replica.directories.heard(from, frame.writes())) {
             return;
         }
-        replica.outbox.heard(from.node(), frame.newest(), frame.waits());
+        replica.outbox.heard(from.node(), frame.newest(), frame.clientsWait());
         if (replica.announcer.heard(from.node(), address.epoch())) {
             replica.epoch.active().ifPresent(now -> now.connected(from));
         }

@@ -96,7 +96,7 @@ final class ReadyExecutor {
     }
 
     void carryOut(Ready ready) {
-        LogWrite write = ready.writes().isEmpty() ? LogWriter.NOTHING : placed(ready.writes());
+        LogWrite write = ready.writes().isEmpty() ? LogWriter.NOTHING : updateCache(ready.writes());
         if (!ready.writes().isEmpty() || !ready.sendWhenDurable().isEmpty()) {
             write(ready, write);
         }
@@ -118,7 +118,7 @@ final class ReadyExecutor {
     private void write(Ready ready, LogWrite write) {
         for (int i = 0; i < ready.sendWhenDurable().size(); i++) {
             if (!ready.sendWhenDurable().get(i).message().entries().isEmpty()) {
-                writeAndAttach(ready, write);
+                attachThenWrite(ready, write);
                 return;
             }
         }
@@ -126,7 +126,7 @@ final class ReadyExecutor {
     }
 
     /** Handles the rare case that messages with entries wait for the write. The log may change meanwhile. */
-    private void writeAndAttach(Ready ready, LogWrite write) {
+    private void attachThenWrite(Ready ready, LogWrite write) {
         List<Outgoing> hot = new ArrayList<>();
         List<Outgoing> cold = new ArrayList<>();
         for (Outgoing outgoing : ready.sendWhenDurable()) {
@@ -153,13 +153,13 @@ final class ReadyExecutor {
         log.cache().evict(protocol.status().durable());
     }
 
-    /** Adds the bytes and rounds to the entries, and puts them into the cache. */
-    private LogWrite placed(WriteBatch writes) {
+    /** Adds the bytes and rounds to the entries, and puts them into the cache. Returns the write for the disk. */
+    private LogWrite updateCache(WriteBatch writes) {
         if (writes.truncateFrom() != 0) {
             log.truncate(writes.truncateFrom());
         }
-        boolean moves = writes.base().index() > base;
-        if (moves) {
+        boolean baseAdvances = writes.base().index() > base;
+        if (baseAdvances) {
             base = writes.base().index();
             log.cache().beginAfter(base);
             upcoming.forEach(log.configurations()::replaceUpTo);
@@ -168,17 +168,17 @@ final class ReadyExecutor {
         }
         EntryBlock[] blocks = new EntryBlock[writes.append().size()];
         for (int i = 0; i < blocks.length; i++) {
-            blocks[i] = appended(writes.append().get(i));
+            blocks[i] = appendToCache(writes.append().get(i));
         }
         long first = writes.append().isEmpty() ? 0 : writes.append().get(0).first();
         Map<Cell, byte[]> cells = writes.state().isPresent()
                 ? Map.of(Cell.PROTOCOL, writes.state().get())
                 : Map.of();
         LogWrite write = new LogWrite(writes.truncateFrom(), writes.base(), first, List.of(blocks), cells);
-        return moves ? write.and(Cell.EPOCH, IdentityFormat.encode(epoch)) : write;
+        return baseAdvances ? write.and(Cell.EPOCH, IdentityFormat.encode(epoch)) : write;
     }
 
-    private EntryBlock appended(EntryRange range) {
+    private EntryBlock appendToCache(EntryRange range) {
         EntryBlock block = range.block().isPresent() ? range.block().get() : made(range);
         stamp(block, range);
         log.cache().append(range.first(), block);

@@ -284,7 +284,7 @@ final class ReplicaLoop<S> {
         }
     }
 
-    /** Prepares the end: sends delayed decisions, because there may be no next leader, and hands over leadership. */
+    /** Prepares the end: sends deferred decisions, because there may be no next leader, and hands over leadership. */
     void leave(CompletableFuture<Void> left) {
         if (hears()) {
             outbox.flush();

@@ -26,21 +26,21 @@ public final class Feeder {
      */
     public record Chunk(long first, List<EntryBlock> entries, boolean due) {}
 
-    /** Collecting ends when the log has grown by this part of a chunk. The cache then still has the entries. */
-    private static final int COLLECTED_PART = 8;
-
     private final int chunkBytes;
+    /** Collecting ends when the log has grown by so many bytes. The cache then still has the entries. */
+    private final int mostCollectedBytes;
+
     private final EntryLoader entries;
     private final LongUnaryOperator nextDue;
     private final Consumer<Chunk> chunks;
     private final Consumer<Snapshot> load;
     private long decided;
-    /** The last decided entry that must be applied without delay. */
-    private long released;
-    /** The number of releases in this tick. */
-    private int releases;
-    /** The value of {@link LogCache#appendedBytes} at the last release. */
-    private long appendedAtRelease;
+    /** The last decided entry that must be applied without delay. Its chunk may include later decided entries. */
+    private long goal;
+    /** The number of times that {@link #goal} has advanced in this tick. */
+    private int goalsInTick;
+    /** The value of {@link LogCache#appendedBytes} when {@link #goal} last advanced. */
+    private long appendedAtGoal;
     /**
      * Invariant: applied <= handed <= decided. Entries that are handed out but not applied are one chunk or one
      * snapshot.
@@ -70,6 +70,7 @@ public final class Feeder {
             Consumer<Chunk> chunks,
             Consumer<Snapshot> load) {
         this.chunkBytes = chunkBytes;
+        this.mostCollectedBytes = chunkBytes / 8;
         this.entries = entries;
         this.nextDue = nextDue;
         this.chunks = chunks;
@@ -80,47 +81,49 @@ public final class Feeder {
      * Sends the next chunk or snapshot, unless the applier is busy. Call this at the end of each turn.
      *
      * @param index the last decided index
-     * @param clientsWait true if all decided entries must be applied without delay
+     * @param urgent true if all decided entries must be applied without delay
      */
-    public void turn(long index, boolean clientsWait) {
+    public void turn(long index, boolean urgent) {
         decided = Math.max(decided, index);
-        release(clientsWait);
+        advanceGoal(urgent);
         if (stopped || fetching || handed != applied) {
             return;
         }
         if (jumpEnd() > handed) {
             handed = jumpEnd();
             load.accept(jump.orElseThrow());
-        } else if (handed < released) {
+        } else if (handed < goal) {
             fetching = true;
             long due = nextDue.applyAsLong(handed);
             entries.blocks(handed + 1, Math.min(due, decided), chunkBytes, chunk -> hand(chunk, due));
         }
     }
 
-    private void release(boolean clientsWait) {
+    private void advanceGoal(boolean urgent) {
         long appended = entries.cache().appendedBytes();
-        boolean hasGrown = appended - appendedAtRelease >= chunkBytes / COLLECTED_PART;
-        if (decided > released && (clientsWait || releases == 0 || hasGrown)) {
-            released = decided;
-            releases++;
-            appendedAtRelease = appended;
+        boolean hasGrown = appended - appendedAtGoal >= mostCollectedBytes;
+        if (decided > goal && (urgent || goalsInTick == 0 || hasGrown)) {
+            goal = decided;
+            goalsInTick++;
+            appendedAtGoal = appended;
         }
     }
 
     /** Advances time by one tick. */
     public void tick() {
-        releases = 0;
+        goalsInTick = 0;
     }
 
     /**
-     * True if {@link #done} should follow without delay. Either more work waits, or this replica is not busy, so that
-     * no other turn will update its status soon.
+     * True if {@link #done} should follow without delay. A quiet replica has no other turn that would soon update
+     * its status.
      *
      * @return false if the next turn is early enough
      */
     public boolean awaitsApplier() {
-        return handed < released || !settled() || releases <= 1;
+        boolean hasMoreWork = handed < goal || !settled();
+        boolean isQuiet = goalsInTick <= 1;
+        return hasMoreWork || isQuiet;
     }
 
     /**

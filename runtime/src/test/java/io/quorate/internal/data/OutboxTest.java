@@ -21,7 +21,7 @@ class OutboxTest {
     private static final Note URGENT = new Note(false);
     private static final Note DECISION = new Note(true);
     private static final MessageCodec CODEC =
-            MessageCodec.of(Note.class, (note, out) -> out.flag(note.canWait), in -> new Note(in.flag()));
+            MessageCodec.of(Note.class, (note, out) -> out.flag(note.isDeferrable), in -> new Note(in.flag()));
 
     private final List<Frame.Reader> sent = new ArrayList<>();
     private final Transport transport = (Transport) Proxy.newProxyInstance(
@@ -31,7 +31,7 @@ class OutboxTest {
     private final Outbox outbox =
             new Outbox(transport, new EntryLoader(new LogCache(0, 1_000), null), channel -> CODEC, 1_000, () -> 0);
 
-    private record Note(boolean canWait) implements Message {}
+    private record Note(boolean isDeferrable) implements Message {}
 
     private Object send(List<?> parts) {
         ByteBuffer frame = ByteBuffer.allocate(1_000);
@@ -54,14 +54,14 @@ class OutboxTest {
         return sent.isEmpty() ? List.of() : sent.get(0).messages(CODEC);
     }
 
-    private void delayADecision() {
+    private void deferADecision() {
         assertThat(turn(DECISION)).as("the first one of a tick").containsExactly(DECISION);
         assertThat(turn(DECISION)).isEmpty();
     }
 
     @Test
     void aMessageLeavesInAFrameOfItsEpoch() {
-        delayADecision();
+        deferADecision();
         outbox.address(new Frame.Address(1, 0, 2));
         outbox.send(new Outgoing(N2, URGENT));
         outbox.flush();
@@ -76,22 +76,22 @@ class OutboxTest {
     }
 
     @Test
-    void aDelayedMessageLeavesWithTheNextUrgentOne() {
-        delayADecision();
+    void aDeferredMessageLeavesWithTheNextUrgentOne() {
+        deferADecision();
         assertThat(turn(URGENT, DECISION)).containsExactly(DECISION, URGENT, DECISION);
         assertThat(turn(DECISION)).isEmpty();
     }
 
     @Test
-    void aDelayedMessageLeavesWithTheNextTick() {
-        delayADecision();
+    void aDeferredMessageLeavesWithTheNextTick() {
+        deferADecision();
         outbox.tick();
         assertThat(turn()).containsExactly(DECISION);
     }
 
     @Test
-    void noMessageIsDelayedWhileClientsOfTheReceiverWait() {
-        delayADecision();
+    void noMessageIsDeferredWhileClientsOfTheReceiverWait() {
+        deferADecision();
         outbox.heard(N2, Release.PRESENT.oldest(), true);
         assertThat(turn()).containsExactly(DECISION);
         assertThat(turn(DECISION)).containsExactly(DECISION);

@@ -5,8 +5,8 @@ import java.nio.ByteBuffer;
 
 /** An open file of a {@link Disk}. Only one thread at a time may use it. */
 public interface DiskFile extends AutoCloseable {
-    /** The unit in which {@link #append} may write. */
-    int BLOCK = 4 << 10;
+    /** The unit in which {@link #appendDurably} may write. */
+    int PAGE = 4 << 10;
 
     /**
      * Writes all bytes. They survive a crash after {@link #force}.
@@ -19,23 +19,23 @@ public interface DiskFile extends AutoCloseable {
 
     /**
      * Writes all bytes after the used part of a file, and makes them durable. This may be faster than {@link #write} and
-     * {@link #force}. Other writes need not become durable. The bytes up to the next multiple of {@link #BLOCK} may
+     * {@link #force}. Other writes need not become durable. The bytes up to the next multiple of {@link #PAGE} may
      * become zeros.
      *
      * @param bytes from position to limit
      * @param at the offset in the file
      * @throws IOException if durability is not certain, or if the file is no longer in its directory
      */
-    default void append(ByteBuffer bytes, long at) throws IOException {
+    default void appendDurably(ByteBuffer bytes, long at) throws IOException {
         write(bytes, at);
         force();
     }
 
     /**
-     * Tells if {@link #append} bypasses the cache of the operating system. It is then slow after a {@link #write} to the
-     * same block.
+     * Tells if {@link #appendDurably} bypasses the cache of the operating system. It is then slow after a {@link #write} to the
+     * same page.
      *
-     * @return the answer for the last append; any answer before the first
+     * @return true once this file is open for direct writes; single appends may still use the cache
      */
     default boolean appendsDirectly() {
         return false;

@@ -16,7 +16,7 @@ public final class ShortLists {
      */
     public static <T> List<T> copy(List<T> list) {
         if (!(list instanceof ArrayList)) {
-            return List.copyOf(list);
+            return List.copyOf(list); // An immutable list needs no copy.
         }
         return switch (list.size()) {
             case 0 -> List.of();

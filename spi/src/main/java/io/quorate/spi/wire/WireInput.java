@@ -27,7 +27,6 @@ import java.util.function.Supplier;
  * before it allocates memory. Invalid data causes a {@link MalformedException}.
  */
 public final class WireInput {
-
     private static final int MAX_TEXT = 512;
 
     private static final int MAX_PROTOCOLS = 64;
@@ -64,7 +63,7 @@ public final class WireInput {
      * @param bytes the buffer; its position moves to the end of these bytes, which must not change meanwhile
      * @param length the number of bytes; at most the remaining ones
      */
-    public void readNext(ByteBuffer bytes, int length) {
+    public void resetTo(ByteBuffer bytes, int length) {
         select(bytes, length);
         bytes.position(bytes.position() + length);
     }

@@ -192,7 +192,6 @@ public final class WireOutput {
      * @return this output
      */
     public WireOutput ballot(Ballot ballot) {
-
         return number(ballot.number()).signed(ballot.priority()).text(ballot.ownerText());
     }
 

@@ -16,14 +16,14 @@ import java.util.Set;
 
 /**
  * Appends to a file with O_DIRECT and O_DSYNC. One system call then writes and syncs, without the cache of the operating
- * system. Such a write consists of whole blocks: it repeats the earlier bytes of its first block, and fills its last one
+ * system. Such a write consists of whole pages: it repeats the earlier bytes of its first page, and fills its last one
  * with zeros.
  */
 final class DirectAppender implements AutoCloseable {
     /** The size of the longest append. */
     static final int MOST_BYTES = 256 << 10;
 
-    private static final int BLOCK = DiskFile.BLOCK;
+    private static final int PAGE = DiskFile.PAGE;
     private static final long UNKNOWN = -1;
     /** These file systems sync a direct write. FUSE with {@code direct_io} accepts O_DSYNC, but requests no sync. */
     private static final Set<String> SYNCING = Set.of("ext4", "xfs", "btrfs");
@@ -31,7 +31,7 @@ final class DirectAppender implements AutoCloseable {
     private final FileChannel channel;
     private final ByteBuffer buffer;
     private final long size;
-    /** The end of the last append. The buffer begins with the bytes of its last block. */
+    /** The end of the last append. The buffer begins with the bytes of its last page. */
     private long end = UNKNOWN;
 
     private DirectAppender(FileChannel channel, ByteBuffer buffer) throws IOException {
@@ -42,18 +42,18 @@ final class DirectAppender implements AutoCloseable {
 
     /** Allocates a buffer for one appender at a time. */
     static ByteBuffer newBuffer() {
-        return ByteBuffer.allocateDirect(MOST_BYTES + 2 * BLOCK).alignedSlice(BLOCK);
+        return ByteBuffer.allocateDirect(MOST_BYTES + 2 * PAGE).alignedSlice(PAGE);
     }
 
     /**
-     * Opens a file, and reads a block of it. So a refusal shows here, and every later failure is one of the disk.
+     * Opens a file, and reads a page of it. So a refusal shows here, and every later failure is one of the disk.
      *
      * @throws IOException if this system cannot write the file directly
      */
     static DirectAppender open(Path file, ByteBuffer buffer) throws IOException {
         FileChannel channel = directChannel(file);
         try {
-            channel.read(buffer.clear().limit(BLOCK), 0);
+            channel.read(buffer.clear().limit(PAGE), 0);
             return new DirectAppender(channel, buffer);
         } catch (IOException e) {
             channel.close();
@@ -83,16 +83,21 @@ final class DirectAppender implements AutoCloseable {
     /**
      * Writes bytes and makes them durable. Their position does not change.
      *
-     * @return false if the caller must write them in the usual way: they are too many, they reach the last block of the
+     * @return false if the caller must write them through the cache: they are too many, they reach the last page of the
      *     file, or the system took only a part
      */
     boolean append(ByteBuffer bytes, long at) throws IOException {
-        int earlier = (int) (at % BLOCK);
+        int earlier = (int) (at % PAGE);
         int used = earlier + bytes.remaining();
-        int padded = (used + BLOCK - 1) / BLOCK * BLOCK;
+        int padded = (used + PAGE - 1) / PAGE * PAGE;
         long begin = at - earlier;
-        boolean fits = bytes.remaining() <= MOST_BYTES && begin + padded + BLOCK <= size;
-        if (!fits || !loadEarlier(at)) {
+        boolean avoidsMark = begin + padded + PAGE <= size; // The mark in the last page is written through the cache.
+        if (bytes.remaining() > MOST_BYTES || !avoidsMark) {
+            return false;
+        }
+        boolean hasEarlier = at == end || earlier == 0;
+        end = UNKNOWN; // Until this write has succeeded.
+        if (!hasEarlier && channel.read(buffer.clear().limit(PAGE), begin) < PAGE) {
             return false;
         }
         buffer.clear().put(earlier, bytes, bytes.position(), bytes.remaining());
@@ -100,21 +105,14 @@ final class DirectAppender implements AutoCloseable {
         if (channel.write(buffer.limit(padded), begin) < padded) {
             return false;
         }
-        if (used > BLOCK) {
-            buffer.put(0, buffer, used - used % BLOCK, used % BLOCK);
+        if (used > PAGE) { // Keep the last page for the next append.
+            buffer.put(0, buffer, used - used % PAGE, used % PAGE);
         }
         end = begin + used;
         return true;
     }
 
-    /** Lets the buffer begin with the bytes that precede an offset in its block. Returns false after a short read. */
-    private boolean loadEarlier(long at) throws IOException {
-        boolean isLoaded = at == end || at % BLOCK == 0;
-        end = UNKNOWN;
-        return isLoaded || channel.read(buffer.clear().limit(BLOCK), at - at % BLOCK) == BLOCK;
-    }
-
-    /** Notes a write in the usual way, because it may change the bytes that the next append repeats. */
+    /** Notes a write through the cache, because it may change the bytes that the next append repeats. */
     void changedFrom(long at) {
         end = at < end ? UNKNOWN : end;
     }

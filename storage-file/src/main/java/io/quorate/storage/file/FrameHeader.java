@@ -30,8 +30,8 @@ record FrameHeader(Kind kind, long sequence, long truncateFrom, Mark base, long 
         WRITE(1),
         /**
          * Proves that all earlier frames are durable. With a mark, recovery can tell damage to the newest frame
-         * from an unfinished write. A mark is not synced. It follows the newest frame, and the next frame overwrites it.
-         * With direct writes, it is in the last bytes of the segment instead.
+         * from an unfinished write. A mark needs no sync. It follows the newest frame, and the next frame overwrites it.
+         * Once a segment gets direct writes, its marks go to its last bytes instead.
          */
         MARK(2),
         /** Ends a segment. Proves that all earlier frames are durable and that the next segment exists. */

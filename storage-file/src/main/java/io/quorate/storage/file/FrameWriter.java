@@ -32,12 +32,13 @@ final class FrameWriter {
     }
 
     /** Writes a {@link LogWrite} as one frame, and makes it durable. */
-    FrameHeader append(DiskFile file, SegmentHeader segment, long at, long sequence, LogWrite write)
+    FrameHeader appendDurably(DiskFile file, SegmentHeader segment, long at, long sequence, LogWrite write)
             throws IOException {
         FrameHeader head = encode(segment, at, sequence, write);
         long rest = copyBody(file, at);
-        if (rest == at) {
-            file.append(buffer.flip(), at);
+        boolean fitsInBuffer = rest == at;
+        if (fitsInBuffer) {
+            file.appendDurably(buffer.flip(), at);
         } else {
             flush(file, rest);
             file.force();

@@ -18,7 +18,7 @@ final class LogScan {
     private final LogState state;
     private final RunList runs = new RunList();
     private SegmentHeader segment;
-    /** The last bytes of the segment. They are read before its frames, because a running replica may add more. */
+    /** The last bytes of the newest segment. They are read before its frames, because a running replica may add more. */
     private Optional<FrameHeader> mark = Optional.empty();
 
     private boolean snapshots;
@@ -47,7 +47,9 @@ final class LogScan {
         List<Long> numbers = segmentNumbers();
         for (long number : numbers) {
             begin(number);
-            mark = reader.head(segment, segment.markOffset());
+            if (number == numbers.get(numbers.size() - 1)) {
+                mark = reader.head(segment, segment.markOffset());
+            }
             readFrames();
             if (end == SegmentHeader.BYTES) {
                 throw damaged(end, "the first frame of the segment is damaged");

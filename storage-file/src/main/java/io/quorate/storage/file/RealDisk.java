@@ -280,14 +280,14 @@ public final class RealDisk implements Disk {
         }
 
         @Override
-        public void append(ByteBuffer bytes, long at) throws IOException {
+        public void appendDurably(ByteBuffer bytes, long at) throws IOException {
             if (direct == null && writesDirectly) {
                 openDirectly();
             }
             if (direct != null && direct.append(bytes, at)) {
-                checkName();
+                checkNotReplacedIfDue();
             } else {
-                DiskFile.super.append(bytes, at);
+                DiskFile.super.appendDurably(bytes, at);
             }
         }
 
@@ -307,7 +307,7 @@ public final class RealDisk implements Disk {
                         directory,
                         e.getMessage());
             }
-            checkKey(); // The second channel must belong to the same file.
+            checkNotReplaced(); // The second channel must belong to the same file.
         }
 
         @Override
@@ -318,16 +318,16 @@ public final class RealDisk implements Disk {
         @Override
         public void force() throws IOException {
             channel.force(false);
-            checkName();
+            checkNotReplacedIfDue();
         }
 
-        private void checkName() throws IOException {
+        private void checkNotReplacedIfDue() throws IOException {
             if (watch.isDue((FileTime) Files.getAttribute(directory, "unix:ctime"))) {
-                checkKey();
+                checkNotReplaced();
             }
         }
 
-        private void checkKey() throws IOException {
+        private void checkNotReplaced() throws IOException {
             if (!keyOf(path).equals(key)) {
                 throw new IOException(path + " was replaced by another file while it was in use");
             }

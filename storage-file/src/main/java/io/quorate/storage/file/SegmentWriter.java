@@ -63,7 +63,7 @@ final class SegmentWriter implements AutoCloseable {
 
     /** Writes a frame and makes it durable. The frame begins at the previous {@link #end}. Returns its header. */
     FrameHeader append(long sequence, LogWrite write) throws IOException {
-        FrameHeader head = frames.append(file, segment, end, sequence, write);
+        FrameHeader head = frames.appendDurably(file, segment, end, sequence, write);
         end += head.size();
         mark(sequence + 1);
         prepareNext();
@@ -128,8 +128,8 @@ final class SegmentWriter implements AutoCloseable {
     }
 
     /**
-     * Writes a mark without a sync. It states that the earlier frames are durable. In the block of the next frame, it adds
-     * nothing to a usual sync, but would double the time of a direct write.
+     * Writes a mark without a sync. It states that the earlier frames are durable. A cached write into the page of the
+     * next frame doubles the time of a direct write. So the mark then goes to the end of the segment.
      */
     private void mark(long sequence) throws IOException {
         long at = file.appendsDirectly() ? segment.markOffset() : end;

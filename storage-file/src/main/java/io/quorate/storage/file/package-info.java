@@ -3,8 +3,8 @@
  *
  * <pre>
  * LOCK                                locked while a replica uses the directory
- * segment-0000000007.log              header | frame | frame | ... | zeros, or old data of a reused segment | mark
- * segment-0000000008.log
+ * segment-0000000007.log              header | frame | frame | ... | mark | zeros, or old data of a reused segment
+ * segment-0000000008.log              header | frame | frame | ... | zeros or old data | mark, with direct writes
  * spare-7.tmp                         zeros or an unused segment; becomes the next segment
  * snapshot-0000000000000004711.snap   header | content | footer
  * snapshot.tmp                        a snapshot that is being written

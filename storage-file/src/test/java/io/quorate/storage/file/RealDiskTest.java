@@ -141,7 +141,7 @@ final class RealDiskTest {
         }
     }
 
-    /** A direct write repeats the earlier bytes of its block, also those that were written in the usual way. */
+    /** A direct write repeats the earlier bytes of its page, also those that were written through the cache. */
     @Test
     void appendsOfAllSizesKeepTheEarlierBytesAndTheSizeOfTheFile() throws IOException {
         Random random = new Random(1);
@@ -151,7 +151,7 @@ final class RealDiskTest {
             random.nextBytes(expected);
             for (int at = 0; at < expected.length; ) {
                 int count = Math.min(expected.length - at, sizeOfAppend(random, at));
-                file.append(ByteBuffer.wrap(expected, at, count), at);
+                file.appendDurably(ByteBuffer.wrap(expected, at, count), at);
                 at += count;
                 if (random.nextInt(5) == 0) {
                     expected[at - 1]++;
@@ -170,8 +170,8 @@ final class RealDiskTest {
         assumeThat(Files.isWritable(memory)).as("a tmpfs exists").isTrue();
         Path path = Files.createTempFile(memory, "quorate", null);
         try (DiskFile file = new RealDisk(memory).open(path.getFileName().toString())) {
-            file.write(ByteBuffer.allocate(2 * DiskFile.BLOCK), 0);
-            file.append(ByteBuffer.allocate(1), 0);
+            file.write(ByteBuffer.allocate(2 * DiskFile.PAGE), 0);
+            file.appendDurably(ByteBuffer.allocate(1), 0);
             assertThat(file.appendsDirectly()).isFalse();
         } finally {
             Files.delete(path);
@@ -183,7 +183,7 @@ final class RealDiskTest {
             return DirectAppender.MOST_BYTES + random.nextInt(2);
         }
         return random.nextInt(5) == 0
-                ? DiskFile.BLOCK - at % DiskFile.BLOCK
+                ? DiskFile.PAGE - at % DiskFile.PAGE
                 : 1 + random.nextInt(1 << random.nextInt(16));
     }
 

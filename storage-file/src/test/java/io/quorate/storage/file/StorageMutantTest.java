@@ -37,14 +37,14 @@ final class StorageMutantTest {
                 Mutant.of(
                         "acknowledges before the sync",
                         "FrameWriter.java",
-                        "file.append(buffer.flip(), at);",
+                        "file.appendDurably(buffer.flip(), at);",
                         "file.write(buffer.flip(), at);"),
                 Mutant.of(
                         "marks before the sync",
                         writer,
-                        "FrameHeader head = frames.append(",
+                        "FrameHeader head = frames.appendDurably(",
                         "frames.note(FrameHeader.Kind.MARK, file, segment, end + FrameWriter.size(write), sequence + 1);"
-                                + "FrameHeader head = frames.append("),
+                                + "FrameHeader head = frames.appendDurably("),
                 Mutant.of("names a segment before it is durable", writer, "fresh.force();", ""),
                 Mutant.of("forgets to sync the directory", writer, "disk.sync();\n        seal", "seal"),
                 Mutant.of(

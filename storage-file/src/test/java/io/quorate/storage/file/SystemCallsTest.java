@@ -67,7 +67,7 @@ final class SystemCallsTest {
             try (DiskFile file = new RealDisk(Path.of(arguments[0])).create("a")) {
                 file.write(ByteBuffer.allocate(2 * LENGTH), 0);
                 for (int at = 0; at < LENGTH; at += LENGTH / SYNCS) {
-                    file.append(ByteBuffer.wrap(content(), at, LENGTH / SYNCS), at);
+                    file.appendDurably(ByteBuffer.wrap(content(), at, LENGTH / SYNCS), at);
                 }
             }
         }

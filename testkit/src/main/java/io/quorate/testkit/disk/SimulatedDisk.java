@@ -174,7 +174,7 @@ public final class SimulatedDisk implements Disk {
     }
 
     /**
-     * Lets {@link DiskFile#append} imitate direct writes: zeros follow the bytes, up to the end of their sector.
+     * Lets {@link DiskFile#appendDurably} imitate direct writes: zeros follow the bytes, up to the end of their sector.
      *
      * @param directly false for a write and a sync, which is the default
      * @return this disk
@@ -322,10 +322,10 @@ public final class SimulatedDisk implements Disk {
         }
 
         @Override
-        public void append(ByteBuffer from, long at) throws IOException {
+        public void appendDurably(ByteBuffer from, long at) throws IOException {
             long end = at + from.remaining();
             int zeros = direct && end + SECTOR <= size ? Math.floorMod(-end, SECTOR) : 0;
-            DiskFile.super.append(
+            DiskFile.super.appendDurably(
                     ByteBuffer.allocate(from.remaining() + zeros).put(from).clear(), at);
         }
 

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * A subscriber on one machine. It keeps its position through all restarts, and checks that it gets exactly the applied
  * commands, once and in order. Sometimes it fails or subscribes again.
  *
- * <p>Seeds that are multiples of three run without subscribers. Only a replica without waiting clients delays decisions,
+ * <p>Seeds that are multiples of three run without subscribers. Only a replica without waiting clients defers decisions,
  * and the simulator must reach that code, too.
  */
 final class SimSubscriber implements Subscriber {

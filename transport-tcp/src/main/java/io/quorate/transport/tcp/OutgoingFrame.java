@@ -28,7 +28,7 @@ final class OutgoingFrame {
     private int offset;
     private boolean hasHead;
 
-    /** Shares the bytes of the body. The positions of the given buffers do not change. */
+    /** Keeps the given buffers, and does not change their positions. */
     private OutgoingFrame(byte kind, List<ByteBuffer> body, int length) {
         this.kind = kind;
         this.length = length;

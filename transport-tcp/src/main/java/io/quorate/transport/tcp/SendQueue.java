@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The frames that wait for one connection, with a limit in bytes. Any thread adds frames. The event loop writes its own
- * frame at once if no other one waits. Otherwise it is woken once, copies all waiting frames into chunks, and flushes
+ * The frames that wait for one connection, with a limit in bytes. Any thread adds frames. If the caller is the event
+ * loop and the queue is empty, the frame is written at once. Otherwise the loop is woken once, copies all waiting frames into chunks, and flushes
  * them together. It copies only as much as the socket can take.
  * Frames that are left when the connection ends are lost.
  */
@@ -57,7 +57,8 @@ final class SendQueue {
         }
         counters.mostWaiting.accumulate(waiting.get());
         queue.add(frame);
-        if (sum == cost && channel.eventLoop().inEventLoop()) {
+        boolean wasEmpty = sum == cost;
+        if (wasEmpty && channel.eventLoop().inEventLoop()) {
             drainAtOnce();
         } else {
             wake();

@@ -66,7 +66,7 @@ class DeepSimulationTest {
                 Mutant.of(
                         "acknowledges before the sync",
                         "FrameWriter.java",
-                        "file.append(buffer.flip(), at);",
+                        "file.appendDurably(buffer.flip(), at);",
                         "file.write(buffer.flip(), at);"),
                 Mutant.of("forgets to sync the directory", writer, "disk.sync();\n        seal", "seal"),
                 Mutant.of("trusts the cache", writer, "file.write(reader.view(segment.number(), at, count), at);", ""),

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A busy leader delays its decisions. Clients of other replicas must not notice that. */
-class DelayedDecisionsTest {
+/** A busy leader defers its decisions. Clients of other replicas must not notice that. */
+class DeferredDecisionsTest {
     /** A seed in which the simulator adds no subscribers of its own. */
     private static final long WITHOUT_SUBSCRIBERS = 6;
 
