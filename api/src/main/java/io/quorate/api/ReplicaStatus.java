@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param waiting nodes that wait to become members and sent a message recently; sorted
  * @param last index of the last entry in its log
  * @param decided index of the last entry that this replica knows to be decided
- * @param applied index of the last entry that its state machine reflects; under load, this number may be 10 ms old
+ * @param applied index of the last entry that its state machine reflects
  * @param base index of the last entry that only a snapshot has; 0 if the log has all entries
  * @param snapshot index of its newest snapshot; 0 if there is none
  * @param version the version of the application that is in force at {@code applied}; see {@link StateMachine#version(int)}

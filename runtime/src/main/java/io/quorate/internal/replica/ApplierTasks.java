@@ -18,7 +18,6 @@ import java.util.Optional;
  * loop.
  */
 final class ApplierTasks {
-    private static final Runnable WAKE_UP = () -> {};
 
     private final ReplicaLoop<?> replica;
     private final Applier applier;
@@ -97,7 +96,9 @@ final class ApplierTasks {
                     replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);
                 });
                 if (wakesLoop) {
-                    replica.loop.execute(WAKE_UP);
+                    replica.loop.execute(() -> {}); // Only wakes the loop.
+                } else {
+                    replica.publisher.applied(applier.applied());
                 }
             } catch (ApplyFailure e) {
                 replica.loop.execute(() -> degrade(e));

@@ -55,7 +55,7 @@ final class ReplicaLoop<S> {
     final Application<S> application;
     final RecoveredState recovered;
     final Hello me;
-    private final StatusPublisher publisher;
+    final StatusPublisher publisher;
     final Executor loop;
     final LocalLog log;
     private final LogWriter writer;

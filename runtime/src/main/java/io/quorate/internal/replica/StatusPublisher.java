@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes the status of the replica. The loop writes it; any thread may read it. */
+/** Publishes the status of the replica. The loop and the applier write it; any thread may read it. */
 final class StatusPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(StatusPublisher.class);
 
@@ -30,6 +30,8 @@ final class StatusPublisher {
     private long last;
     private long decided;
     private long applied;
+    /** The index that the applier has reported itself. */
+    private long appliedEarly;
 
     /** Values that the runtime adds to the protocol's status: see {@link ReplicaStatus}. */
     record Progress(
@@ -53,6 +55,7 @@ final class StatusPublisher {
     }
 
     synchronized ReplicaStatus status() {
+        applied = Math.max(applied, Math.min(appliedEarly, decided));
         if (status.last() != last || status.decided() != decided || status.applied() != applied) {
             status = new ReplicaStatus(
                     node,
@@ -126,6 +129,11 @@ final class StatusPublisher {
         this.last = last;
         this.decided = decided;
         this.applied = applied;
+    }
+
+    /** Notes the progress of the applier before the loop learns of it. Called on the applier's lane. */
+    synchronized void applied(long index) {
+        appliedEarly = index;
     }
 
     private synchronized ReplicaStatus replace(ReplicaStatus next) {
