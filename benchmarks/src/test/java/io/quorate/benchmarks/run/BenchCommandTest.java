@@ -52,7 +52,8 @@ class BenchCommandTest {
                 "--payload=-1 | -1 cannot be measured",
                 "--payloads=-1 | did you mean '--payload'?",
                 "--only=omnipaxs | did you mean 'omnipaxos'?",
-                "--only=nobody | there are omnipaxos, raft, omnipaxos-tls, raft-tls, omnipaxos-metrics, raft-metrics, ideal",
+                "--only=nobody | there are omnipaxos, raft, omnipaxos-tls, raft-tls, omnipaxos-metrics, raft-metrics,"
+                        + " omnipaxos-cached, raft-cached, ideal",
                 "--rounds=0 | --rounds must be 1 or more, not 0",
                 "--rounds=x | is not an int",
                 "--seconds=0 | --seconds must be 0.001 or more, not 0.0",

@@ -12,9 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The frames that wait for one connection, with a limit in bytes. Any thread adds frames. If the caller is the event
- * loop and the queue is empty, the frame is written at once. Otherwise the loop is woken once, copies all waiting frames into chunks, and flushes
- * them together. It copies only as much as the socket can take.
+ * The frames that wait for one connection, with a limit in bytes. Any thread adds frames. The event loop is woken once,
+ * copies all waiting frames into chunks, and flushes them together. It copies only as much as the socket can take.
  * Frames that are left when the connection ends are lost.
  */
 final class SendQueue {
@@ -57,22 +56,8 @@ final class SendQueue {
         }
         counters.mostWaiting.accumulate(waiting.get());
         queue.add(frame);
-        boolean wasEmpty = sum == cost;
-        if (wasEmpty && channel.eventLoop().inEventLoop()) {
-            drainAtOnce();
-        } else {
-            wake();
-        }
+        wake();
         return true;
-    }
-
-    /** Sending never throws. Without direct memory, the event loop tries again, and logs a second failure. */
-    private void drainAtOnce() {
-        try {
-            drain();
-        } catch (OutOfMemoryError e) {
-            wake();
-        }
     }
 
     /** Sends a keep-alive, unless other frames wait. Only the event loop calls it. */

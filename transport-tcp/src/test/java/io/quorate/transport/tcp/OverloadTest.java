@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -156,23 +154,6 @@ final class OverloadTest extends TcpCase {
         assertThat(queue.offer(OutgoingFrame.data(parts, 0)))
                 .as("the second frame")
                 .isFalse();
-    }
-
-    @Test
-    void aFailedAllocationDoesNotReachTheSender() {
-        AtomicBoolean fails = new AtomicBoolean(true);
-        EmbeddedChannel channel = new EmbeddedChannel() {
-            @Override
-            public ByteBufAllocator alloc() {
-                if (fails.getAndSet(false)) {
-                    throw new OutOfMemoryError("no direct memory");
-                }
-                return super.alloc();
-            }
-        };
-        new SendQueue(channel, MIB, new TcpCounters()).offer(OutgoingFrame.keepAlive());
-        channel.runPendingTasks();
-        assertThat(channel.finishAndReleaseAll()).as("the frame was written").isTrue();
     }
 
     @Test
