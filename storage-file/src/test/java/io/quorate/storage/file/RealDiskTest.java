@@ -70,7 +70,8 @@ final class RealDiskTest {
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
         try (BufferedReader said = holder.inputReader()) {
-            assertThat(said.readLine()).isEqualTo("held");
+            // With "mvn test", Logback first reports that it has found several configurations.
+            assertThat(said.lines().filter("held"::equals).findFirst()).isPresent();
             try (FileLogStorage refused = storage()) {
                 assertThatThrownBy(refused::recover)
                         .isInstanceOf(IOException.class)
