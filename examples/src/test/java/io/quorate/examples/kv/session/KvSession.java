@@ -43,8 +43,8 @@ abstract class KvSession {
     private final String protocol;
     private final String other;
 
-    @TempDir
-    static Path directory;
+    /** Not static, because the subclasses may run at the same time. */
+    private Path directory;
 
     private KvCluster cluster;
     private final Set<String> acknowledged = new TreeSet<>();
@@ -55,7 +55,8 @@ abstract class KvSession {
     }
 
     @BeforeAll
-    void begin() {
+    void begin(@TempDir Path own) {
+        directory = own;
         cluster = new KvCluster(directory, protocol);
     }
 
