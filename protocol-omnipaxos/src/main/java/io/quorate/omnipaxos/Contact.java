@@ -16,6 +16,7 @@ final class Contact {
     private final int interval;
     private final Map<NodeId, Long> heard = new TreeMap<>();
     private long now;
+    private boolean hasQuorum = true;
 
     Contact(Voters voters, OmniPaxosSettings settings) {
         this.voters = voters;
@@ -25,10 +26,12 @@ final class Contact {
 
     void heard(NodeId peer) {
         heard.put(peer, now);
+        hasQuorum = hasQuorum || isQuorumHeard();
     }
 
     void tick() {
         now++;
+        hasQuorum = isQuorumHeard();
     }
 
     /** True once in each retransmit interval in which the peer is quiet. */
@@ -38,6 +41,10 @@ final class Contact {
     }
 
     boolean hasQuorum() {
+        return hasQuorum;
+    }
+
+    private boolean isQuorumHeard() {
         return voters.accept()
                 .reached(voter -> voter.equals(voters.self()) || now - heard.get(voter) < (long) PATIENCE * interval);
     }

@@ -229,6 +229,6 @@ public final class OmniPaxos implements Protocol {
 
     /** Returns the owner of the promised ballot. Empty if that is this node and it does not take proposals. */
     private Optional<NodeId> whoLeads() {
-        return serving() ? Optional.of(voters.self()) : follower.following();
+        return serving() ? leader.orElseThrow().ballot().owner() : follower.following();
     }
 }

@@ -44,7 +44,7 @@ record RaftState(long term, Optional<NodeId> votedFor, long decided) {
     }
 
     byte[] encode() {
-        String name = votedFor.map(NodeId::text).orElse("");
+        String name = votedFor.isPresent() ? votedFor.get().text() : "";
         byte[] bytes = new byte[HEAD + name.length()];
         bytes[0] = VERSION;
         ByteBuffer.wrap(bytes, 1, 2 * Long.BYTES).putLong(term).putLong(decided);

@@ -17,7 +17,7 @@ import java.util.UUID;
 
 /** The state of a node that does not depend on its role (Raft paper, figure 2). */
 final class Server {
-    private record Unwritten(long batch, RaftState state) {}
+    private record Unwritten(long batch, Ballot promise) {}
 
     final NodeId self;
     final RaftSettings settings;
@@ -134,8 +134,7 @@ final class Server {
         }
         if (decided > state.decided() && now - decidedAt >= settings.electionTicks()) {
             // Perhaps no other write follows for a long time. An election need not wait for this one.
-            state = state.decidedUpTo(decided);
-            log.state(state.encode());
+            storeState();
         }
     }
 
@@ -212,23 +211,27 @@ final class Server {
     }
 
     private void remember(RaftState changed) {
-        RaftState next = changed.decidedUpTo(decided);
-        state = next;
-        log.state(next.encode());
-        unwritten.add(new Unwritten(log.nextBatch(), next));
+        state = changed;
+        storeState();
+        unwritten.add(new Unwritten(log.nextBatch(), changed.ballot()));
+    }
+
+    private void storeState() {
+        state = state.decidedUpTo(decided);
+        log.state(state.encode());
     }
 
     /** Adds the decided index to a batch that is written anyway. */
     void storeDecided() {
         if (decided > state.decided() && log.dirty()) {
-            remember(state);
+            storeState();
         }
     }
 
     void persisted(long batch) {
         log.persisted(batch);
         while (!unwritten.isEmpty() && unwritten.peek().batch() <= batch) {
-            promised = unwritten.remove().state().ballot();
+            promised = unwritten.remove().promise();
         }
     }
 
@@ -237,7 +240,7 @@ final class Server {
         Invariant.check(
                 leader.isEmpty() || leader.get().equals(node),
                 () -> "two leaders in term " + term() + ": " + leader.get() + " and " + node);
-        leader = Optional.of(node);
+        leader = leader.isPresent() ? leader : Optional.of(node);
     }
 
     /** Forgets the leader of this term. */
@@ -249,7 +252,7 @@ final class Server {
      * Notes a message of the leader. For an election timeout, this node neither campaigns nor votes for another node.
      */
     void heardLeader(NodeId node) {
-        heard = Optional.of(node);
+        heard = heard.isPresent() && heard.get().equals(node) ? heard : Optional.of(node);
         heardAt = now;
         timer.restart(now);
     }

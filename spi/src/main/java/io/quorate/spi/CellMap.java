@@ -30,6 +30,14 @@ final class CellMap extends AbstractMap<Cell, byte[]> {
         size = found;
     }
 
+    /** Copies the cells of a map, and adds or replaces one. */
+    CellMap(Map<Cell, byte[]> older, Cell cell, byte[] content) {
+        for (int i = 0; i < CELLS.length; i++) {
+            contents[i] = CELLS[i] == cell ? content : older.get(CELLS[i]);
+        }
+        size = older.size() + (older.containsKey(cell) ? 0 : 1);
+    }
+
     /** Returns an immutable map with a fixed order. */
     static Map<Cell, byte[]> copyOf(Map<Cell, byte[]> cells) {
         if (cells instanceof CellMap) {

@@ -1,5 +1,6 @@
 package io.quorate.spi;
 
+import java.util.List;
 import java.util.Optional;
 
 /** The component that reads a frame. */
@@ -10,6 +11,9 @@ public enum Channel {
     ELECTION(1),
     /** The runtime: cluster formation, forwarded commands, reads. */
     RUNTIME(2);
+
+    private static final List<Optional<Channel>> BY_CODE =
+            List.of(Optional.of(PROTOCOL), Optional.of(ELECTION), Optional.of(RUNTIME));
 
     private final int code;
 
@@ -33,11 +37,6 @@ public enum Channel {
      * @return the channel; empty if the number is unknown
      */
     public static Optional<Channel> of(int code) {
-        return switch (code) {
-            case 0 -> Optional.of(PROTOCOL);
-            case 1 -> Optional.of(ELECTION);
-            case 2 -> Optional.of(RUNTIME);
-            default -> Optional.empty();
-        };
+        return code >= 0 && code < BY_CODE.size() ? BY_CODE.get(code) : Optional.empty();
     }
 }

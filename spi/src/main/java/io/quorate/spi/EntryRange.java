@@ -358,7 +358,10 @@ public final class EntryRange {
      * @return the same entries with index and round
      */
     public EntryRange placed(long index, long round) {
-        List<Run> placed = new ArrayList<>(runs.size());
+        if (runs.size() == 1) {
+            return new EntryRange(index, List.of(new Run(round, runs.get(0).kind(), count)), block);
+        }
+        List<Run> placed = new ArrayList<>();
         for (Run run : runs) {
             placed.add(new Run(round, run.kind(), run.count()));
         }

@@ -86,7 +86,7 @@ public record LogWrite(long truncateFrom, Mark base, long first, List<EntryBlock
      * @return one write with both
      */
     public LogWrite and(Cell cell, byte[] content) {
-        return new LogWrite(truncateFrom, base, first, blocks, new CellMap(cells, Map.of(cell, content)));
+        return new LogWrite(truncateFrom, base, first, blocks, new CellMap(cells, cell, content));
     }
 
     /**

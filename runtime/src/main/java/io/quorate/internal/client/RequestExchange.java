@@ -1,5 +1,6 @@
 package io.quorate.internal.client;
 
+import io.quorate.spi.Ballot;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.data.LeaderRound;
@@ -33,10 +34,12 @@ public final class RequestExchange {
     private final ClientRequests<?> requests;
     private final Outbox outbox;
     private final Protocol protocol;
-    private final long epoch;
+    
     private final LeaderIntake intake;
     private final LeaderReads leaderReads;
     private KnownLeader leadership = KnownLeader.NONE;
+    /** The newest round that this replica has led in this epoch. */
+    private LeaderRound led;
 
     /** Creates the exchange of an epoch. No leader is known yet. */
     public RequestExchange(Hello me, long epoch, Protocol protocol, Outbox outbox, ClientRequests<?> requests) {
@@ -45,7 +48,7 @@ public final class RequestExchange {
         this.requests = requests;
         this.outbox = outbox;
         this.protocol = protocol;
-        this.epoch = epoch;
+        this.led = new LeaderRound(epoch, Ballot.BOTTOM);
         this.intake = new LeaderIntake(protocol::propose, new Origin(self, start), requests.clock());
         this.leaderReads = new LeaderReads(protocol::readIndex);
     }
@@ -91,7 +94,8 @@ public final class RequestExchange {
     /** The core decides if it leads with a quorum, not {@link #leadership}: it may accept commands before that changes. */
     private void letTimePass(Status status) {
         if (status.role() == Role.LEADER) {
-            requests.clock().lead(new LeaderRound(epoch, status.round()), status.last());
+            led = led.round().equals(status.round()) ? led : new LeaderRound(led.epoch(), status.round());
+            requests.clock().lead(led, status.last());
         } else {
             requests.clock().rest();
         }

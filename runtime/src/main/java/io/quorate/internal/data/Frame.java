@@ -192,37 +192,40 @@ public final class Frame {
         }
     }
 
-    /** Reads a received frame. */
+    /** Reads received frames, one after the other. */
     public static final class Reader {
-        private final ByteBuffer frame;
-        private final int newest;
-        private final Address address;
-        private final Channel channel;
+        private final WireInput head = new WireInput(new byte[0]);
+        private final List<Message> messages = new ArrayList<>();
+        private ByteBuffer frame;
+        private int newest;
+        private Address address = new Address(0, 0, 0);
+        private Channel channel;
         private int skipped;
-        private final long writes;
-        private final boolean clientsWait;
-        private final WireInput head;
+        private long writes;
+        private boolean clientsWait;
+
+        /** Creates a reader without a frame. */
+        public Reader() {}
 
         /**
-         * Reads the header.
+         * Creates a reader, and reads the header of its first frame.
          *
          * @param frame the whole frame; its position does not change
          * @throws MalformedException if the header is not valid
          */
         public Reader(ByteBuffer frame) {
-            this(frame.slice(), new WireInput(new byte[0]));
+            begin(frame.slice());
         }
 
         /**
-         * Reads the header, with fewer new objects.
+         * Reads the header of the next frame.
          *
          * @param frame the whole frame; it belongs to this reader
-         * @param head a reusable input for the heads of messages
          * @throws MalformedException if the header is not valid
          */
-        public Reader(ByteBuffer frame, WireInput head) {
+        public void begin(ByteBuffer frame) {
             this.frame = frame.order(ByteOrder.BIG_ENDIAN);
-            this.head = head;
+            skipped = 0;
             if (frame.remaining() < HEADER) {
                 throw new MalformedException("frame of " + frame.remaining() + " bytes");
             }
@@ -232,11 +235,20 @@ public final class Frame {
                 throw new MalformedException("frame of format " + format + ", and this node runs " + Release.PRESENT
                         + "; upgrade the node with the older release first");
             }
-            address = new Address(frame.getLong(), frame.getInt(), Plausible.checked(frame.getLong()));
+            readAddress();
             int code = frame.get();
             channel = Channel.of(code).orElseThrow(() -> new MalformedException("frame for channel " + code));
             writes = number();
             clientsWait = frame.get() != 0;
+        }
+
+        private void readAddress() {
+            long cluster = frame.getLong();
+            int group = frame.getInt();
+            long epoch = Plausible.checked(frame.getLong());
+            if (cluster != address.cluster || group != address.group || epoch != address.epoch) {
+                address = new Address(cluster, group, epoch);
+            }
         }
 
         /**
@@ -297,11 +309,11 @@ public final class Frame {
          * Reads the messages. Skips unknown kinds, which a newer release may send.
          *
          * @param codec the codec of the frame's channel
-         * @return the messages, in order
+         * @return the messages, in order; the next call reuses this list
          * @throws MalformedException if a message cannot be read; then the whole frame is invalid
          */
         public List<Message> messages(MessageCodec codec) {
-            List<Message> messages = new ArrayList<>(2);
+            messages.clear();
             while (frame.hasRemaining()) {
                 if (messages.size() + skipped >= MAX_MESSAGES) {
                     throw new MalformedException("frame of more than " + MAX_MESSAGES + " messages");

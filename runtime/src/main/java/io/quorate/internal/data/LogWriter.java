@@ -57,6 +57,13 @@ public final class LogWriter {
     private final DurationHistogram times = new DurationHistogram();
     private LongSupplier clock = System::nanoTime;
 
+    /** The write under way, and the time of its request. The loop sets them before the lane reads them. */
+    private LogWrite current = NOTHING;
+
+    private long began;
+    private final Runnable finished = this::finished;
+    private final Runnable writeCurrent = task(this::writeCurrent);
+
     /** A write or a job on the storage, with the callback for the loop. */
     private record Request(LogWrite write, Job job, Runnable done) {
         boolean isWrite() {
@@ -190,32 +197,43 @@ public final class LogWriter {
         ticksUnderWay = 0;
         Request first = waiting.remove();
         done.add(first.done);
-        Job job = first.isWrite() ? groupCommit(first.write) : first.job;
-        lane.execute(() -> {
+        if (first.isWrite()) {
+            current = withNotes(counted(withWaiting(first.write)));
+            began = clock.getAsLong();
+            lane.execute(writeCurrent);
+        } else {
+            lane.execute(task(first.job));
+        }
+    }
+
+    /** Returns a task for the lane, which runs a job and reports its end to the loop. */
+    private Runnable task(Job job) {
+        return () -> {
             try {
                 job.run();
-                loop.execute(this::finished);
+                loop.execute(finished);
             } catch (Throwable e) {
                 loop.execute(() -> fail(e));
             }
-        });
+        };
     }
 
-    private Job groupCommit(LogWrite first) {
+    private void writeCurrent() throws IOException {
+        if (!current.isEmpty()) {
+            storage.write(current);
+            times.record(clock.getAsLong() - began);
+        }
+    }
+
+    /** Joins a write with the waiting writes before the next read. */
+    private LogWrite withWaiting(LogWrite first) {
         LogWrite all = first;
         while (!waiting.isEmpty() && waiting.peek().isWrite()) {
             Request request = waiting.remove();
             all = all.then(request.write);
             done.add(request.done);
         }
-        LogWrite merged = withNotes(counted(all));
-        long began = clock.getAsLong();
-        return () -> {
-            if (!merged.isEmpty()) {
-                storage.write(merged);
-                times.record(clock.getAsLong() - began);
-            }
-        };
+        return all;
     }
 
     private LogWrite counted(LogWrite write) {
@@ -242,6 +260,7 @@ public final class LogWriter {
         }
         ticksUnderWay = 0;
         durable = begun;
+        current = NOTHING;
         while (!done.isEmpty()) {
             done.remove().run();
         }

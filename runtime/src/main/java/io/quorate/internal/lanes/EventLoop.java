@@ -26,8 +26,8 @@ final class EventLoop implements Loop {
     /** Ends a turn; null before the start. */
     private IntConsumer endTurn;
 
-    private Consumer<Throwable> onFailure;
-    /** A failure that was not reported yet. */
+    private volatile Consumer<Throwable> onFailure = failure -> Guard.log("a task of the loop", failure);
+    /** A failure of the transport that was not reported yet. */
     private Optional<Throwable> failure = Optional.empty();
 
     private boolean failed;
@@ -45,11 +45,13 @@ final class EventLoop implements Loop {
     }
 
     @Override
-    public void start(IntConsumer endTurn, Consumer<Throwable> failed) {
-        execute(() -> {
-            this.endTurn = endTurn;
-            this.onFailure = failed;
-        });
+    public void start(IntConsumer endTurn) {
+        execute(() -> this.endTurn = endTurn);
+    }
+
+    @Override
+    public void onFailure(Consumer<Throwable> handler) {
+        onFailure = handler;
     }
 
     @Override
@@ -132,7 +134,7 @@ final class EventLoop implements Loop {
         int taken = 0;
         Runnable task = tasks.poll();
         while (task != null) {
-            Guard.run("a task of the loop", task);
+            runTask(task);
             taken++;
             task = taken < TASKS_PER_TURN && !ended ? tasks.poll() : null;
         }
@@ -141,7 +143,15 @@ final class EventLoop implements Loop {
 
     private synchronized void runRest() {
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
-            Guard.run("a task of the loop", task);
+            runTask(task);
+        }
+    }
+
+    private void runTask(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable e) {
+            Guard.run("handling the failure of a task", () -> onFailure.accept(e));
         }
     }
 }

@@ -37,7 +37,7 @@ public final class Guard {
         return failure instanceof Error || failure.getMessage() == null ? failure.toString() : failure.getMessage();
     }
 
-    private static void log(String what, Throwable failure) {
+    static void log(String what, Throwable failure) {
         try {
             LOG.warn("{} failed; the replica continues", what, failure);
         } catch (Throwable e) {

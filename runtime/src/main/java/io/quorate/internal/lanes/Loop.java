@@ -15,10 +15,17 @@ public interface Loop extends Executor {
      * @param endTurn ends a turn, after its tasks. Receives the number of ticks of {@link
      *     io.quorate.spi.support.Ticks#MILLIS} since the last turn. After a stall of 100 ms or more, all missed ticks
      *     count as one
-     * @param failed receives the first failure of the loop's work for the transport: a defect, or a process without
-     *     memory or file descriptors. The loop continues this work, because connections may have to be closed
      */
-    void start(IntConsumer endTurn, Consumer<Throwable> failed);
+    void start(IntConsumer endTurn);
+
+    /**
+     * Sets the handler of failures. Call this before the first task.
+     *
+     * @param handler called on the loop with the failure of each task, and with the first failure of the work for the
+     *     transport. The cause is a defect, or a process without memory or file descriptors. The loop continues, because
+     *     clients wait for answers and connections must be closed
+     */
+    void onFailure(Consumer<Throwable> handler);
 
     /**
      * Adds a task. Tasks run in the order in which they were added. Thread-safe; never blocks. After the end of the

@@ -44,7 +44,8 @@ final class ApplierTasks {
     void apply(Feeder.Chunk chunk) {
         long next = chunk.first();
         long size = 0;
-        for (EntryBlock block : chunk.entries()) {
+        for (int i = 0; i < chunk.entries().size(); i++) {
+            EntryBlock block = chunk.entries().get(i);
             replica.parts.observer().decided(next, block);
             next += block.count();
             size += block.size();
@@ -90,7 +91,7 @@ final class ApplierTasks {
                 ClusterTime due = applier.timers().nextDue();
                 int version = applier.version();
                 Map<Long, Optional<byte[]>> exceptions = applier.takeExceptions();
-                replica.inNextTurn(() -> {
+                replica.loop.executeInNextTurn(() -> {
                     replica.versions.applied(version);
                     done(time, due);
                     replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);

@@ -73,8 +73,8 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     private final ReplicaLoop<?> replicaLoop;
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
     private final AtomicBoolean closed;
-    /** Reads the heads of all received messages. Owned by the loop. */
-    private final WireInput heads = new WireInput(new byte[0]);
+    /** Reads all received frames. Owned by the loop. */
+    private final Frame.Reader reader = new Frame.Reader();
 
     private LocalReplica(ReplicaParts<S> parts, Application<S> application, RecoveredState recovered, Hello me) {
         this.parts = parts;
@@ -113,7 +113,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
                             replica::administer, parts.settings().insecureAdmin()));
             parts.transport().start(me, replica);
             replica.replicaLoop.loop.execute(replica.replicaLoop::begin);
-            parts.lanes().loop().start(replica.replicaLoop::endTurn, replica.replicaLoop::halt);
+            parts.lanes().loop().start(replica.replicaLoop::endTurn);
             return replica;
         } catch (IOException e) {
             release(parts);
@@ -431,7 +431,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     private void readFrame(Hello from, ByteBuffer frame) {
         try {
-            Frame.Reader reader = new Frame.Reader(frame, heads);
+            reader.begin(frame);
             replicaLoop.router.received(from, reader);
             if (reader.skipped() > 0) {
                 replicaLoop.metrics.skipped.add(reader.skipped());

@@ -36,6 +36,9 @@ final class ReadyExecutor {
     /** The configurations of published snapshots that have not yet replaced a part of the log, by index. */
     private final SortedMap<Long, Configuration> upcoming = new TreeMap<>();
 
+    /** The blocks of the next write, which copies this list. */
+    private final List<EntryBlock> blocks = new ArrayList<>();
+
     private Epoch epoch;
     /** The last index before the log, including the write under way. */
     private long base;
@@ -166,15 +169,15 @@ final class ReadyExecutor {
             upcoming.clear();
             epoch = epoch.with(inForce(base));
         }
-        EntryBlock[] blocks = new EntryBlock[writes.append().size()];
-        for (int i = 0; i < blocks.length; i++) {
-            blocks[i] = appendToCache(writes.append().get(i));
+        for (int i = 0; i < writes.append().size(); i++) {
+            blocks.add(appendToCache(writes.append().get(i)));
         }
         long first = writes.append().isEmpty() ? 0 : writes.append().get(0).first();
         Map<Cell, byte[]> cells = writes.state().isPresent()
                 ? Map.of(Cell.PROTOCOL, writes.state().get())
                 : Map.of();
-        LogWrite write = new LogWrite(writes.truncateFrom(), writes.base(), first, List.of(blocks), cells);
+        LogWrite write = new LogWrite(writes.truncateFrom(), writes.base(), first, blocks, cells);
+        blocks.clear();
         return baseAdvances ? write.and(Cell.EPOCH, IdentityFormat.encode(epoch)) : write;
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.internal.replica;
 
+import io.quorate.internal.lanes.Loop;
 import io.quorate.api.Configuration;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.catchup.EntryServer;
@@ -56,7 +57,7 @@ final class ReplicaLoop<S> {
     final RecoveredState recovered;
     final Hello me;
     final StatusPublisher publisher;
-    final Executor loop;
+    final Loop loop;
     final LocalLog log;
     private final LogWriter writer;
     final Outbox outbox;
@@ -78,6 +79,7 @@ final class ReplicaLoop<S> {
     final MessageRouter router;
     private final HealthMonitor monitor;
     final CurrentEpoch epoch = new CurrentEpoch();
+    private final StatusPublisher.Progress progress = new StatusPublisher.Progress();
 
     /** The epoch that this replica opens as soon as the other members accept its start. */
     private Optional<Epoch> entering = Optional.empty();
@@ -97,7 +99,7 @@ final class ReplicaLoop<S> {
         this.recovered = recovered;
         this.me = me;
         this.publisher = publisher;
-        this.loop = task -> parts.lanes().loop().execute(() -> guarded(task));
+        this.loop = parts.lanes().loop();
         this.writer = new LogWriter(
                 parts.storage(),
                 recovered.identity().start().writes(),
@@ -142,6 +144,7 @@ final class ReplicaLoop<S> {
         this.transition = new EpochTransition(epochFactory, log, epoch, this::continueWith, announcer);
         this.router = new MessageRouter(this);
         outbox.address(router.refreshHome());
+        loop.onFailure(this::halt);
     }
 
     private ClientRequests<S> createRequests() {
@@ -316,28 +319,18 @@ final class ReplicaLoop<S> {
         Guard.run("answering the operators", () -> changes.end(reason));
     }
 
-    /** Adds a task without waking the loop. Any thread may call it. */
-    void inNextTurn(Runnable task) {
-        parts.lanes().loop().executeInNextTurn(() -> guarded(task));
-    }
-
-    /** Runs a task, and halts the replica if it throws. A defect must not end the loop silently. */
-    private void guarded(Runnable task) {
-        try {
-            task.run();
-        } catch (Throwable e) {
-            halt(e);
-        }
-    }
-
     // Turns
 
     /** Advances time, and then carries out the effects of all inputs of the turn. */
     void endTurn(int ticks) {
-        for (int i = 0; i < ticks; i++) {
-            guarded(this::tick);
+        try {
+            for (int i = 0; i < ticks; i++) {
+                tick();
+            }
+            carryOut();
+        } catch (Throwable e) {
+            halt(e);
         }
-        guarded(this::carryOut);
     }
 
     private void tick() {
@@ -447,13 +440,13 @@ final class ReplicaLoop<S> {
         Optional<String> noMoreResults = now.noMoreResultsReason(applied);
         Optional<String> removed = noMoreResults.isPresent() ? noMoreResults : now.removedReason();
         requests.bar(removed, noMoreResults);
-        publisher.running(status, now.configuration(), progress(now, status, removed));
+        publish(now, status, removed);
         transition.turn(now, status);
     }
 
-    private StatusPublisher.Progress progress(EpochRun now, Status status, Optional<String> departed) {
+    private void publish(EpochRun now, Status status, Optional<String> departed) {
         long applied = pipeline.feeder.applied();
-        Health health = monitor.judge(
+        progress.health = monitor.judge(
                 now,
                 new HealthMonitor.Facts(
                         status.leader().isPresent(),
@@ -463,15 +456,13 @@ final class ReplicaLoop<S> {
                         pipeline.tasks.failure(),
                         pipeline.reports.busy(),
                         pipeline.reports.alarm()));
-        long snapshot = pipeline.scheduler.catalog().newestIndex();
-        return new StatusPublisher.Progress(
-                peerReports.waiting(),
-                applied,
-                now.compactedTo(),
-                snapshot,
-                versions.inForce(),
-                monitor.isCutOff(),
-                health);
+        progress.waiting = peerReports.waiting();
+        progress.applied = applied;
+        progress.base = now.compactedTo();
+        progress.snapshot = pipeline.scheduler.catalog().newestIndex();
+        progress.version = versions.inForce();
+        progress.cutOff = monitor.isCutOff();
+        publisher.running(status, now.configuration(), progress);
     }
 
     /** False if the replica has ended or its disk hangs. Then it ignores all messages. */

@@ -33,9 +33,16 @@ final class StatusPublisher {
     /** The index that the applier has reported itself. */
     private long appliedEarly;
 
-    /** Values that the runtime adds to the protocol's status: see {@link ReplicaStatus}. */
-    record Progress(
-            List<Member> waiting, long applied, long base, long snapshot, int version, boolean cutOff, Health health) {}
+    /** Values that the runtime adds to the protocol's status: see {@link ReplicaStatus}. Each turn sets them again. */
+    static final class Progress {
+        List<Member> waiting = List.of();
+        long applied;
+        long base;
+        long snapshot;
+        int version = 1;
+        boolean cutOff;
+        Health health = Health.SERVING;
+    }
 
     StatusPublisher(NodeId node) {
         this.node = node;

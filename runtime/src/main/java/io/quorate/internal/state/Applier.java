@@ -1,5 +1,6 @@
 package io.quorate.internal.state;
 
+import java.util.Collections;
 import io.quorate.api.Command;
 import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
@@ -411,7 +412,7 @@ public final class Applier {
     public Map<Long, Optional<byte[]>> takeExceptions() {
         Map<Long, Optional<byte[]>> found = exceptions;
         exceptions = found.isEmpty() ? found : new TreeMap<>();
-        return found.isEmpty() ? Map.of() : found;
+        return found.isEmpty() ? Collections.emptyMap() : found;
     }
 
     /**

@@ -152,8 +152,8 @@ public final class Feeder {
         fetching = false;
         if (!stopped) {
             long first = handed + 1;
-            for (EntryBlock block : chunk) {
-                handed += block.count();
+            for (int i = 0; i < chunk.size(); i++) {
+                handed += chunk.get(i).count();
             }
             chunks.accept(new Chunk(first, chunk, handed == due && jumpEnd() <= handed));
         }

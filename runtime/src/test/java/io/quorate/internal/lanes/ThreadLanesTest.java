@@ -1,5 +1,6 @@
 package io.quorate.internal.lanes;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.spi.Transport;
@@ -23,7 +24,8 @@ class ThreadLanesTest {
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
 
     private void start(ThreadLanes started) {
-        started.loop().start(this::endTurn, failures::add);
+        started.loop().onFailure(failures::add);
+        started.loop().start(this::endTurn);
     }
 
     private void endTurn(int passed) {
@@ -39,6 +41,18 @@ class ThreadLanesTest {
         assertThat(ticks.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(lanes.end()).isTrue();
         assertThat(ends.get()).isPositive();
+    }
+
+    @Test
+    void theHandlerReceivesTheFailureOfATaskAndTheLoopContinues() {
+        start(lanes);
+        Error first = new AssertionError();
+        Error second = new OutOfMemoryError();
+        Stream.of(first, second).forEach(failure -> lanes.loop().execute(() -> {
+            throw failure;
+        }));
+        assertThat(lanes.end()).isTrue();
+        assertThat(failures).containsExactly(first, second);
     }
 
     @Test
@@ -183,13 +197,12 @@ class ThreadLanesTest {
         ThreadLanes working = new ThreadLanes("idle", Optional.of(work));
         AtomicInteger idle = new AtomicInteger();
         AtomicInteger causes = new AtomicInteger();
-        working.loop()
-                .start(
+        working.loop().onFailure(failures::add);
+working.loop().start(
                         passed -> {
                             idle.addAndGet(causes.getAndSet(0) + passed == 0 ? 1 : 0);
                             endTurn(passed);
-                        },
-                        failures::add);
+                        });
         working.loop().execute(causes::incrementAndGet);
         while (ticks.getCount() > 0) {
             work.wake();

@@ -24,9 +24,11 @@ class StatusPublisherTest {
         StatusPublisher publisher = new StatusPublisher(N1);
         Configuration one = Configuration.genesis("toy", List.of(new Member(N1, new UUID(0, 1), "h:1")));
         Status leads = new Status(Role.LEADER, Optional.of(N1), Ballot.BOTTOM, Ballot.BOTTOM, one, 1, 1, 1);
-        publisher.running(leads, one, new Progress(List.of(), 1, 0, 0, 1, false, Health.SERVING));
+        Progress progress = new Progress();
+        publisher.running(leads, one, progress);
         assertThat(publisher.status().role()).isEqualTo(Role.LEADER);
-        publisher.running(leads, one, new Progress(List.of(), 1, 0, 0, 1, true, Health.SERVING));
+        progress.cutOff = true;
+        publisher.running(leads, one, progress);
         assertThat(publisher.status().role()).isEqualTo(Role.FOLLOWER);
         assertThat(publisher.status().leader()).isEmpty();
     }

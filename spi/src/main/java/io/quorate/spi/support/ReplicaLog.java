@@ -354,6 +354,10 @@ public final class ReplicaLog {
             return EntryRange.EMPTY;
         }
         int first = runAt(from);
+        EntryRange newest = appended.isEmpty() ? EntryRange.EMPTY : appended.get(appended.size() - 1);
+        if (newest.first() == from && newest.last() == to) {
+            return EntryRange.of(from, newest.runs()); // A leader mostly sends what it has just appended.
+        }
         Run[] found = new Run[runAt(to) - first + 1];
         for (int i = 0; i < found.length; i++) {
             Run run = runs.value(first + i);

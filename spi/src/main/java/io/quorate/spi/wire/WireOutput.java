@@ -117,7 +117,16 @@ public final class WireOutput {
      * @return this output
      */
     public WireOutput node(NodeId node) {
-        return text(node.text());
+        return name(node.text());
+    }
+
+    /** Writes the same bytes as {@link #text}, without a copy. Names of nodes are ASCII. */
+    private WireOutput name(String name) {
+        number(name.length());
+        for (int i = 0; i < name.length(); i++) {
+            output.writeByte(name.charAt(i));
+        }
+        return this;
     }
 
     /**
@@ -192,7 +201,7 @@ public final class WireOutput {
      * @return this output
      */
     public WireOutput ballot(Ballot ballot) {
-        return number(ballot.number()).signed(ballot.priority()).text(ballot.ownerText());
+        return number(ballot.number()).signed(ballot.priority()).name(ballot.ownerText());
     }
 
     /**

@@ -123,9 +123,10 @@ final class Spares implements AutoCloseable {
      */
     void prepare(long bytes, long due) {
         if (former.isEmpty()) {
-            Spare spare = growing.orElseGet(() -> begin(bytes));
-            growing = Optional.of(spare);
-            fillUpTo(spare, due);
+            if (growing.isEmpty()) {
+                growing = Optional.of(begin(bytes));
+            }
+            fillUpTo(growing.get(), due);
         }
     }
 

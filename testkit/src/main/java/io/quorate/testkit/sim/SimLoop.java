@@ -14,6 +14,7 @@ final class SimLoop extends SimThread implements Loop {
     private final Randomness random;
     private final long tickMicros;
     private IntConsumer endTurn;
+    private Consumer<Throwable> onFailure;
     private boolean turnIsComing;
     private boolean tickIsDue;
     private boolean running;
@@ -25,7 +26,21 @@ final class SimLoop extends SimThread implements Loop {
     }
 
     @Override
-    public void start(IntConsumer endTurn, Consumer<Throwable> failed) {
+    public void onFailure(Consumer<Throwable> handler) {
+        onFailure = handler;
+    }
+
+    @Override
+    void run(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable e) {
+            onFailure.accept(e);
+        }
+    }
+
+    @Override
+    public void start(IntConsumer endTurn) {
         this.endTurn = endTurn;
         scheduler.after(random.below(tickMicros), this::timer);
         wake();
@@ -68,7 +83,7 @@ final class SimLoop extends SimThread implements Loop {
         turnIsComing = false;
         running = true;
         for (int i = 0; i < TASKS_PER_TURN && !tasks.isEmpty(); i++) {
-            tasks.remove().run();
+            run(tasks.remove());
         }
         if (tickIsDue) {
             scheduler.after(tickMicros, this::timer);

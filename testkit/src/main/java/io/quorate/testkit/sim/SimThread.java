@@ -21,10 +21,14 @@ abstract class SimThread implements Executor {
     /** Begins to work if the thread is idle. */
     abstract void wake();
 
+    void run(Runnable task) {
+        task.run();
+    }
+
     @Override
     public void execute(Runnable task) {
         if (inline) {
-            task.run();
+            run(task);
         } else if (!dead) {
             tasks.add(task);
             wake();
@@ -49,7 +53,7 @@ abstract class SimThread implements Executor {
         inline = true;
         dead = true;
         while (!tasks.isEmpty()) {
-            tasks.remove().run();
+            run(tasks.remove());
         }
     }
 }

@@ -31,6 +31,7 @@ final class SendQueue {
     private final Queue<OutgoingFrame> queue = new ConcurrentLinkedQueue<>();
     private final AtomicLong waiting = new AtomicLong();
     private final AtomicBoolean woken = new AtomicBoolean();
+    private final Runnable drain = this::drain;
     /** The partly copied frame, or null. Only the event loop uses this field and the following ones. */
     private OutgoingFrame current;
 
@@ -77,7 +78,7 @@ final class SendQueue {
             return;
         }
         try {
-            channel.eventLoop().execute(this::drain);
+            channel.eventLoop().execute(drain);
         } catch (RejectedExecutionException e) {
             // The transport is closing, so all waiting frames are lost.
         }
