@@ -84,7 +84,7 @@ final class FrameReader {
                     + " bytes; the limit is " + maxFrameBytes);
         }
         length = declared - 1;
-        body = new byte[Math.min(length, FIRST_BYTES)];
+        body = new byte[(int) Math.min(length, Math.max(FIRST_BYTES, GROWTH * in.readableBytes()))];
     }
 
     private void readBody(ByteBuf in) {
