@@ -112,9 +112,9 @@ public final class CrashImages {
     private void step(Op op) {
         if (op instanceof Op.Force force) {
             pending.stream()
-                    .filter(unit -> writes(unit, force.file()))
+                    .filter(unit -> covers(force, unit))
                     .forEach(unit -> apply(unit, durableFiles, durableNames));
-            pending.removeIf(unit -> writes(unit, force.file()));
+            pending.removeIf(unit -> covers(force, unit));
         } else if (op instanceof Op.FailedForce force) {
             pending.removeIf(unit -> writes(unit, force.file()));
         } else if (op instanceof Op.Sync) {
@@ -144,6 +144,11 @@ public final class CrashImages {
 
     private static boolean writes(Op unit, int file) {
         return unit instanceof Op.Write write && write.file() == file;
+    }
+
+    private static boolean covers(Op.Force force, Op unit) {
+        return unit instanceof Op.Write write && write.file() == force.file() && write.at() >= force.from()
+                && write.at() + write.bytes().remaining() <= force.to();
     }
 
     private void cut(Op.Write write) {

@@ -41,11 +41,13 @@ public final class SimulatedDisk implements Disk {
         record Write(int file, long at, ByteBuffer bytes) implements Op {}
 
         /**
-         * A successful sync: all writes to the file are durable.
+         * A successful sync: all writes to a range of the file are durable.
          *
          * @param file the number of the file
+         * @param from the offset of the first sector
+         * @param to the offset after the last sector
          */
-        record Force(int file) implements Op {}
+        record Force(int file, long from, long to) implements Op {}
 
         /**
          * A failed sync. The cache keeps the earlier writes and marks them as clean, so they never reach the disk.
@@ -175,6 +177,7 @@ public final class SimulatedDisk implements Disk {
 
     /**
      * Lets {@link DiskFile#appendDurably} imitate direct writes: zeros follow the bytes, up to the end of their sector.
+     * Only the sectors of that write become durable.
      *
      * @param directly false for a write and a sync, which is the default
      * @return this disk
@@ -252,6 +255,12 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public DiskFile open(String name) throws IOException {
+        SimFile file = existing(name);
+        file.appendsDirectly = false;
+        return file;
+    }
+
+    private SimFile existing(String name) throws NoSuchFileException {
         if (!files.containsKey(name)) {
             throw new NoSuchFileException(name);
         }
@@ -260,7 +269,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public DiskFile openToRead(String name) throws IOException {
-        return open(name);
+        return existing(name);
     }
 
     @Override
@@ -306,6 +315,8 @@ public final class SimulatedDisk implements Disk {
         private int size;
         /** The number of operations at the last write to this file. */
         private int written;
+        /** False from {@link #open} until the first append, as for a real file. */
+        private boolean appendsDirectly;
 
         @Override
         public void write(ByteBuffer from, long at) throws IOException {
@@ -324,14 +335,19 @@ public final class SimulatedDisk implements Disk {
         @Override
         public void appendDurably(ByteBuffer from, long at) throws IOException {
             long end = at + from.remaining();
-            int zeros = direct && end + SECTOR <= size ? Math.floorMod(-end, SECTOR) : 0;
-            DiskFile.super.appendDurably(
-                    ByteBuffer.allocate(from.remaining() + zeros).put(from).clear(), at);
+            long padded = end + Math.floorMod(-end, SECTOR);
+            appendsDirectly = direct;
+            if (direct && padded + SECTOR <= size) {
+                write(ByteBuffer.allocate((int) (padded - at)).put(from).clear(), at);
+                did(new Op.Force(number, at - at % SECTOR, padded));
+            } else {
+                DiskFile.super.appendDurably(from, at);
+            }
         }
 
         @Override
         public boolean appendsDirectly() {
-            return direct;
+            return appendsDirectly;
         }
 
         @Override
@@ -348,7 +364,7 @@ public final class SimulatedDisk implements Disk {
 
         @Override
         public void force() throws IOException {
-            did(new Op.Force(number));
+            did(new Op.Force(number, 0, Long.MAX_VALUE));
         }
 
         @Override

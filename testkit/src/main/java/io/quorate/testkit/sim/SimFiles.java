@@ -76,9 +76,9 @@ final class SimFiles {
         this.acknowledged = new AcknowledgedWrites(acknowledged);
     }
 
-    /** Opens a storage for the next process. */
+    /** Opens a storage for the next process. Half of the processes use direct writes. */
     LogStorage open(Randomness random) {
-        disk.failWith(trouble);
+        disk.appending(random.chance(0.5)).failWith(trouble);
         trouble.told = false;
         return acknowledged.check(maker.on(disk, random::nextLong));
     }
