@@ -19,9 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A busy leader defers its decisions. Clients of other replicas must not notice that. */
 class DeferredDecisionsTest {
-    /** A seed in which the simulator adds no subscribers of its own. */
-    private static final long WITHOUT_SUBSCRIBERS = 6;
-
     private static final int ROUNDS = 50;
 
     private SimCluster cluster;
@@ -29,7 +26,7 @@ class DeferredDecisionsTest {
     private int commands;
 
     private void start(String protocol, int voters) {
-        cluster = new SimCluster(SimSetup.of(new Quorates(protocol).factory(), WITHOUT_SUBSCRIBERS)
+        cluster = new SimCluster(SimSetup.of(new Quorates(protocol).factory(), SimSetup.SEED_WITHOUT_SUBSCRIBERS)
                 .withNodes(voters)
                 .withLater(1));
         runUntil(() -> cluster.leader().isPresent());

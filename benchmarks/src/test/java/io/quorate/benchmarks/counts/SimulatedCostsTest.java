@@ -29,9 +29,6 @@ class SimulatedCostsTest {
     private static final int WINDOW = 32;
     private static final int SAMPLES = 3_000;
 
-    /** A seed in which the simulator adds no subscribers of its own. */
-    private static final long WITHOUT_SUBSCRIBERS = 6;
-
     private static final long BATCHES = 100;
     private static final long SETTLED_MILLIS = 1_000;
 
@@ -154,7 +151,7 @@ class SimulatedCostsTest {
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void mostDecisionsNeedNoFrameOfTheirOwn(String protocol) {
-        Counting counting = new Counting(protocol, WITHOUT_SUBSCRIBERS);
+        Counting counting = new Counting(protocol, SimSetup.SEED_WITHOUT_SUBSCRIBERS);
         counting.keepBusy(1);
         Costs costs = counting.costsOf(1_000);
         assertThat((double) costs.frames / costs.commands).isBetween(4.05, 4.5);
@@ -164,7 +161,7 @@ class SimulatedCostsTest {
     @ParameterizedTest
     @CsvSource({"none, 4", "command, 0.75", "read, 0.45", "question, 0.75", "subscription, 0.45"})
     void aFollowerWithWaitingClientsKeepsUpWithABusyLeader(String client, double mostEntries) {
-        Counting counting = new Counting("raft", WITHOUT_SUBSCRIBERS);
+        Counting counting = new Counting("raft", SimSetup.SEED_WITHOUT_SUBSCRIBERS);
         Replica<Ledger> leader = counting.cluster.replica(counting.leader()).orElseThrow();
         Replica<Ledger> follower = counting.cluster.replica(counting.follower()).orElseThrow();
         counting.keepBusy(1);

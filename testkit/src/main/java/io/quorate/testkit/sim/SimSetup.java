@@ -45,6 +45,9 @@ public record SimSetup(
         Later later,
         SessionBounds sessions,
         Optional<StateMachine<?>> part) {
+    /** A seed in which the simulator adds no subscribers of its own. */
+    public static final long SEED_WITHOUT_SUBSCRIBERS = 6;
+
     /**
      * Nodes and protocols for later changes of the cluster.
      *
@@ -298,6 +301,11 @@ public record SimSetup(
                 later,
                 sessions,
                 Optional.of(other));
+    }
+
+    /** False for every third seed. Only a replica without waiting clients defers decisions, and runs must reach that code. */
+    boolean hasSubscribers() {
+        return (seed - SEED_WITHOUT_SUBSCRIBERS) % 3 != 0;
     }
 
     /** True if the log often drops entries that a lagging member still needs. */

@@ -17,9 +17,6 @@ import java.util.function.LongSupplier;
 /**
  * A subscriber on one machine. It keeps its position through all restarts, and checks that it gets exactly the applied
  * commands, once and in order. Sometimes it fails or subscribes again.
- *
- * <p>Seeds that are multiples of three run without subscribers. Only a replica without waiting clients defers decisions,
- * and the simulator must reach that code, too.
  */
 final class SimSubscriber implements Subscriber {
     private static final double FAILURES = 0.002;
@@ -53,7 +50,7 @@ final class SimSubscriber implements Subscriber {
 
     /** Continues with a new process of the machine. */
     void begin(Replica<Ledger> next) {
-        if (world.setup.seed() % 3 == 0) {
+        if (!world.setup.hasSubscribers()) {
             return;
         }
         fetchedBefore = next == replica ? fetchedBefore : fetched.getAsLong();
