@@ -33,6 +33,7 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.hdrhistogram</groupId><artifactId>HdrHistogram</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId></dependency>

@@ -1,8 +1,6 @@
 package io.quorate.benchmarks.run;
 
-import io.quorate.benchmarks.cluster.CachedQuorates;
-import io.quorate.benchmarks.cluster.EncryptedQuorates;
-import io.quorate.benchmarks.cluster.MonitoredQuorates;
+import io.quorate.benchmarks.cluster.QuorateVariant;
 import io.quorate.benchmarks.cluster.Quorates;
 import io.quorate.benchmarks.ideal.Ideal;
 import io.quorate.benchmarks.trial.Candidate;
@@ -18,12 +16,12 @@ final class Candidates {
     private static final List<Candidate> OWN = List.of(
             new Quorates("omnipaxos"),
             new Quorates("raft"),
-            new EncryptedQuorates("omnipaxos"),
-            new EncryptedQuorates("raft"),
-            new MonitoredQuorates("omnipaxos"),
-            new MonitoredQuorates("raft"),
-            new CachedQuorates("omnipaxos"),
-            new CachedQuorates("raft"),
+            QuorateVariant.encrypted("omnipaxos"),
+            QuorateVariant.encrypted("raft"),
+            QuorateVariant.monitored("omnipaxos"),
+            QuorateVariant.monitored("raft"),
+            QuorateVariant.cached("omnipaxos"),
+            QuorateVariant.cached("raft"),
             new Ideal());
 
     static List<Candidate> all() {

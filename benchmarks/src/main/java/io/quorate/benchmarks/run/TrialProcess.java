@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.run;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import io.quorate.benchmarks.trial.Measurement;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -7,12 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Runs one trial in fresh processes and a fresh directory, and reads its results. */
 final class TrialProcess {
@@ -90,11 +90,7 @@ final class TrialProcess {
     /** Deletes a directory with its content, if it exists. */
     static void delete(Path place) throws IOException {
         if (Files.exists(place)) {
-            try (Stream<Path> files = Files.walk(place)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
-            }
+            MoreFiles.deleteRecursively(place, RecursiveDeleteOption.ALLOW_INSECURE);
         }
     }
 }

@@ -1,9 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
-import com.typesafe.config.ConfigFactory;
 import io.quorate.api.NodeId;
-import io.quorate.benchmarks.trial.Candidate;
-import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
@@ -15,21 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 
-/**
- * Quorate with one of its protocols, and with TLS between the replicas.
- *
- * @param protocol the protocol's name
- */
-public record EncryptedQuorates(String protocol) implements Candidate {
-    @Override
-    public String name() {
-        return protocol + "-tls";
-    }
+/** Issues the certificates for a benchmark with TLS. */
+final class BenchCertificates {
+    private BenchCertificates() {}
 
-    @Override
-    public Node start(NodeSpec spec) {
+    /** Issues the certificate of a replica, and returns its directory. */
+    static Path issue(NodeSpec spec) {
         Path certificate = spec.directory().resolve("certificate");
         Instant now = Instant.now();
         try {
@@ -42,10 +31,7 @@ public record EncryptedQuorates(String protocol) implements Candidate {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return new Quorates(
-                        protocol,
-                        ConfigFactory.parseMap(Map.of("quorate.transport-tcp.tls.directory", certificate.toString())))
-                .start(spec);
+        return certificate;
     }
 
     /** Returns the common authority. The first replica makes it, in this or another process. */
