@@ -24,9 +24,9 @@ final class Side {
 
     final Nodes nodes;
     final Clients clients;
-    private final Reports reports;
-    private final Faults faults;
-    private final Operator operator;
+    private final ReplicaStatuses statuses;
+    private final InjectedFaults faults;
+    private final ClusterChanger changer;
     private final Deque<View.Event> events = new ArrayDeque<>();
     /** The role of each node at the end of the last step. */
     private final Map<String, String> roles = new TreeMap<>();
@@ -41,9 +41,9 @@ final class Side {
         this.protocol = protocol;
         this.nodes = nodes;
         clients = new Clients(nodes);
-        reports = new Reports(nodes);
-        faults = new Faults(nodes);
-        operator = new Operator(nodes, faults, text -> note(text, false));
+        statuses = new ReplicaStatuses(nodes);
+        faults = new InjectedFaults(nodes);
+        changer = new ClusterChanger(nodes, faults, text -> note(text, false));
     }
 
     static String title(String protocol) {
@@ -65,7 +65,7 @@ final class Side {
     }
 
     private boolean followsFirstLeader() {
-        return reports.all().allMatch(one -> one.canServe() && one.leader().equals(Optional.of(FIRST_LEADER)));
+        return statuses.all().allMatch(one -> one.canServe() && one.leader().equals(Optional.of(FIRST_LEADER)));
     }
 
     private void awaitFirstLeader(double deadline) {
@@ -75,7 +75,7 @@ final class Side {
                 throw new IllegalStateException(
                         title(protocol) + " has not started within " + START_MILLIS / 1000 + " s: " + nodeViews());
             }
-            if (transfer.isDone() && reports.all().allMatch(ReplicaStatus::canServe)) {
+            if (transfer.isDone() && statuses.all().allMatch(ReplicaStatus::canServe)) {
                 transfer = nodes.replica(FIRST_LEADER.text())
                         .orElseThrow()
                         .transferLeadership(FIRST_LEADER)
@@ -87,7 +87,7 @@ final class Side {
     }
 
     boolean isChanging() {
-        return operator.isBusy();
+        return changer.isBusy();
     }
 
     void refuse(Action action, String reason) {
@@ -102,10 +102,10 @@ final class Side {
         }
         note(action.inWords(), true);
         switch (action.kind()) {
-            case REPLACE -> operator.replaceVoter();
-            case SWITCH -> operator.switchProtocol();
+            case REPLACE -> changer.replaceVoter();
+            case SWITCH -> changer.switchProtocol();
             case KILL_LEADER ->
-                reports.leader()
+                statuses.leader()
                         .ifPresentOrElse(
                                 leader -> faults.perform(new Action(Action.Kind.KILL, List.of(leader))),
                                 () -> note("nothing happens: no node leads", false));
@@ -115,7 +115,7 @@ final class Side {
 
     void step() {
         boolean wasAvailable = clients.service().available();
-        operator.step();
+        changer.step();
         nodes.advance(Run.STEP_MILLIS);
         millis += Run.STEP_MILLIS;
         clients.collect(millis);
@@ -124,7 +124,7 @@ final class Side {
         if (clients.service().available() != wasAvailable) {
             note(wasAvailable ? "clients get no answers" : "clients get answers again", false);
         }
-        reports.configuration().filter(now -> now.epoch() > epoch).ifPresent(this::noteEpoch);
+        statuses.configuration().filter(now -> now.epoch() > epoch).ifPresent(this::noteEpoch);
     }
 
     private void noteEpoch(Configuration now) {
@@ -157,12 +157,12 @@ final class Side {
 
     private List<View.Node> nodeViews() {
         return nodes.names().stream()
-                .map(name -> reports.view(name, faults.isPaused(name)))
+                .map(name -> statuses.view(name, faults.isPaused(name)))
                 .toList();
     }
 
     View.Cluster view() {
         return new View.Cluster(
-                name(), nodeViews(), faults.cut(), clients.service(), operator.phases(), List.copyOf(events));
+                name(), nodeViews(), faults.cut(), clients.service(), changer.phases(), List.copyOf(events));
     }
 }

@@ -17,15 +17,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /** Changes the members or the protocol of one cluster through its leader. Makes one change at a time. */
-final class Operator {
-    /** The time after which the operator gives up a change. */
+final class ClusterChanger {
+    /** The time after which a change is given up. */
     private static final long PATIENCE_MILLIS = 15_000;
     /** The time for which a removed node stays on the page. */
     private static final long REMOVED_MILLIS = 3_000;
 
     private final Nodes nodes;
-    private final Faults faults;
-    private final Reports reports;
+    private final InjectedFaults faults;
+    private final ReplicaStatuses statuses;
     private final Consumer<String> events;
     /** The nodes that are or were voters, with the last time at which they were voters. */
     private final Map<String, Double> lastAsVoter = new TreeMap<>();
@@ -42,10 +42,10 @@ final class Operator {
 
     private record Request(Replica<Counter> leader, Change change) {}
 
-    Operator(Nodes nodes, Faults faults, Consumer<String> events) {
+    ClusterChanger(Nodes nodes, InjectedFaults faults, Consumer<String> events) {
         this.nodes = nodes;
         this.faults = faults;
-        this.reports = new Reports(nodes);
+        this.statuses = new ReplicaStatuses(nodes);
         this.events = events;
         this.highestNumber = nodes.names().size();
         nodes.names().forEach(name -> lastAsVoter.put(name, nodes.millis()));
@@ -101,7 +101,7 @@ final class Operator {
         if (isBusy()) {
             latest.orElseThrow().step();
         }
-        reports.configuration().ifPresent(this::removeFormerVoters);
+        statuses.configuration().ifPresent(this::removeFormerVoters);
     }
 
     private void removeFormerVoters(Configuration now) {
@@ -119,7 +119,7 @@ final class Operator {
     /** True if all voters serve clients with a configuration. Then they no longer need a removed node. */
     private boolean isInForceEverywhere(Configuration now) {
         return now.voters().size()
-                == reports.all()
+                == statuses.all()
                         .filter(status -> now.isVoter(status.node())
                                 && status.canServe()
                                 && status.configuration().equals(Optional.of(now)))
@@ -155,7 +155,7 @@ final class Operator {
         void step() {
             request.ifPresentOrElse(
                     this::checkResult,
-                    () -> reports.leader()
+                    () -> statuses.leader()
                             .filter(faults::isActive)
                             .flatMap(nodes::replica)
                             .ifPresent(this::ask));
@@ -174,7 +174,7 @@ final class Operator {
             CompletableFuture<Change.Result> result = open.change.result().toCompletableFuture();
             if (result.isDone()) {
                 end(inWords(result.join()));
-            } else if (reports.replicas().noneMatch(open.leader::equals)) {
+            } else if (statuses.replicas().noneMatch(open.leader::equals)) {
                 end("the result of the change is unknown: "
                         + open.leader.status().node() + " was killed; the next leader may complete the change");
             }

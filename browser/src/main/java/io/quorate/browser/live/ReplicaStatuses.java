@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Reads the status that the replicas of one cluster report. */
-record Reports(Nodes nodes) {
+record ReplicaStatuses(Nodes nodes) {
 
     /** Returns the replicas of all nodes that are not down. */
     Stream<Replica<Counter>> replicas() {

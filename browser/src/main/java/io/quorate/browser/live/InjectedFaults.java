@@ -8,12 +8,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The cut links and the paused nodes of one cluster. */
-final class Faults {
+final class InjectedFaults {
     private final Nodes nodes;
     private final Set<Link> cut = new LinkedHashSet<>();
     private final Set<String> paused = new TreeSet<>();
 
-    Faults(Nodes nodes) {
+    InjectedFaults(Nodes nodes) {
         this.nodes = nodes;
     }
 
