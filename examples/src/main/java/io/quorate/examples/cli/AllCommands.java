@@ -10,7 +10,7 @@ import io.quorate.examples.cluster.Demo;
 import io.quorate.examples.cluster.Migrate;
 import io.quorate.examples.compare.ChangeComparison;
 import io.quorate.examples.compare.Comparison;
-import io.quorate.examples.compare.Output;
+import io.quorate.examples.compare.ComparisonWriter;
 import io.quorate.examples.counter.CounterExample;
 import io.quorate.examples.jobs.JobService;
 import io.quorate.examples.kv.KvNode;
@@ -142,7 +142,7 @@ public final class AllCommands {
             throws IOException {
         // Opens the file first, so that a wrong path does not waste the whole run.
         try (Writer page = file == null ? Writer.nullWriter() : Files.newBufferedWriter(file)) {
-            Output out = new Output(System.out, new Report("OmniPaxos and Raft, side by side"));
+            ComparisonWriter out = new ComparisonWriter(System.out, new Report("OmniPaxos and Raft, side by side"));
             new Comparison(out, seed).run();
             System.out.println();
             new ChangeComparison(out, seed).run();

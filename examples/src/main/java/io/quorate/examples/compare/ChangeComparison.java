@@ -18,11 +18,12 @@ import java.util.stream.LongStream;
  * @param out receives the results
  * @param seed the first seed
  */
-public record ChangeComparison(Output out, long seed) {
+public record ChangeComparison(ComparisonWriter out, long seed) {
     /** The number of seeds for a median. */
     private static final int SEEDS = 3;
 
-    private static final Output.Window WINDOW = new Output.Window("the change begins", -500, 2_000, 20);
+    private static final ComparisonWriter.Window WINDOW =
+            new ComparisonWriter.Window("the change begins", -500, 2_000, 20);
 
     /**
      * Runs all changes. Blocks for some seconds.

@@ -19,14 +19,15 @@ import java.util.TreeMap;
  * @param out receives the results
  * @param seed the seed of the simulation
  */
-public record Comparison(Output out, long seed) {
+public record Comparison(ComparisonWriter out, long seed) {
     /** The default election timeouts in milliseconds. */
     private static final Map<String, Long> TIMEOUTS = new TreeMap<>(Map.of("omnipaxos", 450L, "raft", 750L));
 
     /** The election timeout that determines the duration of partial partitions. */
     private static final long UNIT_MILLIS = 750;
 
-    private static final Output.Window WINDOW = new Output.Window("start", -3_000, Trial.FAULT_MILLIS, 500);
+    private static final ComparisonWriter.Window WINDOW =
+            new ComparisonWriter.Window("start", -3_000, Trial.FAULT_MILLIS, 500);
 
     private interface Play {
         Trial.Result play(ProtocolFactory factory);

@@ -14,7 +14,7 @@ class ChangeComparisonTest {
     private String shown(String change) {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8)) {
-            new ChangeComparison(new Output(out, report), 1).run(change);
+            new ChangeComparison(new ComparisonWriter(out, report), 1).run(change);
         }
         return shown.toString(StandardCharsets.UTF_8);
     }

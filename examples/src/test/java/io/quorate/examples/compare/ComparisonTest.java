@@ -14,7 +14,7 @@ class ComparisonTest {
         Report report = new Report("test");
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         try (PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8)) {
-            new Comparison(new Output(out, report), 1).run("constrained (5)");
+            new Comparison(new ComparisonWriter(out, report), 1).run("constrained (5)");
         }
         String table = shown.toString(StandardCharsets.UTF_8);
         assertThat(table)

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param text the stream for the text and the progress
  * @param report the page
  */
-public record Output(PrintStream text, Report report) {
+public record ComparisonWriter(PrintStream text, Report report) {
     /** The times that a picture shows, in milliseconds after an event. Each point sums up one step. */
     record Window(String event, long from, long to, long step) {
         /** Returns the end of each step. */
