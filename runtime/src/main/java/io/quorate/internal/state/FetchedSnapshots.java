@@ -78,7 +78,7 @@ public final class FetchedSnapshots {
         judged = false;
     }
 
-    /** True if {@link #judge} has a snapshot to judge. */
+    /** True if {@link #judge} has a snapshot to judge. Call that method only then. */
     public boolean awaitsJudgement() {
         return !judged && found.isPresent();
     }
@@ -95,12 +95,9 @@ public final class FetchedSnapshots {
      * @return the snapshot if the protocol continues from it; the state machine must load it, too
      */
     public Optional<Snapshot> judge(long epoch, long decided, BiPredicate<Mark, Configuration> continueFrom) {
-        if (!awaitsJudgement()) {
-            return Optional.empty();
-        }
         judged = true;
-        Snapshot fetched = found.get().snapshot();
-        Configuration inForce = found.get().inForce();
+        Snapshot fetched = found.orElseThrow().snapshot();
+        Configuration inForce = found.orElseThrow().inForce();
         boolean waits = catalog.isAside(fetched);
         boolean installs = waits && continueFrom.test(fetched.mark(), inForce);
         if (installs || (waits && inForce.epoch() <= epoch && fetched.mark().index() <= decided)) {

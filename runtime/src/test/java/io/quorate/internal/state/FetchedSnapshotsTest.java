@@ -78,10 +78,12 @@ class FetchedSnapshotsTest {
     private void run() {
         lane.runAll();
         loop.runAll();
-        fetchedSnapshots.judge(epoch, decided, this::restored).ifPresent(snapshot -> {
-            assertThat(catalog.pin(snapshot.mark())).as("can be read").isTrue();
-            installed.add(snapshot);
-        });
+        if (fetchedSnapshots.awaitsJudgement()) {
+            fetchedSnapshots.judge(epoch, decided, this::restored).ifPresent(snapshot -> {
+                assertThat(catalog.pin(snapshot.mark())).as("can be read").isTrue();
+                installed.add(snapshot);
+            });
+        }
         lane.runAll();
     }
 
