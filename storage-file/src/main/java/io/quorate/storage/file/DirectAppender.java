@@ -24,6 +24,7 @@ final class DirectAppender implements AutoCloseable {
     static final int MOST_BYTES = 256 << 10;
 
     private static final int PAGE = DiskFile.PAGE;
+    private static final byte[] PADDING = new byte[PAGE];
     private static final long UNKNOWN = -1;
     /** These file systems sync a direct write. FUSE with {@code direct_io} accepts O_DSYNC, but requests no sync. */
     private static final Set<String> SYNCING = Set.of("ext4", "xfs", "btrfs");
@@ -101,7 +102,7 @@ final class DirectAppender implements AutoCloseable {
             return false;
         }
         buffer.clear().put(earlier, bytes, bytes.position(), bytes.remaining());
-        buffer.put(used, Spares.ZEROS, 0, padded - used);
+        buffer.put(used, PADDING, 0, padded - used);
         if (channel.write(buffer.limit(padded), begin) < padded) {
             return false;
         }

@@ -36,7 +36,7 @@ final class Spares implements AutoCloseable {
     /** The number of zeros between two syncs. A small number keeps the wait of a log sync short. */
     static final long STEP = 1 << 20;
 
-    static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(256 << 10).asReadOnlyBuffer();
 
     private final Disk disk;
     private final long most;
