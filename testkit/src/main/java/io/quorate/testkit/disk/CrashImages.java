@@ -147,7 +147,9 @@ public final class CrashImages {
     }
 
     private static boolean covers(Op.Force force, Op unit) {
-        return unit instanceof Op.Write write && write.file() == force.file() && write.at() >= force.from()
+        return unit instanceof Op.Write write
+                && write.file() == force.file()
+                && write.at() >= force.from()
                 && write.at() + write.bytes().remaining() <= force.to();
     }
 
