@@ -91,12 +91,23 @@ class DeferredDecisionsTest {
     void aCommandOfALearnerDoesNotWaitForATick(String protocol) {
         start(protocol, 3);
         addLearner("n4");
+        assertThat(millisPerCommand("n4")).isLessThan(6);
+    }
+
+    /** Measured: 3.7 and 4.0 ms. If the frames of the follower do not mention its clients: 10.0 and 9.2 ms. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aCommandOfAFollowerDoesNotWaitForATick(String protocol) {
+        start(protocol, 3);
+        assertThat(millisPerCommand(cluster.others(leader).get(0))).isLessThan(6);
+    }
+
+    private double millisPerCommand(String node) {
         long began = cluster.nowMillis();
         for (int i = 0; i < ROUNDS; i++) {
-            burst("n4");
+            burst(node);
         }
-        double millis = (double) (cluster.nowMillis() - began) / commands;
-        assertThat(millis).isLessThan(6);
+        return (double) (cluster.nowMillis() - began) / commands;
     }
 
     /** Measured: 2.0 ms. If the decisions wait for a tick, which a closed leader never has: 3.4 ms. */

@@ -63,6 +63,7 @@ class OutboxTest {
     void aMessageLeavesInAFrameOfItsEpoch() {
         deferADecision();
         outbox.address(new Frame.Address(1, 0, 2));
+        assertThat(sent).as("the deferred message leaves before the new epoch").hasSize(1);
         outbox.send(new Outgoing(N2, URGENT));
         outbox.flush();
         assertThat(sent).extracting(frame -> frame.address().epoch()).containsExactly(1L, 2L);
@@ -72,6 +73,7 @@ class OutboxTest {
     void nothingLeavesAfterTheEnd() {
         outbox.send(new Outgoing(N2, URGENT));
         outbox.close();
+        outbox.send(new Outgoing(NodeId.of("n3"), URGENT));
         assertThat(turn(URGENT)).isEmpty();
     }
 
