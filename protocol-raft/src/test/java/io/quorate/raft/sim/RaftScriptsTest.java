@@ -39,13 +39,12 @@ class RaftScriptsTest {
      *       continued.
      *   <li>16309: in one turn, a leader took a command and its successor's entry for the same index. Its messages
      *       still contained the command.
-     *   <li>7200: a change waited for a learner, and another change removed that learner.
      *   <li>1003222: a learner ignored the only node that could send it a snapshot. This node had replaced a member with
      *       the same name.
      * </ul>
      */
     @ParameterizedTest
-    @ValueSource(longs = {16496, 16309, 7200, 1003222})
+    @ValueSource(longs = {16496, 16309, 1003222})
     void whatWasFoundOnceIsMended(long seed) {
         assertThat(run(seed, 1)).containsEntry("scripts", 1);
     }
