@@ -7,6 +7,7 @@ import io.quorate.spi.support.Invariant;
 import io.quorate.testkit.mutant.Mutant;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RandomChangesTest {
     private static final int SEEDS = Integer.getInteger("seeds", 60);
     private static final int MUTANT_SEEDS = 400;
+    /** These seeds have caught the mutants before. Trying them first saves time. */
+    private static final long[] LIKELY_SEEDS = {1, 3, 33, 152};
 
     @Test
     @DisplayName("all nodes decide at most one stop-sign, and no entry after it")
@@ -112,13 +115,13 @@ class RandomChangesTest {
     void isCaught(Mutant mutant) {
         ProtocolFactory wrong =
                 mutant.load(Path.of("src/main/java"), ProtocolFactory.class, MakingSmallOmniPaxos.class);
-        Optional<String> finding = Optional.empty();
-        long seed = 0;
-        while (finding.isEmpty() && seed < MUTANT_SEEDS) {
-            finding = finding(wrong, ++seed);
-        }
+        Optional<String> finding = LongStream.concat(
+                        LongStream.of(LIKELY_SEEDS), LongStream.rangeClosed(1, MUTANT_SEEDS))
+                .mapToObj(seed -> finding(wrong, seed).map(text -> "seed " + seed + ", " + text))
+                .flatMap(Optional::stream)
+                .findFirst();
         assertThat(finding).as("caught within %s seeds", MUTANT_SEEDS).isPresent();
-        System.out.println(mutant + ": seed " + seed + ", " + finding.get());
+        System.out.println(mutant + ": " + finding.get());
     }
 
     private static Optional<String> finding(ProtocolFactory wrong, long seed) {
