@@ -44,6 +44,8 @@
     <doclint>none</doclint>
     <!-- The test classes of a module share the processor cores. False where tests measure. -->
     <tests.parallel>true</tests.parallel>
+    <!-- Higher where tests mostly wait. -->
+    <tests.per-core>1</tests.per-core>
     <tests.heap>1g</tests.heap>
     <!-- Tests are short, so the JVM optimizes less thoroughly. Otherwise its compiler takes a third of the time. Only Linux knows the huge pages. -->
     <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.jvm>
@@ -201,6 +203,7 @@
                 junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.enabled = ${tests.parallel}
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
+                junit.jupiter.execution.parallel.config.dynamic.factor = ${tests.per-core}
                 junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL</configurationParameters>
             </properties>
           </configuration>
@@ -277,7 +280,7 @@
 
   <profiles>
     <profile>
-      <!-- The inner loop: compile and test without the house checks. CI never uses it. -->
+      <!-- The inner loop: compile and test without the house checks. .ci/run runs them beside the tests. -->
       <id>quick</id>
       <properties>
         <spotless.check.skip>true</spotless.check.skip>

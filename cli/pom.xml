@@ -9,7 +9,11 @@
   </parent>
   <artifactId>quorate-cli</artifactId>
   <name>Quorate command line</name>
-  <properties><module.name>io.quorate.cli</module.name></properties>
+  <properties>
+    <module.name>io.quorate.cli</module.name>
+    <tests.per-core>2</tests.per-core>
+    <tests.jvm>-XX:TieredStopAtLevel=1</tests.jvm>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
