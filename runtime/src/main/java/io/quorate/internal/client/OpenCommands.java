@@ -22,7 +22,7 @@ public final class OpenCommands {
     /**
      * Invariant: all open commands are in [first, next), and {@code first} is open unless there is no open command.
      */
-    private long first = 1;
+    private volatile long first = 1;
 
     private long next = 1;
     private final ByteBudget bytes = new ByteBudget();
@@ -78,7 +78,7 @@ public final class OpenCommands {
     }
 
     /** Returns the lowest open sequence. It is above {@link #last} if no command is open. */
-    synchronized long first() {
+    long first() {
         return first;
     }
 

@@ -12,11 +12,8 @@ import io.quorate.spi.Origin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Takes the commands of this replica's clients, and sends them to the leader until each has an outcome.
@@ -54,11 +51,7 @@ public final class Proposals {
 
     private final Origin origin;
     final ReplicaLimits limits;
-    private final Executor loop;
-    /** The commands that the loop has not taken yet. {@code pendingBytes} limits them. */
-    private final Queue<PendingCommand> arrived = new ConcurrentLinkedQueue<>();
-    /** True if the loop has a task to take the commands, so that other threads need not add one. */
-    private final AtomicBoolean called = new AtomicBoolean();
+    private final ArrivedCommands arrived;
 
     private final OpenCommands open = new OpenCommands();
     /** The commands of the next message. */
@@ -96,7 +89,7 @@ public final class Proposals {
     public Proposals(NodeId self, long start, ReplicaLimits limits, Executor loop) {
         this.origin = new Origin(self, start);
         this.limits = limits;
-        this.loop = loop;
+        this.arrived = new ArrivedCommands(loop, this::takeIn);
     }
 
     /**
@@ -144,9 +137,6 @@ public final class Proposals {
         }
         command.began = open.counters().began();
         arrived.add(command);
-        if (!called.get() && !called.getAndSet(true)) {
-            loop.execute(this::takeIn);
-        }
         return command.future;
     }
 
@@ -157,7 +147,7 @@ public final class Proposals {
 
     /** Returns the reason why new commands are refused; empty if they are not. */
     Optional<String> refusal() {
-        return closed.or(() -> barred);
+        return closed.isPresent() ? closed : barred;
     }
 
     /** Returns the reason why a command of a newer version is refused; empty if it is not. */
@@ -165,17 +155,37 @@ public final class Proposals {
         return versions.isInForce(version) ? Optional.empty() : versions.refusal(version);
     }
 
-    /** Gives the arrived commands their sequences. They leave at the end of the turn, with {@link #next}. */
-    private void takeIn() {
-        called.set(false);
-        Optional<String> refusal = refusal();
-        for (PendingCommand command = arrived.poll(); command != null; command = arrived.poll()) {
-            command.deadline = now + limits.deadlineTicks();
-            open.add(command);
-            if (refusal.isPresent()) {
-                open.settle(command.sequence, new Outcome.Dropped<>(refusal.get()));
-            }
+    /** Gives an arrived command its sequence. It leaves at the end of the turn, with {@link #next}. */
+    private void takeIn(PendingCommand command) {
+        command.deadline = now + limits.deadlineTicks();
+        open.add(command);
+        if (refusal().isPresent()) {
+            open.settle(command.sequence, new Outcome.Dropped<>(refusal().get()));
         }
+    }
+
+    /**
+     * Lets new commands wait for a larger batch: until {@link #endGathering}, or the next tick at the latest. Does
+     * nothing unless several commands are open, so a single client never waits.
+     */
+    public void gather() {
+        if (open.first() < open.last()) {
+            arrived.gather();
+        }
+    }
+
+    /**
+     * True if new commands may not wake the loop.
+     *
+     * @return true from {@link #gather} until {@link #endGathering}
+     */
+    public boolean gathers() {
+        return arrived.gathers();
+    }
+
+    /** Takes the gathered commands, so that {@link #next} returns them. */
+    public void endGathering() {
+        arrived.endGathering();
     }
 
     /**
@@ -232,6 +242,7 @@ public final class Proposals {
 
     /** Advances the logical time by one tick. Ends expired commands, and sends commands again to a silent leader. */
     public void tick() {
+        endGathering();
         now++;
         hold = false;
         PendingCommand oldest = open.get(open.first());
@@ -356,6 +367,7 @@ public final class Proposals {
     public void close(String reason) {
         closed = Optional.of(reason);
         open.settleAll(reason);
+        endGathering();
     }
 
     /**

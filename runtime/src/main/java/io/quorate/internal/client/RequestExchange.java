@@ -1,6 +1,5 @@
 package io.quorate.internal.client;
 
-import io.quorate.spi.Ballot;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.data.LeaderRound;
@@ -12,6 +11,7 @@ import io.quorate.internal.data.RuntimeMessage.Forward;
 import io.quorate.internal.data.RuntimeMessage.ReadAnswer;
 import io.quorate.internal.data.RuntimeMessage.ReadAsk;
 import io.quorate.internal.data.RuntimeMessage.Taken;
+import io.quorate.spi.Ballot;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Origin;
 import io.quorate.spi.Protocol;
@@ -34,7 +34,7 @@ public final class RequestExchange {
     private final ClientRequests<?> requests;
     private final Outbox outbox;
     private final Protocol protocol;
-    
+
     private final LeaderIntake intake;
     private final LeaderReads leaderReads;
     private KnownLeader leadership = KnownLeader.NONE;

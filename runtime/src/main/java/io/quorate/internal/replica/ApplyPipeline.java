@@ -116,7 +116,10 @@ final class ApplyPipeline<S> {
      */
     void turn(EpochRun epoch, Status status, long keepAfter) {
         feeder.turn(status.decided(), clientsWait() || timers.areFiring());
-        tasks.wakeLoopWhenDone(feeder.awaitsApplier() || timers.areFiring() || hasReadsOrSubscriptions());
+        tasks.wakeLoopWhenDone(feeder.awaitsApplier()
+                || timers.areFiring()
+                || hasReadsOrSubscriptions()
+                || replica.requests.proposals().gathers());
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
         scheduler.turn(status, feeder.settled(), epoch::snapshotMark).ifPresent(epoch::compact);
     }

@@ -33,7 +33,6 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.WarningLimiter;
-import io.quorate.spi.wire.WireInput;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.quorate.internal.replica;
 
-import io.quorate.internal.lanes.Loop;
 import io.quorate.api.Configuration;
 import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.Role;
 import io.quorate.internal.catchup.EntryServer;
 import io.quorate.internal.catchup.SnapshotStoreTasks;
 import io.quorate.internal.catchup.SnapshotTransfers;
@@ -25,6 +25,7 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.lanes.Loop;
 import io.quorate.internal.state.ApplyFailure;
 import io.quorate.internal.state.SnapshotCatalog;
 import io.quorate.internal.state.StartSnapshot;
@@ -38,7 +39,6 @@ import io.quorate.spi.support.Ticks;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -425,6 +425,9 @@ final class ReplicaLoop<S> {
         if (now.follow(afterInputs.configuration())) {
             connections.dial(now.addresses());
         }
+        if (!isBusy(afterInputs)) {
+            requests.proposals().endGathering();
+        }
         now.route(afterInputs, monitor.isCutOff());
         pipeline.timers.turn();
         Ready ready = now.turn();
@@ -434,6 +437,9 @@ final class ReplicaLoop<S> {
         if (!ready.behind().isEmpty()) {
             ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
         }
+        if (isBusy(status)) {
+            requests.proposals().gather();
+        }
         pipeline.turn(now, status, transfers.keepAfter());
         entryServer.turn(EpochRun.held(status), now.compactedTo(), now.followed());
         long applied = pipeline.feeder.applied();
@@ -442,6 +448,16 @@ final class ReplicaLoop<S> {
         requests.bar(removed, noMoreResults);
         publish(now, status, removed);
         transition.turn(now, status);
+    }
+
+    /**
+     * True while new commands would only wait for earlier ones. While the leader writes undecided entries, the disks of
+     * its followers are busy, too. While the applier reports results, clients answer with more commands. A turn follows
+     * the end of both.
+     */
+    private boolean isBusy(Status status) {
+        boolean writes = status.role() == Role.LEADER && Math.max(status.durable(), status.decided()) < status.last();
+        return writes || pipeline.feeder.applied() < status.decided();
     }
 
     private void publish(EpochRun now, Status status, Optional<String> departed) {

@@ -1,6 +1,5 @@
 package io.quorate.internal.state;
 
-import java.util.Collections;
 import io.quorate.api.Command;
 import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
@@ -26,6 +25,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.quorate.internal.lanes;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.spi.Transport;
@@ -13,6 +12,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -48,9 +48,10 @@ class ThreadLanesTest {
         start(lanes);
         Error first = new AssertionError();
         Error second = new OutOfMemoryError();
-        Stream.of(first, second).forEach(failure -> lanes.loop().execute(() -> {
-            throw failure;
-        }));
+        Stream.of(first, second)
+                .forEach(failure -> lanes.loop().execute(() -> {
+                    throw failure;
+                }));
         assertThat(lanes.end()).isTrue();
         assertThat(failures).containsExactly(first, second);
     }
@@ -198,11 +199,10 @@ class ThreadLanesTest {
         AtomicInteger idle = new AtomicInteger();
         AtomicInteger causes = new AtomicInteger();
         working.loop().onFailure(failures::add);
-working.loop().start(
-                        passed -> {
-                            idle.addAndGet(causes.getAndSet(0) + passed == 0 ? 1 : 0);
-                            endTurn(passed);
-                        });
+        working.loop().start(passed -> {
+            idle.addAndGet(causes.getAndSet(0) + passed == 0 ? 1 : 0);
+            endTurn(passed);
+        });
         working.loop().execute(causes::incrementAndGet);
         while (ticks.getCount() > 0) {
             work.wake();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Role;
 import io.quorate.internal.replica.StatusPublisher.Progress;
 import io.quorate.spi.Ballot;

@@ -52,7 +52,11 @@ public final class ElectionOutbox {
      * @param message the message
      */
     public void sendToAllExcept(Set<NodeId> skipped, Message message) {
-        peers.stream().filter(peer -> !skipped.contains(peer)).forEach(peer -> send(peer, message));
+        for (NodeId peer : peers) {
+            if (!skipped.contains(peer)) {
+                send(peer, message);
+            }
+        }
     }
 
     /**
