@@ -147,6 +147,38 @@ class SimulatedCostsTest {
         }
     }
 
+    /** Measured: 4.5 frames and 2.2 ms. Without gathering: 4.8 to 5.1 frames. If it ends too late: 3.3 ms or more. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void clientsThatBeginAtDifferentTimesShareTheirBatchesAndWaitForNoTick(String protocol) {
+        Costs all = Costs.NONE;
+        double millis = 0;
+        for (int run = 1; run <= 8; run++) {
+            Counting counting = new Counting(protocol, run * SimSetup.SEED_WITHOUT_SUBSCRIBERS);
+            for (int client = 0; client < WINDOW; client++) {
+                counting.keepBusy(1);
+                counting.cluster.runFor(1);
+            }
+            long began = counting.cluster.nowMillis();
+            all = all.plus(counting.costsOf(BATCHES * WINDOW));
+            millis += counting.cluster.nowMillis() - began;
+        }
+        double batches = (double) all.commands / WINDOW;
+        assertThat(all.frames / batches).isLessThan(4.7);
+        assertThat(millis / batches).isLessThan(2.6);
+    }
+
+    /** Measured: 13.0, including ticks. If followers apply each entry at once: 14.7. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aSingleCommandWakesFewThreads(String protocol) {
+        Counting counting = new Counting(protocol, SimSetup.SEED_WITHOUT_SUBSCRIBERS);
+        counting.keepBusy(1);
+        long before = counting.cluster.traffic().wakeUps();
+        double commands = counting.costsOf(1_000).commands;
+        assertThat((counting.cluster.traffic().wakeUps() - before) / commands).isBetween(10.0, 13.5);
+    }
+
     /** Measured: 4.2 frames. There are 5.1 if no decision is delayed, and 3.9 if ticks do not end the delay. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})

@@ -52,7 +52,7 @@ final class ApplierTasks {
         }
         run(() -> chunk.entries().forEach(applier::apply));
         // This comes second, because a due snapshot must follow the chunk on the lane of the applier.
-        scheduler.handed(next - 1, size, chunk.due(), replica.epoch.get()::snapshotMark);
+        scheduler.handed(next - 1, size, chunk.due(), replica.epoch.get().snapshotMarks);
     }
 
     /** Loads a pinned snapshot, and then unpins it. */

@@ -12,6 +12,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,7 +122,10 @@ final class ApplyPipeline<S> {
                 || hasReadsOrSubscriptions()
                 || replica.requests.proposals().gathers());
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
-        scheduler.turn(status, feeder.settled(), epoch::snapshotMark).ifPresent(epoch::compact);
+        OptionalLong unneeded = scheduler.turn(status, feeder.settled(), epoch.snapshotMarks);
+        if (unneeded.isPresent()) {
+            epoch.compact(unneeded.getAsLong());
+        }
     }
 
     /** True if clients of this replica wait until further entries are applied. */

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.LongFunction;
 
 /** One epoch and the protocol core that runs it. Owned by the loop. */
 final class EpochRun {
@@ -37,6 +38,8 @@ final class EpochRun {
     final Protocol protocol;
     /** The learner, if one runs instead of a protocol core. */
     final Optional<LearnerCore> learner;
+    /** Calls {@link #snapshotMark}. Each turn needs this function, so it is created only once. */
+    final LongFunction<Optional<Mark>> snapshotMarks = this::snapshotMark;
 
     private final ReadyExecutor executor;
     private final Outbox outbox;

@@ -80,6 +80,29 @@ class ProposalsTest {
     }
 
     @Test
+    void commandsAreGatheredOnlyAfterSeveralOpenOnesAndUntilTheNextTick() {
+        lead(leader(N2, 1));
+        for (String command : List.of("a", "b", "c")) {
+            proposals.gather();
+            assertThat(propose(command)).isNotDone();
+            route();
+        }
+        assertThat(sent).containsExactly("n2:a", "n2:b");
+        ticks(1);
+        assertThat(sent).containsExactly("n2:a", "n2:b", "n2:c");
+    }
+
+    @Test
+    void closingAnswersGatheredAndLaterCommands() {
+        assertThat(List.of(propose("a"), propose("b"))).noneMatch(CompletableFuture::isDone);
+        proposals.gather();
+        CompletableFuture<Outcome<Object>> gathered = propose("c");
+        proposals.close("closed");
+        assertThat(gathered).isCompletedWithValue(new Outcome.Dropped<>("closed"));
+        assertThat(propose("d")).isCompletedWithValue(new Outcome.Dropped<>("closed"));
+    }
+
+    @Test
     void areHeldUntilSomebodyLeads() {
         propose("a");
         route();

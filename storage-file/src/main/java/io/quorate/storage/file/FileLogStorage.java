@@ -168,6 +168,9 @@ public final class FileLogStorage implements LogStorage {
     /** Retires the oldest segments that hold no entry of the log any more. The newest segment always stays. */
     private void retireOldest() throws IOException {
         List<SegmentHeader> oldest = state.retire(writer.segment().number());
+        if (oldest.isEmpty()) {
+            return;
+        }
         for (SegmentHeader segment : oldest) {
             reader.forget(segment);
         }

@@ -15,6 +15,7 @@ final class SimLane extends SimThread {
     @Override
     void wake() {
         if (tasks.size() == 1) {
+            scheduler.wakeUps++;
             begin();
         }
     }

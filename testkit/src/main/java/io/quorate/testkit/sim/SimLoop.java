@@ -65,6 +65,7 @@ final class SimLoop extends SimThread implements Loop {
     void wake() {
         if (endTurn != null && !turnIsComing && !running) {
             turnIsComing = true;
+            scheduler.wakeUps++;
             scheduler.after(1 + random.below(WAKE_MICROS), this::turn);
         }
     }

@@ -19,6 +19,9 @@ final class SimScheduler {
     private long now;
     private long number;
 
+    /** Counts how often an idle virtual thread has begun to work. */
+    long wakeUps;
+
     SimScheduler(long seed) {
         ties = Randomness.of(seed, "ties");
     }

@@ -34,6 +34,15 @@ public final class SimTraffic {
     }
 
     /**
+     * Returns the number of times that a frame, a task or a tick has woken an idle thread.
+     *
+     * @return the sum for all threads of all nodes
+     */
+    public long wakeUps() {
+        return scheduler.wakeUps;
+    }
+
+    /**
      * Returns the number of sent frames.
      *
      * @return the number, including lost frames

@@ -1,0 +1,58 @@
+package io.quorate.internal.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.internal.Tasks;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ArrivedCommandsTest {
+    private final Tasks loop = new Tasks();
+    private final List<PendingCommand> taken = new ArrayList<>();
+    private final ArrivedCommands arrived = new ArrivedCommands(loop, taken::add);
+
+    private PendingCommand add(long bytes, int micros) {
+        PendingCommand command = new PendingCommand(new byte[(int) bytes], 1);
+        command.began = micros;
+        arrived.add(command);
+        loop.runAll();
+        return command;
+    }
+
+    @Test
+    void gatheredCommandsWaitForTheLoopAndKeepTheirOrder() {
+        arrived.gather();
+        PendingCommand first = add(1, 0);
+        PendingCommand second = add(1, 0);
+        assertThat(taken).isEmpty();
+        arrived.endGathering();
+        assertThat(taken).containsExactly(first, second);
+        PendingCommand third = add(1, 0);
+        assertThat(taken).containsExactly(first, second, third);
+    }
+
+    @Test
+    void eachLargeBatchWakesTheLoop() {
+        arrived.gather();
+        for (int batch = 0; batch < 2; batch++) {
+            add(ArrivedCommands.ENOUGH_BYTES / 2, 0);
+            assertThat(taken).hasSize(2 * batch);
+            add(ArrivedCommands.ENOUGH_BYTES / 2, 0);
+            assertThat(taken).hasSize(2 * batch + 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, Integer.MAX_VALUE})
+    void anOldBatchWakesTheLoopEvenIfTheClockWrapsAround(int micros) {
+        arrived.gather();
+        add(1, micros);
+        add(1, micros + ArrivedCommands.ENOUGH_MICROS - 1);
+        assertThat(taken).isEmpty();
+        add(1, micros + ArrivedCommands.ENOUGH_MICROS);
+        assertThat(taken).hasSize(3);
+    }
+}
