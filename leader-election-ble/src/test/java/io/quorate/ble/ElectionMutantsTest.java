@@ -96,7 +96,7 @@ final class ElectionMutantsTest {
                 bug("asks only once", "        ask();\n    }\n", "        if (!asked) ask();\n    }\n"),
                 bug("never judges", "asked = true;", "asked = false;"),
                 bug("keeps the replies of dead nodes", "replies.clear();", ""),
-                outboxBug("asks one node only", "peers.stream()", "peers.stream().limit(1)"),
+                outboxBug("asks one node only", "peer : peers", "peer : peers.stream().limit(1).toList()"),
                 bug(
                         "asks again in each tick",
                         "if (--ticksLeft > 0) {",
@@ -126,7 +126,10 @@ final class ElectionMutantsTest {
                         .and(FILE, "new TreeMap<>()", "new java.util.LinkedHashMap<>()")
                         .and(FILE, "outbox.sendToAllExcept(replies.keySet(), new HeartbeatRequest(round));", "")
                         .and(FILE, "replies.put(from, reply)", "replies.put(new Object(), reply)"),
-                outboxBug("asks a quorum only", "peers.stream()", "peers.stream().limit((peers.size() + 1) / 2)"));
+                outboxBug(
+                        "asks a quorum only",
+                        "peer : peers",
+                        "peer : peers.stream().limit((peers.size() + 1) / 2).toList()"));
     }
 
     private static Stream<Mutant> messages() {

@@ -65,7 +65,7 @@ final class RaftContractMutantsTest {
                         "comparingLong(Position::index).thenComparingLong(Position::term)"),
                 bug("votes twice in a term", "Votes", "(again || free(server, from))", "true"),
                 bug("votes before the write", "Votes", "sendWhenDurable(from", "send(from"),
-                bug("does not save its vote", "Server", "log.state(next.encode());", ""),
+                bug("does not save its vote", "Server", "log.state(state.encode());", ""),
                 bug(
                         "forgets its vote on disk",
                         "RaftState",

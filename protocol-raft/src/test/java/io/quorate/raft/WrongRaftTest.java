@@ -30,7 +30,7 @@ class WrongRaftTest {
             elections("Votes.java", "(again || free(server, from))", "true", "oneVotePerTerm"),
             elections("Votes.java", "if (granted && !again) {", "if (granted) {", "repeatedRequest"),
             elections("Votes.java", "sendWhenDurable(from", "send(from", "voteAfterDisk"),
-            elections("Server.java", "log.state(next.encode());", "", "noSecondVoteAfterCrash"),
+            elections("Server.java", "log.state(state.encode());", "", "noSecondVoteAfterCrash"),
             elections("Votes.java", "leading || server.heardOtherThan(candidate)", "false", "guard"),
             elections("Votes.java", "leading || server.heardOtherThan", "server.heardOtherThan", "guard"),
             elections("Server.java", "!heard.get().equals(node) && ", "", "restartedLeader"),

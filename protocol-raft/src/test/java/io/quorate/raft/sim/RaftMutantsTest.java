@@ -31,7 +31,7 @@ class RaftMutantsTest {
                 Mutant.of(
                         "forgets term and vote",
                         "Server.java",
-                        "log.state(next.encode());",
+                        "log.state(state.encode());",
                         "log.state(RaftState.INITIAL.encode());"),
                 Mutant.of(
                         "acknowledges before the disk has it",
