@@ -17,7 +17,7 @@ final class ArrivedCommands {
     /** The size from which the fixed cost of a batch hardly matters. Includes the overhead of each command. */
     static final long ENOUGH_BYTES = 96 << 10;
 
-    /** The age from which a batch should leave, so that it overlaps with a slow disk or state machine. */
+    /** The age from which a batch should leave. Checked only when a command arrives. */
     static final int ENOUGH_MICROS = 500;
 
     private final Executor loop;
@@ -27,10 +27,10 @@ final class ArrivedCommands {
     /** The commands that the loop has not taken yet. {@code pendingBytes} limits them. */
     private final Queue<PendingCommand> waiting = new ConcurrentLinkedQueue<>();
     /** True if the loop has a task to take the commands, so that other threads need not add one. */
-    private final AtomicBoolean called = new AtomicBoolean();
+    private final AtomicBoolean takeScheduled = new AtomicBoolean();
 
     private final AtomicLong gatheredBytes = new AtomicLong();
-    private volatile boolean gathers;
+    private volatile boolean isGathering;
 
     /** Creates an empty queue. The receiver gets each command on the loop. */
     ArrivedCommands(Executor loop, Consumer<PendingCommand> receiver) {
@@ -40,38 +40,44 @@ final class ArrivedCommands {
 
     /** Adds a command. Thread-safe. */
     void add(PendingCommand command) {
-        waiting.add(command); // First: then either this thread sees the end of gathering, or the loop sees the command.
-        if (!called.get() && (!gathers || completesBatch(command)) && !called.getAndSet(true)) {
+        // Add the command before reading the flags. The loop clears them before it empties the queue, so it misses
+        // none.
+        waiting.add(command);
+        if (takeScheduled.get()) {
+            return;
+        }
+        boolean isDue =
+                !isGathering || gatheredBytes.addAndGet(command.bytes()) >= ENOUGH_BYTES || isOldAt(command.began);
+        if (isDue && takeScheduled.compareAndSet(false, true)) {
             loop.execute(takeAll);
         }
     }
 
-    private boolean completesBatch(PendingCommand newest) {
+    private boolean isOldAt(int micros) {
         PendingCommand oldest = waiting.peek();
-        return gatheredBytes.addAndGet(newest.bytes()) >= ENOUGH_BYTES
-                || (oldest != null && newest.began - oldest.began >= ENOUGH_MICROS);
+        return oldest != null && micros - oldest.began >= ENOUGH_MICROS;
     }
 
     /** Lets new commands wait until {@link #endGathering}. Called on the loop. */
-    void gather() {
-        gathers = true;
+    void beginGathering() {
+        isGathering = true;
     }
 
-    boolean gathers() {
-        return gathers;
+    boolean isGathering() {
+        return isGathering;
     }
 
     /** Takes the gathered commands, and lets each new one wake the loop again. Called on the loop. */
     void endGathering() {
-        if (gathers) {
-            gathers = false;
+        if (isGathering) {
+            isGathering = false;
             takeAll();
         }
     }
 
     private void takeAll() {
         gatheredBytes.set(0);
-        called.set(false);
+        takeScheduled.set(false);
         for (PendingCommand command = waiting.poll(); command != null; command = waiting.poll()) {
             receiver.accept(command);
         }

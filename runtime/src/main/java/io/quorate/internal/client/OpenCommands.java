@@ -21,6 +21,7 @@ public final class OpenCommands {
     private List<PendingCommand> ring = slots(SMALL);
     /**
      * Invariant: all open commands are in [first, next), and {@code first} is open unless there is no open command.
+     * Written under the lock, and also read without it.
      */
     private volatile long first = 1;
 

@@ -51,6 +51,7 @@ public final class Proposals {
 
     private final Origin origin;
     final ReplicaLimits limits;
+    private final Executor loop;
     private final ArrivedCommands arrived;
 
     private final OpenCommands open = new OpenCommands();
@@ -89,6 +90,7 @@ public final class Proposals {
     public Proposals(NodeId self, long start, ReplicaLimits limits, Executor loop) {
         this.origin = new Origin(self, start);
         this.limits = limits;
+        this.loop = loop;
         this.arrived = new ArrivedCommands(loop, this::takeIn);
     }
 
@@ -166,21 +168,21 @@ public final class Proposals {
 
     /**
      * Lets new commands wait for a larger batch: until {@link #endGathering}, or the next tick at the latest. Does
-     * nothing unless several commands are open, so a single client never waits.
+     * nothing if only the newest command is open. So a client that is alone and awaits each result is never delayed.
      */
-    public void gather() {
+    public void beginGathering() {
         if (open.first() < open.last()) {
-            arrived.gather();
+            arrived.beginGathering();
         }
     }
 
     /**
-     * True if new commands may not wake the loop.
+     * True while new commands wait for a larger batch.
      *
-     * @return true from {@link #gather} until {@link #endGathering}
+     * @return true from {@link #beginGathering} until {@link #endGathering}
      */
-    public boolean gathers() {
-        return arrived.gathers();
+    public boolean isGathering() {
+        return arrived.isGathering();
     }
 
     /** Takes the gathered commands, so that {@link #next} returns them. */
@@ -367,7 +369,7 @@ public final class Proposals {
     public void close(String reason) {
         closed = Optional.of(reason);
         open.settleAll(reason);
-        endGathering();
+        loop.execute(this::endGathering); // Later, because a client may answer each refusal with a new command.
     }
 
     /**

@@ -192,7 +192,7 @@ public final class Frame {
         }
     }
 
-    /** Reads received frames, one after the other. */
+    /** Reads received frames, one after the other. Receivers must not keep the reader or its list of messages. */
     public static final class Reader {
         private final WireInput head = new WireInput(new byte[0]);
         private final List<Message> messages = new ArrayList<>();
@@ -242,6 +242,7 @@ public final class Frame {
             clientsWait = frame.get() != 0;
         }
 
+        /** Keeps the previous object if the address is the same. */
         private void readAddress() {
             long cluster = frame.getLong();
             int group = frame.getInt();

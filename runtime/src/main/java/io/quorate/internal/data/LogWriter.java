@@ -57,12 +57,13 @@ public final class LogWriter {
     private final DurationHistogram times = new DurationHistogram();
     private LongSupplier clock = System::nanoTime;
 
-    /** The write under way, and the time of its request. The loop sets them before the lane reads them. */
+    /** The write under way. The loop sets it before it submits the task to the lane. */
     private LogWrite current = NOTHING;
 
-    private long began;
-    private final Runnable finished = this::finished;
-    private final Runnable writeCurrent = task(this::writeCurrent);
+    private long submittedNanos;
+    private volatile long lastWriteNanos;
+    private final Runnable writeTask = task(this::writeCurrent);
+    private final Runnable finishedTask = this::finished;
 
     /** A write or a job on the storage, with the callback for the loop. */
     private record Request(LogWrite write, Job job, Runnable done) {
@@ -109,6 +110,15 @@ public final class LogWriter {
      */
     public DurationHistogram times() {
         return times;
+    }
+
+    /**
+     * Returns the newest of the {@link #times}.
+     *
+     * @return nanoseconds; 0 before the first write
+     */
+    public long lastWriteNanos() {
+        return lastWriteNanos;
     }
 
     /**
@@ -198,9 +208,9 @@ public final class LogWriter {
         Request first = waiting.remove();
         done.add(first.done);
         if (first.isWrite()) {
-            current = withNotes(counted(withWaiting(first.write)));
-            began = clock.getAsLong();
-            lane.execute(writeCurrent);
+            current = withNotes(counted(joinWaitingWrites(first.write)));
+            submittedNanos = clock.getAsLong();
+            lane.execute(writeTask);
         } else {
             lane.execute(task(first.job));
         }
@@ -211,7 +221,7 @@ public final class LogWriter {
         return () -> {
             try {
                 job.run();
-                loop.execute(finished);
+                loop.execute(finishedTask);
             } catch (Throwable e) {
                 loop.execute(() -> fail(e));
             }
@@ -221,12 +231,13 @@ public final class LogWriter {
     private void writeCurrent() throws IOException {
         if (!current.isEmpty()) {
             storage.write(current);
-            times.record(clock.getAsLong() - began);
+            lastWriteNanos = clock.getAsLong() - submittedNanos;
+            times.record(lastWriteNanos);
         }
     }
 
-    /** Joins a write with the waiting writes before the next read. */
-    private LogWrite withWaiting(LogWrite first) {
+    /** Takes the waiting writes before the next read, and adds them to a write (group commit). */
+    private LogWrite joinWaitingWrites(LogWrite first) {
         LogWrite all = first;
         while (!waiting.isEmpty() && waiting.peek().isWrite()) {
             Request request = waiting.remove();

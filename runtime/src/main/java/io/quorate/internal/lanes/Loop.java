@@ -14,14 +14,14 @@ public interface Loop extends Executor {
      *
      * @param endTurn ends a turn, after its tasks. Receives the number of ticks of {@link
      *     io.quorate.spi.support.Ticks#MILLIS} since the last turn. After a stall of 100 ms or more, all missed ticks
-     *     count as one
+     *     count as one. Must not throw
      */
     void start(IntConsumer endTurn);
 
     /**
      * Sets the handler of failures. Call this before the first task.
      *
-     * @param handler called on the loop with the failure of each task, and with the first failure of the work for the
+     * @param handler called on the loop with every exception of a task, and with the first exception of the
      *     transport. The cause is a defect, or a process without memory or file descriptors. The loop continues, because
      *     clients wait for answers and connections must be closed
      */

@@ -10,6 +10,7 @@ import io.quorate.internal.state.StoredStream;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Snapshot;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -29,6 +30,8 @@ final class ApplierTasks {
      * checks its tasks before it sleeps. So no wake-up is lost.
      */
     private volatile boolean wakesLoop;
+
+    private volatile long nanosPerEntry;
 
     ApplierTasks(ReplicaLoop<?> replica, Applier applier, SnapshotScheduler scheduler) {
         this.replica = replica;
@@ -50,9 +53,21 @@ final class ApplierTasks {
             next += block.count();
             size += block.size();
         }
-        run(() -> chunk.entries().forEach(applier::apply));
+        run(() -> applyTimed(chunk.entries()));
         // This comes second, because a due snapshot must follow the chunk on the lane of the applier.
         scheduler.handed(next - 1, size, chunk.due(), replica.epoch.get().snapshotMarks);
+    }
+
+    private void applyTimed(List<EntryBlock> entries) {
+        long before = applier.applied();
+        long began = replica.parts.clocks().nanos();
+        entries.forEach(applier::apply);
+        nanosPerEntry = (replica.parts.clocks().nanos() - began) / Math.max(1, applier.applied() - before);
+    }
+
+    /** Returns the average time for an entry of the last chunk, including the callbacks of clients. */
+    long nanosPerEntry() {
+        return nanosPerEntry;
     }
 
     /** Loads a pinned snapshot, and then unpins it. */

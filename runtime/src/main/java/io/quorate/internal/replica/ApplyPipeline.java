@@ -117,10 +117,7 @@ final class ApplyPipeline<S> {
      */
     void turn(EpochRun epoch, Status status, long keepAfter) {
         feeder.turn(status.decided(), clientsWait() || timers.areFiring());
-        tasks.wakeLoopWhenDone(feeder.awaitsApplier()
-                || timers.areFiring()
-                || hasReadsOrSubscriptions()
-                || replica.requests.proposals().gathers());
+        tasks.wakeLoopWhenDone(loopAwaitsApplier());
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
         OptionalLong unneeded = scheduler.turn(status, feeder.settled(), epoch.snapshotMarks);
         if (unneeded.isPresent()) {
@@ -143,6 +140,13 @@ final class ApplyPipeline<S> {
     /** True if a read or a subscription is open. The loop serves these clients; the applier serves the others. */
     private boolean hasReadsOrSubscriptions() {
         return replica.requests.reads().open() > 0 || !subscriptions.isEmpty();
+    }
+
+    private boolean loopAwaitsApplier() {
+        return feeder.awaitsApplier()
+                || timers.areFiring()
+                || hasReadsOrSubscriptions()
+                || replica.requests.proposals().isGathering();
     }
 
     /** Ends the pipeline, because the replica has ended or its state machine has failed. */

@@ -36,7 +36,7 @@ final class ReadyExecutor {
     /** The configurations of published snapshots that have not yet replaced a part of the log, by index. */
     private final SortedMap<Long, Configuration> upcoming = new TreeMap<>();
 
-    /** The blocks of the next write, which copies this list. */
+    /** Collects the blocks of a write, which copies them. Empty between two writes. */
     private final List<EntryBlock> blocks = new ArrayList<>();
 
     private Epoch epoch;

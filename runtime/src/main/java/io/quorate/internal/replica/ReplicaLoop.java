@@ -2,7 +2,6 @@ package io.quorate.internal.replica;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.ReplicaStatus.Health;
-import io.quorate.api.Role;
 import io.quorate.internal.catchup.EntryServer;
 import io.quorate.internal.catchup.SnapshotStoreTasks;
 import io.quorate.internal.catchup.SnapshotTransfers;
@@ -289,6 +288,7 @@ final class ReplicaLoop<S> {
 
     /** Prepares the end: sends deferred decisions, because there may be no next leader, and hands over leadership. */
     void leave(CompletableFuture<Void> left) {
+        requests.proposals().endGathering();
         if (hears()) {
             outbox.flush();
         }
@@ -425,7 +425,7 @@ final class ReplicaLoop<S> {
         if (now.follow(afterInputs.configuration())) {
             connections.dial(now.addresses());
         }
-        if (!isBusy(afterInputs)) {
+        if (!shouldGather(afterInputs)) {
             requests.proposals().endGathering();
         }
         now.route(afterInputs, monitor.isCutOff());
@@ -437,8 +437,8 @@ final class ReplicaLoop<S> {
         if (!ready.behind().isEmpty()) {
             ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
         }
-        if (isBusy(status)) {
-            requests.proposals().gather();
+        if (shouldGather(status)) { // Before the pipeline decides if the applier must wake the loop.
+            requests.proposals().beginGathering();
         }
         pipeline.turn(now, status, transfers.keepAfter());
         entryServer.turn(EpochRun.held(status), now.compactedTo(), now.followed());
@@ -450,24 +450,19 @@ final class ReplicaLoop<S> {
         transition.turn(now, status);
     }
 
-    /**
-     * True while new commands would only wait for earlier ones. While the leader writes undecided entries, the disks of
-     * its followers are busy, too. While the applier reports results, clients answer with more commands. A turn follows
-     * the end of both.
-     */
-    private boolean isBusy(Status status) {
-        boolean writes = status.role() == Role.LEADER && Math.max(status.durable(), status.decided()) < status.last();
-        return writes || pipeline.feeder.applied() < status.decided();
+    private boolean shouldGather(Status status) {
+        return GatheringRule.awaitsWrite(status, writer.lastWriteNanos())
+                || GatheringRule.awaitsResults(status, pipeline.feeder.applied(), pipeline.tasks.nanosPerEntry());
     }
 
-    private void publish(EpochRun now, Status status, Optional<String> departed) {
+    private void publish(EpochRun now, Status status, Optional<String> removed) {
         long applied = pipeline.feeder.applied();
         progress.health = monitor.judge(
                 now,
                 new HealthMonitor.Facts(
                         status.leader().isPresent(),
                         applied,
-                        departed,
+                        removed,
                         transfers.progress().orElse(""),
                         pipeline.tasks.failure(),
                         pipeline.reports.busy(),

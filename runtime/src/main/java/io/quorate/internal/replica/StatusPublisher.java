@@ -33,7 +33,7 @@ final class StatusPublisher {
     /** The index that the applier has reported itself. */
     private long appliedEarly;
 
-    /** Values that the runtime adds to the protocol's status: see {@link ReplicaStatus}. Each turn sets them again. */
+    /** Values that the runtime adds to the protocol's status: see {@link ReplicaStatus}. The loop reuses one object. */
     static final class Progress {
         List<Member> waiting = List.of();
         long applied;

@@ -24,7 +24,7 @@ class ArrivedCommandsTest {
 
     @Test
     void gatheredCommandsWaitForTheLoopAndKeepTheirOrder() {
-        arrived.gather();
+        arrived.beginGathering();
         PendingCommand first = add(1, 0);
         PendingCommand second = add(1, 0);
         assertThat(taken).isEmpty();
@@ -36,7 +36,7 @@ class ArrivedCommandsTest {
 
     @Test
     void eachLargeBatchWakesTheLoop() {
-        arrived.gather();
+        arrived.beginGathering();
         for (int batch = 0; batch < 2; batch++) {
             add(ArrivedCommands.ENOUGH_BYTES / 2, 0);
             assertThat(taken).hasSize(2 * batch);
@@ -48,7 +48,7 @@ class ArrivedCommandsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, Integer.MAX_VALUE})
     void anOldBatchWakesTheLoopEvenIfTheClockWrapsAround(int micros) {
-        arrived.gather();
+        arrived.beginGathering();
         add(1, micros);
         add(1, micros + ArrivedCommands.ENOUGH_MICROS - 1);
         assertThat(taken).isEmpty();

@@ -83,7 +83,7 @@ class ProposalsTest {
     void commandsAreGatheredOnlyAfterSeveralOpenOnesAndUntilTheNextTick() {
         lead(leader(N2, 1));
         for (String command : List.of("a", "b", "c")) {
-            proposals.gather();
+            proposals.beginGathering();
             assertThat(propose(command)).isNotDone();
             route();
         }
@@ -95,9 +95,10 @@ class ProposalsTest {
     @Test
     void closingAnswersGatheredAndLaterCommands() {
         assertThat(List.of(propose("a"), propose("b"))).noneMatch(CompletableFuture::isDone);
-        proposals.gather();
+        proposals.beginGathering();
         CompletableFuture<Outcome<Object>> gathered = propose("c");
         proposals.close("closed");
+        loop.runAll();
         assertThat(gathered).isCompletedWithValue(new Outcome.Dropped<>("closed"));
         assertThat(propose("d")).isCompletedWithValue(new Outcome.Dropped<>("closed"));
     }
