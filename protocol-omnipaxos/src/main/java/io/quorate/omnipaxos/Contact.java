@@ -16,6 +16,7 @@ final class Contact {
     private final int interval;
     private final Map<NodeId, Long> heard = new TreeMap<>();
     private long now;
+    /** Kept up to date, because each turn reads it several times. */
     private boolean hasQuorum = true;
 
     Contact(Voters voters, OmniPaxosSettings settings) {

@@ -40,8 +40,8 @@ final class ArrivedCommands {
 
     /** Adds a command. Thread-safe. */
     void add(PendingCommand command) {
-        // Add the command before reading the flags. The loop clears them before it empties the queue, so it misses
-        // none.
+        // Add the command before reading the flags.
+        // The loop clears them before it empties the queue, so it misses no command.
         waiting.add(command);
         if (takeScheduled.get()) {
             return;

@@ -21,9 +21,8 @@ public final class OpenCommands {
     private List<PendingCommand> ring = slots(SMALL);
     /**
      * Invariant: all open commands are in [first, next), and {@code first} is open unless there is no open command.
-     * Written under the lock, and also read without it.
      */
-    private volatile long first = 1;
+    private long first = 1;
 
     private long next = 1;
     private final ByteBudget bytes = new ByteBudget();
@@ -79,7 +78,7 @@ public final class OpenCommands {
     }
 
     /** Returns the lowest open sequence. It is above {@link #last} if no command is open. */
-    long first() {
+    synchronized long first() {
         return first;
     }
 

@@ -34,7 +34,6 @@ public final class RequestExchange {
     private final ClientRequests<?> requests;
     private final Outbox outbox;
     private final Protocol protocol;
-
     private final LeaderIntake intake;
     private final LeaderReads leaderReads;
     private KnownLeader leadership = KnownLeader.NONE;
