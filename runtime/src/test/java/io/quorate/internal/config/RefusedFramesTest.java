@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** A node sends frames that this release cannot read, as fast as it can. */
+@Isolated("replicas of other tests use the same logger")
 class RefusedFramesTest extends ConfCase {
     private static final Hello SENDER = new Hello(
             "orders", NodeId.of("n2"), new UUID(1, 2), new Hello.Start(1, 1, 1), "10.0.0.2:7400", List.of("solo"));
