@@ -35,6 +35,7 @@
     <module>browser</module>
     <module>examples</module>
     <module>benchmarks</module>
+    <module>system-tests</module>
   </modules>
 
   <properties>
@@ -47,6 +48,8 @@
     <!-- Higher where tests mostly wait. -->
     <tests.per-core>1</tests.per-core>
     <tests.heap>1g</tests.heap>
+    <!-- With -Dtest=NAME, most modules have no such test. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Tests are short, so the JVM optimizes less thoroughly. Otherwise its compiler takes a third of the time. Only Linux knows the huge pages. -->
     <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.jvm>
     <errorprone>-Xplugin:ErrorProne</errorprone>
@@ -195,6 +198,7 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
+            <systemPropertyVariables><quorate.root>${maven.multiModuleProjectDirectory}</quorate.root></systemPropertyVariables>
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->

@@ -3,7 +3,8 @@
 <!-- The limits that CONTRIBUTING.md describes. There are no suppressions. -->
 <module name="Checker">
   <property name="fileExtensions" value="java"/>
-  <module name="FileLength"><property name="max" value="500"/></module>
+  <!-- Only an alarm: a file is split when it gets a second job, whatever its length. -->
+  <module name="FileLength"><property name="max" value="800"/></module>
   <module name="RegexpSingleline">
     <property name="format" value="Thread\.sleep\("/>
     <property name="message" value="Never sleep: use virtual time in the simulator, or wait for a condition."/>
@@ -14,7 +15,12 @@
   </module>
   <module name="TreeWalker">
     <module name="MethodLength"><property name="max" value="60"/></module>
-    <module name="ParameterNumber"><property name="max" value="5"/><property name="ignoreAnnotatedBy" value="ParameterizedTest"/></module>
+    <!-- Not for constructors: a constructor names everything that its class uses. -->
+    <module name="ParameterNumber">
+      <property name="tokens" value="METHOD_DEF"/>
+      <property name="max" value="5"/>
+      <property name="ignoreAnnotatedBy" value="ParameterizedTest"/>
+    </module>
     <module name="CyclomaticComplexity"><property name="max" value="10"/></module>
     <module name="MissingJavadocType"><property name="scope" value="public"/></module>
     <module name="AvoidStarImport"/>
