@@ -30,4 +30,22 @@
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The compatibility tests build earlier commits with the same Maven, settings and repository. -->
+          <systemPropertyVariables>
+            <outer.home>${maven.home}</outer.home>
+            <!-- Surefire accepts only text here, and the expression alone is a Boolean. -->
+            <outer.mode>offline=${session.offline}</outer.mode>
+            <outer.settings>${session.request.userSettingsFile.absolutePath}</outer.settings>
+            <outer.global-settings>${session.request.globalSettingsFile.absolutePath}</outer.global-settings>
+            <outer.repository>${session.localRepository.basedir}</outer.repository>
+          </systemPropertyVariables>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
