@@ -1,0 +1,110 @@
+package io.quorate.system.compatibility;
+
+import io.quorate.system.Repository;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The jars of an earlier commit, which the present build is compared with.
+ *
+ * <p>The first method that needs the jars builds them from the git history, and {@code .quorate/baselines} keeps them.
+ * Without the history, that method skips the calling test, or fails it if {@code -Dcompatibility.required=true} is set.
+ * Call it on the thread of the test, and give the test the tag {@link #TAG}.
+ */
+public final class Baseline {
+    /** The JUnit tag of the tests that need a baseline. */
+    public static final String TAG = "compatibility";
+
+    /** The commits that were released, oldest first. A new release adds one line. */
+    private static final String RELEASES = """
+            8957476f
+            """;
+
+    private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
+    private static final Map<String, Baseline> KNOWN = new ConcurrentHashMap<>();
+
+    private final String commit;
+
+    private Baseline(String commit) {
+        this.commit = commit;
+    }
+
+    /** Returns the releases, oldest first. Builds nothing. */
+    public static List<Baseline> all() {
+        return RELEASES.lines().map(Baseline::of).toList();
+    }
+
+    /** Returns any commit of this repository, named by its hash. Builds nothing. */
+    public static Baseline of(String commit) {
+        if (!commit.matches("[0-9a-f]{7,40}")) {
+            throw new IllegalArgumentException(
+                    "'" + commit + "' is not the hash of a commit. A branch or a tag could move after it is cached.");
+        }
+        return KNOWN.computeIfAbsent(commit, Baseline::new);
+    }
+
+    public String commit() {
+        return commit;
+    }
+
+    /** Returns the artifacts that the BOM of this commit lists. A commit that is older than the BOM has none. */
+    public List<String> artifacts() {
+        return lines(BaselineBuild.PUBLISHED);
+    }
+
+    /** Returns the jar of a module, such as {@code quorate-api}. */
+    public Path jar(String artifactId) {
+        return classPath(artifactId).get(0);
+    }
+
+    /** Returns the jars of all published modules, and the libraries that they need at run time. */
+    public List<Path> classPath() {
+        List<String> artifacts = artifacts();
+        if (artifacts.isEmpty()) {
+            return classPathWithExamples();
+        }
+        return artifacts.stream()
+                .flatMap(artifact -> classPath(artifact).stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the jar of a module, followed by what it needs at run time. */
+    public List<Path> classPath(String artifactId) {
+        return lines(artifactId + BaselineBuild.CLASS_PATH).stream()
+                .map(directory()::resolve)
+                .toList();
+    }
+
+    /** Returns the class path that {@code ./quorate} had, with {@code kv} and the commands for operators. */
+    public List<Path> classPathWithExamples() {
+        return classPath(BaselineBuild.EXAMPLES);
+    }
+
+    @Override
+    public String toString() {
+        return commit;
+    }
+
+    private List<String> lines(String file) {
+        try {
+            return Files.readAllLines(directory().resolve(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException("The build of commit " + commit + " has no " + file, e);
+        }
+    }
+
+    private synchronized Path directory() {
+        Path directory = CACHE.resolve(commit + "-" + BaselineBuild.LAYOUT);
+        if (!Files.isDirectory(directory)) {
+            History.PRESENT.require(commit);
+            new BaselineBuild(commit).into(directory);
+        }
+        return directory;
+    }
+}
