@@ -302,6 +302,18 @@
       </build>
     </profile>
     <profile>
+      <!-- For scripts/test: a module without this file only serves the tested one, so its own tests are not even compiled. -->
+      <id>untested</id>
+      <activation>
+        <property><name>tests.beside</name></property>
+        <file><missing>${basedir}/${tests.beside}</missing></file>
+      </activation>
+      <properties>
+        <skipTests>true</skipTests>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+    </profile>
+    <profile>
       <!-- Adds the jars with sources and Javadoc that Maven Central requires. -->
       <id>release</id>
       <build>

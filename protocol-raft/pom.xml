@@ -9,7 +9,11 @@
   </parent>
   <artifactId>quorate-protocol-raft</artifactId>
   <name>Quorate Raft</name>
-  <properties><module.name>io.quorate.raft</module.name></properties>
+  <properties>
+    <module.name>io.quorate.raft</module.name>
+    <!-- Always compiled, because system-tests uses the model. -->
+    <maven.test.skip>false</maven.test.skip>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>
@@ -22,7 +26,7 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
-          <!-- The model of the protocol, for the simulations in storage-file. -->
+          <!-- The model of the protocol, for the simulations in system-tests. -->
           <execution>
             <goals><goal>test-jar</goal></goals>
             <configuration><excludes><exclude>logback-test.xml</exclude></excludes></configuration>

@@ -15,21 +15,6 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-omnipaxos</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-raft</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-leader-election-ble</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- The models of the protocols, for the simulations. ./quorate compiles no tests, so it cannot have them. -->
-      <id>models</id>
-      <activation><property><name>!no-tests</name></property></activation>
-      <dependencies>
-        <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-omnipaxos</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-        <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

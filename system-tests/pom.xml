@@ -27,6 +27,10 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-benchmarks</artifactId><version>${project.version}</version><scope>test</scope></dependency>
+    <!-- The models of the protocols, with which the simulations compare each step. -->
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-omnipaxos</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-raft</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
   </dependencies>
 

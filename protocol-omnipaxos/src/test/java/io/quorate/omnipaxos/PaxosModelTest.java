@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Explores {@link PaxosModel}. The long run visits three ballots, and takes ten million states with
- * {@code mvn -pl protocol-omnipaxos -am test -Dtest=PaxosModelTest -Dsurefire.failIfNoSpecifiedTests=false
+ * {@code ./quorate test PaxosModelTest
  * -Dmodel.states=10000000 -Dtests.heap=8g}.
  */
 class PaxosModelTest {

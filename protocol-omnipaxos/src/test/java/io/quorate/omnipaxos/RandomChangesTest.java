@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * {@link RandomFaults} with configuration changes. Repeat one run with
- * {@code mvn -pl protocol-omnipaxos -am test -Dtest=RandomChangesTest -Dsurefire.failIfNoSpecifiedTests=false
+ * {@code ./quorate test RandomChangesTest
  * -Dseed=N}.
  */
 class RandomChangesTest {

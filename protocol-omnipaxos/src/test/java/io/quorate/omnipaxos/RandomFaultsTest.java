@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * {@link RandomFaults} for many seeds. Repeat one run with
- * {@code mvn -pl protocol-omnipaxos -am test -Dtest=RandomFaultsTest -Dsurefire.failIfNoSpecifiedTests=false -Dseed=N}.
+ * {@code ./quorate test RandomFaultsTest -Dseed=N}.
  */
 class RandomFaultsTest {
     private static final int SEEDS = Integer.getInteger("seeds", 60);

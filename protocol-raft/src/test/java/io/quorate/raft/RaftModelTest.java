@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Explores {@link RaftModel}. The long run visits three terms, and takes ten million states with
- * {@code mvn -pl protocol-raft -am test -Dtest=RaftModelTest -Dsurefire.failIfNoSpecifiedTests=false
+ * {@code ./quorate test RaftModelTest
  * -Dmodel.states=10000000 -Dtests.heap=8g}.
  */
 class RaftModelTest {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
  * step, and this test checks the rules of configurations. At the end, the faults stop. Each change must then end, and
  * the members must decide new entries and agree.
  *
- * <p>Repeat one seed with {@code mvn -pl protocol-raft -am test -Dtest=RandomMembershipTest -Draft.seed=17}.
+ * <p>Repeat one seed with {@code ./quorate test RandomMembershipTest -Draft.seed=17}.
  */
 class RandomMembershipTest {
     private static final int SEEDS = Integer.getInteger("raft.membership.seeds", 100);
@@ -47,10 +47,7 @@ class RandomMembershipTest {
                 new Run(seed, seen).play();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
-                        "seed " + seed
-                                + "; replay: mvn -pl protocol-raft -am test -Dtest=RandomMembershipTest -Draft.seed="
-                                + seed,
-                        e);
+                        "seed " + seed + "; replay: ./quorate test RandomMembershipTest -Draft.seed=" + seed, e);
             }
         }
         System.out.println("random membership: " + seen);

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * reordered. {@link CoreCluster} checks safety after every step. At the end, the faults stop, and the cluster must
  * decide new entries and agree.
  *
- * <p>Repeat one seed with {@code mvn -pl protocol-raft -am test -Dtest=RandomScheduleTest -Draft.seed=17}.
+ * <p>Repeat one seed with {@code ./quorate test RandomScheduleTest -Draft.seed=17}.
  */
 class RandomScheduleTest {
     private static final int SEEDS = Integer.getInteger("raft.seeds", 20);
@@ -44,7 +44,7 @@ class RandomScheduleTest {
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
                         size + " nodes, seed " + seed
-                                + "; replay: mvn -pl protocol-raft -am test -Dtest=RandomScheduleTest -Draft.seed="
+                                + "; replay: ./quorate test RandomScheduleTest -Draft.seed="
                                 + seed,
                         e);
             }

@@ -16,14 +16,14 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /** The state of all candidates, as an application of Quorate. */
-final class HashMachine implements SnapshotFormat<HashMachine> {
+public final class HashMachine implements SnapshotFormat<HashMachine> {
     private final HashState state = new HashState();
 
     /**
      * A command that holds its bytes in the client and only their checksum in the state machine. The benchmark
      * therefore allocates one small object per command.
      */
-    static final class Hashed implements Command<HashMachine, Void> {
+    public static final class Hashed implements Command<HashMachine, Void> {
         private final byte[] bytes;
         private final long checksum;
 
@@ -32,7 +32,7 @@ final class HashMachine implements SnapshotFormat<HashMachine> {
             this.checksum = checksum;
         }
 
-        static Hashed of(byte[] bytes) {
+        public static Hashed of(byte[] bytes) {
             return new Hashed(bytes, 0);
         }
 
@@ -43,7 +43,7 @@ final class HashMachine implements SnapshotFormat<HashMachine> {
         }
     }
 
-    static final Codec<Hashed> CODEC = new Codec<>() {
+    public static final Codec<Hashed> CODEC = new Codec<>() {
         private final ThreadLocal<Checksum> checksum = ThreadLocal.withInitial(Checksum::new);
 
         @Override
@@ -78,12 +78,12 @@ final class HashMachine implements SnapshotFormat<HashMachine> {
 
     private static final byte[] NONE = {};
 
-    Node.State state() {
+    public Node.State state() {
         return state.state();
     }
 
     /** Describes the application. The benchmark keeps this object to compare the states. */
-    StateMachine<HashMachine> machine() {
+    public StateMachine<HashMachine> machine() {
         return StateMachine.of(() -> this).command(1, Hashed.class, CODEC).snapshots(this);
     }
 

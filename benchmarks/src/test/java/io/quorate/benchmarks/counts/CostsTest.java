@@ -51,7 +51,7 @@ class CostsTest {
     void commandsShareSyncsAndAllocateLittle(String protocol, @TempDir Path directory) throws Exception {
         List<Measurement> measured = measure(protocol, directory);
 
-        // Measured: 2,650 to 3,030; 210 to 300, and 640 on an overloaded machine; 16 to 25.
+        // Measured: 2,650 to 3,030; 210 to 300; 16 to 25. A busy machine makes the batches smaller.
         assertThat(measured.get(0).figure(Measurement.SYNCS)).isBetween(1800.0, 3600.0);
         assertThat(measured.get(1).figure(Measurement.SYNCS)).isLessThan(1000);
         assertThat(measured.get(2).figure(Measurement.SYNCS)).isLessThan(50);

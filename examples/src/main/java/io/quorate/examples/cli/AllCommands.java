@@ -224,4 +224,11 @@ public final class AllCommands {
         System.err.println("quorate: only the launcher can start bench: ./quorate bench");
         return ExitCode.UNUSABLE;
     }
+
+    /** Adds {@code test} to the list of commands. The launcher runs {@code scripts/test}. */
+    @Command(name = "test", description = "Runs one test class, or the quick tests of one module; see test --help.")
+    static int test() {
+        System.err.println("quorate: only the launcher can start test: ./quorate test NAME");
+        return ExitCode.UNUSABLE;
+    }
 }

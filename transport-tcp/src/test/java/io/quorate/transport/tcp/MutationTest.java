@@ -16,8 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damages data on the wire at random. To replay a failure: {@code mvn -pl transport-tcp -am test -Dtest=MutationTest
- * -Dsurefire.failIfNoSpecifiedTests=false -DargLine=-Dseed=<the printed seed>}.
+ * Damages data on the wire at random. To replay a failure: {@code ./quorate test MutationTest -Dseed=<the printed seed>}.
  */
 final class MutationTest extends TcpCase {
     private static final long SEED = Long.getLong("seed", System.nanoTime());

@@ -1,7 +1,0 @@
-package io.quorate.examples.kv.session;
-
-class OmniPaxosKvSessionTest extends KvSession {
-    OmniPaxosKvSessionTest() {
-        super("omnipaxos", "raft");
-    }
-}

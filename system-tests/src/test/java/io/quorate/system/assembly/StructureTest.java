@@ -1,0 +1,83 @@
+package io.quorate.system.assembly;
+
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption;
+import io.quorate.system.Repository;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Keeps the library easy to find one's way in. */
+class StructureTest {
+    private static final Path ROOT = Repository.ROOT;
+    private static final List<String> LIBRARY = List.of(
+            "api",
+            "spi",
+            "runtime",
+            "testkit",
+            "coordination",
+            "metrics-micrometer",
+            "cli",
+            "leader-election-ble",
+            "protocol-omnipaxos",
+            "protocol-raft",
+            "storage-file",
+            "transport-tcp");
+
+    private static List<Path> sources(String module) throws IOException {
+        try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+            return files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
+                    .toList();
+        }
+    }
+
+    @Test
+    void aTypeNameIsUsedOnceInTheLibrary() throws IOException {
+        List<Path> names = new ArrayList<>();
+        for (String module : LIBRARY) {
+            sources(module).forEach(file -> names.add(file.getFileName()));
+        }
+        assertThat(names).hasSizeGreaterThan(400).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void eachModuleHasANameAndPackagesOfItsOwn() throws IOException {
+        List<Path> packages = new ArrayList<>();
+        for (String module : LIBRARY) {
+            assertThat(ROOT.resolve(module).resolve("pom.xml")).content().contains("<module.name>io.quorate");
+            Path root = ROOT.resolve(module).resolve("src/main/java");
+            sources(module).stream()
+                    .map(file -> root.relativize(file.getParent()))
+                    .distinct()
+                    .forEach(packages::add);
+        }
+        assertThat(packages).hasSizeGreaterThan(30).doesNotHaveDuplicates();
+    }
+
+    /**
+     * Only the examples that operate a cluster use the client for administrators. All may use the builder that
+     * {@code Quorate.with} returns.
+     */
+    @Test
+    void applicationsDoNotUseTheInsideOfAReplica() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackage("io.quorate.examples.cluster")
+                .should()
+                .dependOnClassesThat(describe(
+                        "are inside of a replica",
+                        type -> type.getPackageName().startsWith("io.quorate.internal")
+                                && !type.getSimpleName().equals("ReplicaBuilder")))
+                .check(new ClassFileImporter()
+                        .withImportOption(new ImportOption.DoNotIncludeTests())
+                        .importPackages("io.quorate.examples"));
+    }
+}

@@ -1,0 +1,232 @@
+package io.quorate.system.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.examples.cli.AllCommands;
+import io.quorate.system.Repository;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
+
+/**
+ * Checks the documents. A snippet after a {@code source} comment must be equal to that file. Every HOCON block must be
+ * valid. Every named command, type, member of a type and link must exist.
+ *
+ * <p>{@code ./quorate test DocsTest -Dquotes=write} copies the
+ * sources into the documents.
+ */
+class DocsTest {
+    private static final Path ROOT = Repository.ROOT;
+    private static final Pattern QUOTE =
+            Pattern.compile("<!-- source: (\\S+) -->\\n```\\w+\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern BLOCK = Pattern.compile("```(\\w+)\\n(.*?)```", Pattern.DOTALL);
+    private static final Pattern COMMAND = Pattern.compile("\\./quorate ([a-z]+)");
+    private static final Pattern INLINE_CODE = Pattern.compile("`([^`]+)`");
+    /** A name such as LogWriter, LogWriter.java, Ready.send or Codec.int64(). */
+    private static final Pattern TYPE =
+            Pattern.compile("(?<![\\w-])((?:[A-Z][a-z0-9]+){2,}\\b|[A-Z][a-z]\\w*(?=\\.\\w))(?:\\.(?!java\\b)(\\w+))?");
+    /** Also finds the types of other libraries, if the sources import them. */
+    private static final Pattern KNOWN_TYPE =
+            Pattern.compile("\\b(?:class |interface |enum |record |import (?!io\\.quorate)[\\w.]+\\.)(\\w+)");
+
+    private static final Pattern WITHOUT_NODE = Pattern.compile("quorate admin [a-z-]+ --\\S+");
+    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)(#[^)]*)?\\)");
+
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+    /** The place where a long text continues on the next line. */
+    private static final Pattern SPLIT_TEXT = Pattern.compile("\"\\s*\\+\\s*\"");
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<Path> documents() throws IOException {
+        List<Path> documents = new ArrayList<>();
+        try (Stream<Path> top = Files.list(ROOT);
+                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
+            Stream.concat(top, docs)
+                    .filter(file -> file.toString().endsWith(".md"))
+                    .sorted()
+                    .forEach(documents::add);
+        }
+        assertThat(documents).contains(ROOT.resolve("README.md"));
+        return documents;
+    }
+
+    private static List<String> find(Pattern pattern, String text, int group) {
+        List<String> found = new ArrayList<>();
+        Matcher matcher = pattern.matcher(text);
+        while (matcher.find()) {
+            found.add(matcher.group(group));
+        }
+        return found;
+    }
+
+    private static void writeQuotes(Path document) throws IOException {
+        String text = QUOTE.matcher(read(document)).replaceAll(quote -> {
+            String before = quote.group().substring(0, quote.start(2) - quote.start());
+            return Matcher.quoteReplacement(before + read(ROOT.resolve(quote.group(1))) + "```");
+        });
+        Files.writeString(document, text);
+    }
+
+    @Test
+    void quotesAreFilesOfTheBuild() throws IOException {
+        int quotes = 0;
+        for (Path document : documents()) {
+            if ("write".equals(System.getProperty("quotes"))) {
+                writeQuotes(document);
+            }
+            Matcher quote = QUOTE.matcher(read(document));
+            while (quote.find()) {
+                quotes++;
+                Path source = ROOT.resolve(quote.group(1));
+                assertThat(quote.group(2)).as("%s quotes %s", document, source).isEqualTo(read(source));
+            }
+        }
+        assertThat(quotes).isGreaterThanOrEqualTo(3);
+    }
+
+    @Test
+    void everyJavaSnippetIsAQuote() throws IOException {
+        for (Path document : documents()) {
+            String text = read(document);
+            long java = find(BLOCK, text, 1).stream().filter("java"::equals).count();
+            long quoted = find(QUOTE, text, 1).stream()
+                    .filter(path -> path.endsWith(".java"))
+                    .count();
+            assertThat(java)
+                    .as("Java snippets of %s that are not quotes of compiled files", document)
+                    .isEqualTo(quoted);
+        }
+    }
+
+    @Test
+    void hoconCanBeRead() throws IOException {
+        for (Path document : documents()) {
+            Matcher block = BLOCK.matcher(read(document));
+            while (block.find()) {
+                if (block.group(1).equals("hocon")) {
+                    assertThat(ConfigFactory.parseString(block.group(2)).root()).isNotEmpty();
+                }
+            }
+        }
+    }
+
+    @Test
+    void commandsExist() throws IOException {
+        CommandLine line = AllCommands.commandLine();
+        for (Path document : documents()) {
+            for (String command : find(COMMAND, read(document), 1)) {
+                assertThat(line.getSubcommands()).as("named in %s", document).containsKey(command);
+            }
+        }
+    }
+
+    private static List<Path> files(String pattern) throws IOException {
+        try (Stream<Path> all = Files.walk(ROOT)) {
+            return all.filter(file -> file.toString().matches(pattern)).toList();
+        }
+    }
+
+    /** Returns the sources that declare a type, or import it from another library, by its name. */
+    private static Map<String, List<String>> sources() throws IOException {
+        Map<String, List<String>> sources = new HashMap<>();
+        for (Path file : files(Pattern.quote(ROOT.toString()) + "/[^/]+/src/.*\\.java")) {
+            String source = read(file);
+            find(KNOWN_TYPE, source, 1)
+                    .forEach(type -> sources.computeIfAbsent(type, name -> new ArrayList<>())
+                            .add(source));
+        }
+        return sources;
+    }
+
+    @Test
+    void typesAndTheirMembersExist() throws IOException {
+        Map<String, List<String>> sources = sources();
+        int types = 0;
+        for (Path document : documents()) {
+            String text = read(document).replaceAll("(?s)```.*?```", "");
+            Matcher type = TYPE.matcher(String.join("\n", find(INLINE_CODE, text, 1)));
+            while (type.find()) {
+                types++;
+                Pattern member = Pattern.compile("\\b" + Objects.requireNonNullElse(type.group(2), "") + "\\b");
+                assertThat(sources.getOrDefault(type.group(1), List.of()).stream()
+                                .anyMatch(source -> member.matcher(source).find()))
+                        .as("%s, which %s names, exists in the sources", type.group(), document)
+                        .isTrue();
+            }
+        }
+        assertThat(types).isGreaterThan(400);
+    }
+
+    /** An operator copies such a command as it is, also from an error message. */
+    @Test
+    void administrationCommandsNameANode() throws IOException {
+        List<Path> files = new ArrayList<>(documents());
+        files.addAll(files(".*/src/main/.*\\.java|.*/examples/conf/.*\\.conf"));
+        for (Path file : files) {
+            assertThat(find(WITHOUT_NODE, read(file), 0))
+                    .as("commands without --connect in %s", file)
+                    .isEmpty();
+        }
+    }
+
+    /** Operators search for these texts. */
+    @Test
+    void statesAndMessagesForOperatorsExist() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        for (Path file : files(Pattern.quote(ROOT.toString()) + "/[^/]+/src/main/.*\\.java")) {
+            sources.append(SPLIT_TEXT.matcher(read(file)).replaceAll(""));
+        }
+        String[] tables = read(ROOT.resolve("docs/operations.md")).split("\n## (Health|Messages)\n");
+        assertThat(find(FIRST_CELL, tables[1], 1))
+                .containsExactlyInAnyOrderElementsOf(Stream.of(State.values())
+                        .map(state -> state.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                        .toList());
+        assertThat(find(FIRST_CELL, tables[2], 1))
+                .hasSizeGreaterThan(15)
+                .allSatisfy(message ->
+                        assertThat(sources.indexOf(message)).as(message).isNotNegative());
+    }
+
+    @Test
+    void linksLeadSomewhere() throws IOException {
+        for (Path document : documents()) {
+            for (String link : find(LINK, read(document), 1)) {
+                assertThat(document.resolveSibling(link))
+                        .as("linked in %s", document)
+                        .exists();
+            }
+        }
+    }
+
+    @Test
+    void mutantsOccurInTheCode() throws IOException, InterruptedException {
+        Process check = new ProcessBuilder("scripts/mutants", "--check")
+                .directory(ROOT.toFile())
+                .redirectErrorStream(true)
+                .start();
+        String problem = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(check.waitFor()).as(problem).isZero();
+    }
+}

@@ -1,0 +1,7 @@
+package io.quorate.system.process;
+
+class OmniPaxosKvSessionTest extends KvSession {
+    OmniPaxosKvSessionTest() {
+        super("omnipaxos", "raft");
+    }
+}

@@ -1,0 +1,7 @@
+package io.quorate.system.process;
+
+class RaftKvSessionTest extends KvSession {
+    RaftKvSessionTest() {
+        super("raft", "omnipaxos");
+    }
+}

@@ -1,0 +1,22 @@
+package io.quorate.system.sim;
+
+import io.quorate.omnipaxos.MakingOmniPaxos;
+import io.quorate.raft.MakingRaft;
+import io.quorate.spi.ProtocolFactory;
+import java.util.function.Supplier;
+
+/** Both protocols. Each step of their cores is compared with a model. */
+enum Protocols {
+    OMNIPAXOS(new MakingOmniPaxos()),
+    RAFT(new MakingRaft());
+
+    private final Supplier<ProtocolFactory> making;
+
+    Protocols(Supplier<ProtocolFactory> making) {
+        this.making = making;
+    }
+
+    ProtocolFactory factory() {
+        return making.get();
+    }
+}

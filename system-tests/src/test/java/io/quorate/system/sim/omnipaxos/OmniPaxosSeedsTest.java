@@ -1,0 +1,37 @@
+package io.quorate.system.sim.omnipaxos;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.omnipaxos.MakingOmniPaxos;
+import io.quorate.testkit.sim.Seeds;
+import io.quorate.testkit.sim.SimReport;
+import io.quorate.testkit.sim.TraceHashes;
+import io.quorate.testkit.sim.UnequalState;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class OmniPaxosSeedsTest {
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 150);
+    private static final long FROM = Long.getLong("quorate.seed", 1);
+
+    @Test
+    void everySeedIsSafeAndRecovers() {
+        SimReport report = Seeds.run(new MakingOmniPaxos().get(), FROM, SEEDS);
+        System.out.println("omnipaxos: " + report);
+        assertThat(report.seeds()).isEqualTo(SEEDS);
+    }
+
+    @Test
+    void aSeedMeansTheSameInAnotherJvm() throws IOException {
+        assertThat(TraceHashes.elsewhere(MakingOmniPaxos.class, 1, 3))
+                .isEqualTo(TraceHashes.here(new MakingOmniPaxos(), 1, 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void aReplicaWhoseStateDiffersIsReported(long seed) {
+        assertThat(UnequalState.isReported(new MakingOmniPaxos().get(), seed)).isTrue();
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorate.system.sim.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.raft.MakingRaft;
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.sim.PartialPartition;
+import io.quorate.testkit.sim.PartialPartition.Kind;
+import io.quorate.testkit.sim.PartialPartition.Result;
+import io.quorate.testkit.sim.RandomPartitions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Partial partitions: the effects of pre-vote and check-quorum, and the limits of Raft. */
+class RaftPartitionsTest {
+    private static final long E = 750;
+    private static final int SEEDS = 10;
+    private static final ProtocolFactory FACTORY = new MakingRaft().get();
+
+    /** Check-quorum makes the leader step down, and the node in the middle wins. */
+    @Test
+    void recoversFromTheLossOfTheLeadersQuorum() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            Result result = PartialPartition.play(FACTORY, Kind.QUORUM_LOSS, seed, E);
+            assertThat(result.timeoutsToDecide())
+                    .as("seed %d: %s", seed, result)
+                    .isBetween(0.0, 10.0);
+            assertThat(result.timeoutsToRecover())
+                    .as("seed %d: %s", seed, result)
+                    .isNotNegative();
+        }
+    }
+
+    /** Because of pre-vote and the vote guard, nodes that hear the leader do not elect another one. */
+    @Test
+    void isStableInAChain() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            Result result = PartialPartition.play(FACTORY, Kind.CHAINED, seed, E);
+            assertThat(result.leaderChanges()).as("seed %d: %s", seed, result).isZero();
+            assertThat(result.timeoutsToDecide())
+                    .as("seed %d: %s", seed, result)
+                    .isBetween(0.0, 1.0);
+        }
+    }
+
+    /** A candidate needs an up-to-date log. The only node that reaches a quorum has none, so no leader is elected. */
+    @Test
+    void electsNobodyWhenTheOnlyConnectedNodeIsBehindAndLosesNothing() {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            Result result = PartialPartition.play(FACTORY, Kind.CONSTRAINED, seed, E);
+            assertThat(result.hubBehind()).as("seed %d: the precondition", seed).isTrue();
+            assertThat(result.decidedMeanwhile())
+                    .as("seed %d: %s", seed, result)
+                    .isZero();
+            assertThat(result.leaderChanges()).as("seed %d: %s", seed, result).isZero();
+            assertThat(result.timeoutsToRecover())
+                    .as("seed %d: %s", seed, result)
+                    .isNotNegative();
+        }
+    }
+
+    /** Run more partitions before a release with -Dsimulator.partitions=10000. */
+    @Test
+    void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
+        int seeds = Integer.getInteger("simulator.partitions", 200) / 10;
+        int promised = 0;
+        for (long seed = 1; seed <= seeds; seed++) {
+            promised += RandomPartitions.play(FACTORY, seed, 10);
+        }
+        assertThat(promised)
+                .as("requests to replicas that had promised to serve them")
+                .isGreaterThan(100 * seeds);
+    }
+
+    /** In this seed, replicas claimed to serve clients, but their leader did not hear them. */
+    @ParameterizedTest
+    @ValueSource(longs = 1000672)
+    void whatWasFoundOnceIsMended(long seed) {
+        assertThat(RandomPartitions.play(FACTORY, seed, 10)).isPositive();
+    }
+}
