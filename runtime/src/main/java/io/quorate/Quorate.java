@@ -25,8 +25,8 @@ import java.util.Map;
  * </pre>
  *
  * <p>The {@code reference.conf} of each jar lists all settings and their defaults. The library reads only the given
- * configuration: no other file and no system property. An application can also build a replica without a configuration;
- * see {@link io.quorate.internal.replica.LocalReplica#start}. All methods may be called by any thread.
+ * configuration: no other file and no system property. To start a replica with the default settings, use
+ * {@link #start(String, Map, Path, StateMachine)}. All methods may be called by any thread.
  */
 public final class Quorate {
     private Quorate() {}

@@ -16,12 +16,13 @@ public interface Context {
     long index();
 
     /**
-     * Returns the time during which the cluster had a leader with a quorum. Use it for leases and timeouts. It is exact to
-     * 50 ms.
+     * Returns the time during which the cluster had a leader with a quorum. Use it for leases and timeouts. It advances in
+     * steps of 50 ms.
      *
      * <p>It never goes back. It stands still without a quorum, because no client could renew a lease then. It may lose some
-     * time when the leader changes. So a lease may last longer than its duration, but it does not end more than 50 ms
-     * early.
+     * time when the leader changes. A lease may therefore last longer than its duration. The simulator checks that no
+     * lease ends more than 100 ms early. A pause of the leader's process, such as a garbage collection, can end one up to
+     * a second early.
      *
      * @return milliseconds, at least 0; equal for all commands after the same time stamp
      */

@@ -56,7 +56,7 @@ public final class StateMachineCheck<S> {
     private static final String VALUES =
             RULE + " Look for a clock, a random number, a static field, or the order of a HashMap or HashSet.";
     private static final String SNAPSHOT = "\nThe command uses something that the snapshot lacks: a transient or static"
-            + " field, a value that is in two groups, or the order of a set or map within a value.";
+            + " field, a value that is in two collections, or the order of a set or map within a value.";
 
     private final StateMachine<S> machine;
     /** A copy that loads a snapshot before each use. */

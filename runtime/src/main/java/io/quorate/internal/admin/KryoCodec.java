@@ -12,25 +12,15 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * A codec for a fixed set of types. It uses Kryo's compact encoding of numbers, text and bytes. Every type has a
- * number, an explicit writer and an explicit reader. The codec uses no reflection, and encoded bytes never name a
- * class. Every length is checked against the available bytes. Immutable. Thread-safe if its readers and writers are.
+ * Encodes the requests and answers of {@code admin}. Every type has a number, an explicit writer and an explicit reader.
+ * The codec uses no reflection, and encoded bytes never name a class. Every length is checked against the available
+ * bytes. Thread-safe once all types are added, if its readers and writers are.
  *
- * <pre>
- * Codec&lt;Command&gt; codec = new KryoCodec&lt;Command&gt;(65_536)
- *         .add(0, Put.class, (put, out) -&gt; out.text(put.key()).text(put.value()),
- *                 in -&gt; new Put(in.text(256), in.text(65_536)))
- *         .add(1, Remove.class, (remove, out) -&gt; out.text(remove.key()), in -&gt; new Remove(in.text(256)));
- * </pre>
- *
- * <p>Encoded commands stay in the log as long as the cluster exists. So never change the meaning of a number or its
+ * <p>An administrator's program and a node may run different releases, so never change the meaning of a number or its
  * reader. Give a changed type a new number, and keep the old reader. A type may have several numbers; the last added
  * one is used for writing.
  *
- * <p>All nodes must know a number before any node proposes it. A replica that does not know the number stops applying
- * commands until it is upgraded.
- *
- * @param <C> the type of all commands, ideally a sealed interface
+ * @param <C> the type of all messages
  */
 final class KryoCodec<C> implements Codec<C> {
     private final Map<Class<?>, Kind<? extends C>> byType = new HashMap<>();
@@ -43,7 +33,7 @@ final class KryoCodec<C> implements Codec<C> {
         }
     }
 
-    /** Creates a codec without types, with a limit on the size of a command. */
+    /** Creates a codec without types, with a limit on the size of a message. */
     KryoCodec(int maxBytes) {
         this.maxBytes = maxBytes;
     }
@@ -70,7 +60,7 @@ final class KryoCodec<C> implements Codec<C> {
     }
 
     /**
-     * Encodes a command.
+     * Encodes a message.
      *
      * @throws IllegalArgumentException if its type was not added, if it is too large, or if its writer refuses it
      */

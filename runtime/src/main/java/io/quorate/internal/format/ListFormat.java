@@ -23,7 +23,7 @@ record ListFormat(ValueFormat item, boolean sorted, Function<List<Object>, Objec
         int below = ValueFormat.below(level);
         if (!sorted && comparator(value) != null) {
             throw new IllegalArgumentException("a " + value.getClass().getName() + " with a comparator would get"
-                    + " another order: only a group in a field of the state may have one");
+                    + " another order: only a collection in a field of the state may have one");
         }
         Collection<?> items = Formats.items(value);
         out.number(items.size() + 1L);

@@ -110,8 +110,9 @@ final class StateFormat<S> implements SnapshotFormat<S> {
             throw new IllegalArgumentException(where + " must begin with a new object in each state");
         }
         if (!Modifier.isFinal(field.getModifiers())) {
-            throw new IllegalArgumentException(where + " must be final. Commands change the group, but do not replace"
-                    + " it: another one could have another order, and would have the first order after a restart");
+            throw new IllegalArgumentException(where + " must be final. Commands change the collection, but do not"
+                    + " replace it: another one could have another order, and would have the first order after a"
+                    + " restart");
         }
     }
 
