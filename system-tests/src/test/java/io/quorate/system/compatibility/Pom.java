@@ -1,9 +1,12 @@
 package io.quorate.system.compatibility;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.w3c.dom.Element;
@@ -12,6 +15,9 @@ import org.xml.sax.SAXException;
 
 /** A Maven project file as it is written, without its parent and its profiles. */
 public final class Pom {
+    /** A declared dependency. */
+    public record Dependency(String groupId, String artifactId, String scope, boolean optional) {}
+
     private final Path file;
     private final Element project;
 
@@ -21,12 +27,12 @@ public final class Pom {
     }
 
     public static Pom read(Path file) throws IOException {
-        try {
+        try (InputStream text = Files.newInputStream(file)) {
             return new Pom(
                     file,
                     DocumentBuilderFactory.newInstance()
                             .newDocumentBuilder()
-                            .parse(file.toFile())
+                            .parse(text)
                             .getDocumentElement());
         } catch (ParserConfigurationException | SAXException e) {
             throw new IOException(file + " is not a project file", e);
@@ -38,7 +44,22 @@ public final class Pom {
     }
 
     public String artifactId() {
-        return texts(project, "artifactId").get(0);
+        return text("artifactId").orElseThrow();
+    }
+
+    /** Returns the text of the first element with a path such as {@code properties/module.name}. */
+    public Optional<String> text(String path) {
+        return text(project, path);
+    }
+
+    public List<Dependency> dependencies() {
+        return elements(project, "dependencies/dependency").stream()
+                .map(dependency -> new Dependency(
+                        text(dependency, "groupId").orElseThrow(),
+                        text(dependency, "artifactId").orElseThrow(),
+                        text(dependency, "scope").orElse("compile"),
+                        text(dependency, "optional").map(Boolean::parseBoolean).orElse(false)))
+                .toList();
     }
 
     /** Returns the modules of this project at any depth. */
@@ -58,6 +79,10 @@ public final class Pom {
                 .filter(module -> module.artifactId().equals("quorate-bom"))
                 .flatMap(bom -> texts(bom.project, "dependencyManagement/dependencies/dependency/artifactId").stream())
                 .toList();
+    }
+
+    private static Optional<String> text(Element parent, String path) {
+        return texts(parent, path).stream().findFirst();
     }
 
     private static List<String> texts(Element parent, String path) {

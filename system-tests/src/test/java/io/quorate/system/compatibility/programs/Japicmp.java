@@ -1,0 +1,125 @@
+package io.quorate.system.compatibility.programs;
+
+import japicmp.cmp.JApiCmpArchive;
+import japicmp.cmp.JarArchiveComparator;
+import japicmp.cmp.JarArchiveComparatorOptions;
+import japicmp.model.AccessModifier;
+import japicmp.model.JApiBehavior;
+import japicmp.model.JApiChangeStatus;
+import japicmp.model.JApiClass;
+import japicmp.model.JApiCompatibility;
+import japicmp.model.JApiCompatibilityChange;
+import japicmp.model.JApiCompatibilityChangeType;
+import japicmp.model.JApiField;
+import japicmp.model.JApiHasAccessModifier;
+import japicmp.model.JApiParameter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javassist.CtField;
+
+/** Asks japicmp for the changes of published types and their own members that break sources or binaries. */
+final class Japicmp {
+    /** {@link TypeShapes} judges supertypes, because japicmp treats one that programs cannot name like any other. */
+    private static final Set<JApiCompatibilityChangeType> OF_SUPERTYPES = Set.of(
+            JApiCompatibilityChangeType.SUPERCLASS_REMOVED,
+            JApiCompatibilityChangeType.SUPERCLASS_MODIFIED_INCOMPATIBLE,
+            JApiCompatibilityChangeType.INTERFACE_REMOVED,
+            JApiCompatibilityChangeType.METHOD_REMOVED_IN_SUPERCLASS,
+            JApiCompatibilityChangeType.FIELD_REMOVED_IN_SUPERCLASS);
+
+    private final List<String> breaks = new ArrayList<>();
+
+    private Japicmp() {}
+
+    static List<String> breaks(Build release, Build present, List<Class<?>> types) throws IOException {
+        JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
+        // With a higher level, japicmp would not compare a type or a member that has fallen below it.
+        options.setAccessModifier(AccessModifier.PRIVATE);
+        options.setClassPathMode(JarArchiveComparatorOptions.ClassPathMode.TWO_SEPARATE_CLASSPATHS);
+        options.setOldClassPath(release.classPath().stream().map(Path::toString).toList());
+        options.setNewClassPath(present.classPath().stream().map(Path::toString).toList());
+        Japicmp report = new Japicmp();
+        for (JApiClass type : new JarArchiveComparator(options).compare(jar(release, types), jar(present, types))) {
+            report.add(
+                    type,
+                    release.type(type.getFullyQualifiedName()).orElseThrow().isSealed());
+        }
+        return report.breaks;
+    }
+
+    private static JApiCmpArchive jar(Build build, List<Class<?>> types) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Class<?> type : types) {
+                Optional<byte[]> file = build.classFile(type.getName());
+                if (file.isPresent()) {
+                    zip.putNextEntry(new ZipEntry(Artifact.fileOf(type.getName())));
+                    zip.write(file.get());
+                }
+            }
+        }
+        return new JApiCmpArchive(bytes.toByteArray(), "0.0.0", "published.jar");
+    }
+
+    private void add(JApiClass type, boolean sealed) {
+        String name = type.getFullyQualifiedName();
+        add(name, type);
+        if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
+            return;
+        }
+        Stream.<JApiBehavior>concat(type.getConstructors().stream(), type.getMethods().stream())
+                .filter(member -> !PublishedTypes.isForCli(name, member.getName()))
+                // A new method can break only those who implement the type, and no program implements a sealed one.
+                .filter(member -> member.getChangeStatus() == JApiChangeStatus.NEW ? !sealed : wasAccessible(member))
+                .forEach(member -> add(name + "#" + signature(member), member));
+        for (JApiField field : type.getFields()) {
+            if (wasAccessible(field)) {
+                add(name + "#" + field.getName(), field);
+                addConstant(name + "#" + field.getName(), field);
+            }
+        }
+    }
+
+    private void add(String name, JApiCompatibility element) {
+        for (JApiCompatibilityChange change : element.getCompatibilityChanges()) {
+            if (!(change.isBinaryCompatible() && change.isSourceCompatible())
+                    && !OF_SUPERTYPES.contains(change.getType())) {
+                breaks.add(name + ": "
+                        + change.getType().name().toLowerCase(Locale.ROOT).replace('_', ' '));
+            }
+        }
+    }
+
+    /** The compiler copies a constant into each program, which then disagrees with the library. */
+    private void addConstant(String name, JApiField field) {
+        Optional<Object> before = field.getOldFieldOptional().map(CtField::getConstantValue);
+        Optional<Object> now = field.getNewFieldOptional().map(CtField::getConstantValue);
+        if (before.isPresent() && field.getNewFieldOptional().isPresent() && !before.equals(now)) {
+            breaks.add(name + ": constant changed from " + before.get() + " to " + now.orElse("a computed value"));
+        }
+    }
+
+    private static boolean wasAccessible(JApiHasAccessModifier member) {
+        return member.getAccessModifier()
+                .getOldModifier()
+                .filter(access -> access == AccessModifier.PUBLIC || access == AccessModifier.PROTECTED)
+                .isPresent();
+    }
+
+    private static String signature(JApiBehavior member) {
+        String name = member.getName();
+        return member.getParameters().stream()
+                .map(JApiParameter::getType)
+                .collect(Collectors.joining(", ", name.substring(name.lastIndexOf('.') + 1) + "(", ")"));
+    }
+}
