@@ -86,6 +86,15 @@ public final class Baseline {
         return classPath(BaselineBuild.EXAMPLES);
     }
 
+    /**
+     * Returns the lines of a file with a unique name in this commit. If the file is younger than the commit, returns its
+     * first version. Builds nothing, but needs the history.
+     */
+    public List<String> committedLines(String fileName) throws IOException {
+        History.PRESENT.require(commit);
+        return History.PRESENT.firstLines(commit, fileName);
+    }
+
     @Override
     public String toString() {
         return commit;

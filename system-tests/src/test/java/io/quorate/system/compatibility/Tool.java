@@ -2,7 +2,7 @@ package io.quorate.system.compatibility;
 
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,8 +11,8 @@ import java.util.List;
 final class Tool {
     private Tool() {}
 
-    /** Throws an exception with the output of the command if it cannot start or does not succeed. */
-    static void run(Path directory, List<String> command) throws IOException {
+    /** Returns the output of the command. Throws an exception with it if the command does not succeed. */
+    static String run(Path directory, List<String> command) throws IOException {
         // A thread that reads a pipe ignores the interrupt with which JUnit ends a test that takes too long.
         Path output = Files.createTempFile("quorate-tool", ".log");
         try {
@@ -22,10 +22,11 @@ final class Tool {
                     .redirectOutput(output.toFile());
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
             int status = await(builder.start());
+            String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
             if (status != 0) {
-                throw new IOException("'" + String.join(" ", command) + "' ended with status " + status + ":\n"
-                        + new String(Files.readAllBytes(output), Charset.defaultCharset()));
+                throw new IOException("'" + String.join(" ", command) + "' ended with status " + status + ":\n" + text);
             }
+            return text;
         } finally {
             Files.deleteIfExists(output);
         }

@@ -1,0 +1,49 @@
+package io.quorate.system.compatibility.programs;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The list of what programs rely on apart from Java signatures. It has one item on each line, and may only grow. */
+final class ItemList {
+    static final String FILE = "offered-to-programs.txt";
+
+    private final Set<String> items = new TreeSet<>();
+
+    ItemList(List<String> lines) {
+        lines.stream().filter(line -> !line.isBlank() && !line.startsWith("#")).forEach(items::add);
+    }
+
+    /** Fails unless the build offers exactly the items of this list. */
+    void requireOffered(Set<String> offered) {
+        String missing = without(items, offered);
+        String added = without(offered, items);
+        if (!missing.isEmpty()) {
+            fail("Programs rely on these items of " + FILE + ", but the build no longer offers them:\n" + missing
+                    + "\nRestore them. A new name or form is added beside the old one."
+                    + (added.isEmpty() ? "" : " These items are new:\n" + added));
+        }
+        if (!added.isEmpty()) {
+            fail("The build offers new items. Add these lines to " + FILE + "; the next release makes them permanent:\n"
+                    + added);
+        }
+    }
+
+    /** Fails if this list lacks an item that it had in a release. */
+    void requireKept(ItemList earlier, String release) {
+        String removed = without(earlier.items, items);
+        if (!removed.isEmpty()) {
+            fail(FILE + " may only grow. Restore these items of release " + release + ", in the list and in the code:\n"
+                    + removed);
+        }
+    }
+
+    private static String without(Collection<String> all, Set<String> others) {
+        return String.join(
+                "\n",
+                all.stream().filter(item -> !others.contains(item)).sorted().toList());
+    }
+}

@@ -1,0 +1,64 @@
+package io.quorate.system.compatibility.programs;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.system.compatibility.Baseline;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The settings, commands, exit codes, JSON fields, metrics and routes of a release stay as they are. */
+class OfferedItemsTest {
+    @Test
+    void theBuildOffersExactlyTheListedItems(@TempDir Path directory) throws IOException, ReflectiveOperationException {
+        Set<String> offered = new TreeSet<>(SettingItems.collect(directory));
+        offered.addAll(CommandItems.collect());
+        offered.addAll(OperatorTour.collect(directory));
+
+        list().requireOffered(offered);
+    }
+
+    @Tag(Baseline.TAG)
+    @ParameterizedTest
+    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    void theListKeepsEveryItemOfARelease(Baseline release) throws IOException {
+        list().requireKept(new ItemList(release.committedLines(ItemList.FILE)), release.commit());
+    }
+
+    @Test
+    void aChangedItemFailsWithItsOldAndItsNewForm() {
+        assertThatThrownBy(() -> new ItemList(List.of("setting a = 1")).requireOffered(Set.of("setting a = 2")))
+                .hasMessageContainingAll("no longer offers them:\nsetting a = 1", "new:\nsetting a = 2");
+    }
+
+    @Test
+    void aNewItemFailsUntilItIsListed() {
+        assertThatThrownBy(() -> new ItemList(List.of("# comment", "")).requireOffered(Set.of("command new")))
+                .hasMessageContainingAll("Add these lines", "command new");
+    }
+
+    @Test
+    void aLineThatLeavesTheListFails() {
+        ItemList released = new ItemList(List.of("command old"));
+
+        assertThatThrownBy(() -> new ItemList(List.of("# command old")).requireKept(released, "0123abcd"))
+                .hasMessageContainingAll("may only grow", "0123abcd", "command old");
+    }
+
+    private static ItemList list() throws IOException {
+        try (InputStream text = OfferedItemsTest.class.getResourceAsStream(ItemList.FILE)) {
+            return new ItemList(new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList());
+        }
+    }
+}
