@@ -304,6 +304,27 @@
       </build>
     </profile>
     <profile>
+      <id>deep</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- ListedMutantsTest runs the tests of other modules, each with the class path of its module. -->
+                <id>test-class-path</id>
+                <phase>generate-test-resources</phase>
+                <goals><goal>build-classpath</goal></goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/test-class-path.txt</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- For scripts/test: a module without this file only serves the tested one, so its own tests are not even compiled. -->
       <id>untested</id>
       <activation>

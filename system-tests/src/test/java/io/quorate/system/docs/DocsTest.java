@@ -8,7 +8,6 @@ import io.quorate.examples.cli.AllCommands;
 import io.quorate.system.Repository;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -218,15 +217,5 @@ class DocsTest {
                         .exists();
             }
         }
-    }
-
-    @Test
-    void mutantsOccurInTheCode() throws IOException, InterruptedException {
-        Process check = new ProcessBuilder("scripts/mutants", "--check")
-                .directory(ROOT.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String problem = new String(check.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(check.waitFor()).as(problem).isZero();
     }
 }

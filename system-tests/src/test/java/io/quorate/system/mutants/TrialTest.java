@@ -1,0 +1,46 @@
+package io.quorate.system.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.system.mutants.Verdict.Kind;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The controls for {@link ListedMutantsTest}: nothing but a real failure of a test counts as a catch. */
+@Tag("mutant")
+@EnabledIfSystemProperty(named = ClassPaths.WRITTEN, matches = "true", disabledReason = "needs the profile deep")
+class TrialTest {
+    @TempDir
+    private Path scratch;
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            no mistake        | return 6 * 7;                     | checksTheAnswer | SURVIVED     | Specimen
+            a harmless change | return 7 * 6;                     | checksTheAnswer | SURVIVED     | Specimen
+            a wrong result    | return 6 + 7;                     | checksTheAnswer | CAUGHT       | #checksTheAnswer
+            a lasting timeout | throw new TimeoutException();     | checksTheAnswer | CAUGHT       | #checksTheAnswer
+            a slow moment     | return 7 * 6;                     | timesOutOnce    | INCONCLUSIVE | only once
+            a compile error   | return;                           | checksTheAnswer | INCONCLUSIVE | does not compile
+            a missing class   | throw new NoClassDefFoundError(); | checksTheAnswer | INCONCLUSIVE | NoClassDefFound
+            a JVM that ends   | System.exit(1); return 0;         | checksTheAnswer | INCONCLUSIVE | without a report
+            no test           | return 6 + 7;                     | doesNotExist    | INCONCLUSIVE | No test ran
+            a broken test     | return 6 + 7;                     | alwaysFails     | INCONCLUSIVE | without the mistake
+            """)
+    void aTrialReportsACatchOnlyIfTheMistakeMakesATestFail(
+            String name, String newText, String method, Kind expected, String detail)
+            throws IOException, InterruptedException {
+        Mistake mistake =
+                new Mistake(name, "system-tests", "Specimen", List.of("Specimen#" + method), "return 6 * 7;", newText);
+
+        Verdict verdict = new Trial(mistake, scratch).run();
+
+        assertThat(verdict.kind()).as(verdict.toString()).isEqualTo(expected);
+        assertThat(verdict.detail()).contains(detail);
+    }
+}
