@@ -495,4 +495,16 @@ class ChangeDriverTest {
         assertThat(refusal())
                 .contains("protocol rafft is not available on n1; did you mean 'raft'? (available: omnipaxos, raft)");
     }
+
+    /** A voter that opens the epoch late, from a snapshot, begins in the round of the leader that the snapshot names. */
+    @Test
+    void aChangeWithinAnEpochKeepsTheFirstLeaderOfThatEpoch() {
+        replica.inForce(replica.newest.withLeader("n2"));
+        reconfigure(replica.newest.withMetadata(Map.of("colour", "blue")).withLeader("n3"));
+
+        Configuration asked = replica.lastWish().next();
+        assertThat(asked.epoch()).isEqualTo(replica.newest.epoch());
+        assertThat(asked.metadata()).containsEntry("colour", "blue");
+        assertThat(asked.leader()).contains(NodeId.of("n2"));
+    }
 }

@@ -83,6 +83,14 @@ class EpochRunTest {
             new OpenQuestions(1, applier),
             new ClusterClock(N1.id(), ClusterClock.Source.SYSTEM));
 
+    private final List<String> transportCalls = new ArrayList<>();
+    private final Outbox outbox = new Outbox(
+            stub(Transport.class, transportCalls::add),
+            new EntryLoader(new LogCache(5, 1_000), null),
+            channel -> RuntimeMessage.CODEC,
+            1_000,
+            () -> 0);
+
     /** Continues from any snapshot. */
     private static Protocol greedy() {
         return (Protocol) Proxy.newProxyInstance(
@@ -134,9 +142,6 @@ class EpochRunTest {
     /** Opens the second epoch on n1. */
     private EpochRun second(Protocol core) {
         ProtocolFactory factory = stub(ProtocolFactory.class, method -> RuntimeMessage.CODEC);
-        EntryLoader entries = new EntryLoader(new LogCache(5, 1_000), null);
-        Outbox outbox = new Outbox(
-                stub(Transport.class, method -> null), entries, channel -> RuntimeMessage.CODEC, 1_000, () -> 0);
         outbox.address(new Frame.Address(1, 0, 1));
         ReadyExecutor executor =
                 new ReadyExecutor(core, new Epoch(5, SECOND), 5, new LocalLog(null, null, null), outbox);
@@ -237,5 +242,33 @@ class EpochRunTest {
         assertThat(epoch.status().leader()).isEmpty();
         epoch.received(hello(N2), 1, led);
         assertThat(epoch.status().leader()).contains(N2.id());
+    }
+
+    /** Two nodes that are not members for each other would otherwise answer each other's answers without end. */
+    @Test
+    void aNodeThatIsNotAMemberGetsOneAnswerInEachPeriod() {
+        EpochRun epoch = second(core());
+        NodeId stranger = NodeId.of("n9");
+        for (int period = 1; period <= 2; period++) {
+            for (int i = 0; i < NonMemberReplies.PAUSE_TICKS; i++) {
+                epoch.answerNonMember(stranger);
+                outbox.flush();
+                epoch.tick(false);
+            }
+            assertThat(transportCalls).filteredOn("send"::equals).hasSize(period);
+        }
+    }
+
+    /** What the core did during the write would be missing in the state from which the next epoch begins. */
+    @Test
+    void aCoreIsNotActiveWhileTheNextEpochIsWritten() {
+        EpochRun epoch = second(core());
+        CurrentEpoch current = new CurrentEpoch();
+        current.begin(epoch);
+        current.pause();
+        assertThat(current.running()).contains(epoch);
+        assertThat(current.active()).isEmpty();
+        current.resume();
+        assertThat(current.active()).contains(epoch);
     }
 }

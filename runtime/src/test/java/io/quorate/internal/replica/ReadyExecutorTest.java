@@ -150,4 +150,27 @@ class ReadyExecutorTest {
         executor.outbox().flush();
         assertThat(String.join("", sent)).contains("old");
     }
+
+    /** In one turn, a leader takes a command and then its successor's entry for that index. The disk sees no truncation. */
+    @Test
+    void aMessageIsDroppedIfItsEntryWasReplacedBeforeItWasWritten() {
+        EntryRange successors =
+                EntryRange.single(1, 2, EntryKind.COMMAND).with(Blocks.commands("n2", 1, 2, "replaced"));
+        WriteBatch writes = new WriteBatch(0, Mark.NONE, List.of(successors), Optional.empty());
+        ReadyExecutor executor = executor(new LogCache(0, 1_000));
+        executor.carryOut(new Ready(1, writes, List.of(message()), List.of(), List.of(), List.of()));
+        executor.outbox().flush();
+        assertThat(sent).isEmpty();
+    }
+
+    /** After a restart, the stored epoch is the only source of a configuration whose entry has left the log. */
+    @Test
+    void theEpochTakesOverTheConfigurationAtTheNewBeginningOfTheLog() {
+        Configuration later = GENESIS.withMetadata(Map.of("colour", "blue")).at(50);
+        ReadyExecutor executor = executor(new LogCache(0, 1_000));
+        executor.willBeginAfter(100, later);
+        WriteBatch writes = new WriteBatch(0, new Mark(100, 1), List.of(), Optional.empty());
+        executor.carryOut(new Ready(1, writes, List.of(), List.of(), List.of(), List.of()));
+        assertThat(executor.epoch().configuration()).isEqualTo(later);
+    }
 }

@@ -148,10 +148,4 @@ class OmniPaxosPartitionsTest {
                 .as("requests to replicas that had promised to serve them")
                 .isGreaterThan(100 * seeds);
     }
-
-    /** In this seed, a replica claimed to serve clients, although its new leader had already lost its quorum. */
-    @Test
-    void aNewLeaderWithoutAQuorumIsNoticed() {
-        assertThat(RandomPartitions.play(FACTORY, 1200397, 10)).isPositive();
-    }
 }

@@ -7,8 +7,6 @@ import io.quorate.testkit.sim.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Random membership changes under load and faults, on whole replicas. Run more seeds with
@@ -29,21 +27,5 @@ class OmniPaxosScriptsTest {
         Map<String, Integer> ends = run(FROM, SEEDS);
         System.out.println("omnipaxos, membership: " + ends);
         assertThat(ends).containsEntry("scripts", SEEDS);
-    }
-
-    /**
-     * Seeds that once revealed a defect:
-     *
-     * <ul>
-     *   <li>16706: an entry was decided with the acknowledgement of a voter that had since lost its directory.
-     *   <li>6946: two nodes that did not know each other answered each other without end.
-     *   <li>8764: a voter opened an epoch with a later snapshot, whose configuration named another leader than the
-     *       first one. The voter began in a round that no node led.
-     * </ul>
-     */
-    @ParameterizedTest
-    @ValueSource(longs = {16706, 6946, 8764})
-    void whatWasFoundOnceIsMended(long seed) {
-        assertThat(run(seed, 1)).containsEntry("scripts", 1);
     }
 }

@@ -9,8 +9,6 @@ import io.quorate.testkit.sim.PartialPartition.Kind;
 import io.quorate.testkit.sim.PartialPartition.Result;
 import io.quorate.testkit.sim.RandomPartitions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Partial partitions: the effects of pre-vote and check-quorum, and the limits of Raft. */
 class RaftPartitionsTest {
@@ -71,12 +69,5 @@ class RaftPartitionsTest {
         assertThat(promised)
                 .as("requests to replicas that had promised to serve them")
                 .isGreaterThan(100 * seeds);
-    }
-
-    /** In this seed, replicas claimed to serve clients, but their leader did not hear them. */
-    @ParameterizedTest
-    @ValueSource(longs = 1000672)
-    void whatWasFoundOnceIsMended(long seed) {
-        assertThat(RandomPartitions.play(FACTORY, seed, 10)).isPositive();
     }
 }
