@@ -48,6 +48,9 @@
     <!-- Higher where tests mostly wait. -->
     <tests.per-core>1</tests.per-core>
     <tests.heap>1g</tests.heap>
+    <!-- The level of the tests, which the profiles quick and deep change. CONTRIBUTING.md explains the tags. -->
+    <tests.level>verify</tests.level>
+    <tests.excluded>mutant,search</tests.excluded>
     <!-- With -Dtest=NAME, most modules have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Tests are short, so the JVM optimizes less thoroughly. Otherwise its compiler takes a third of the time. Only Linux knows the huge pages. -->
@@ -200,7 +203,11 @@
           <version>3.6.1</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables><quorate.root>${maven.multiModuleProjectDirectory}</quorate.root></systemPropertyVariables>
+            <excludedGroups>${tests.excluded}</excludedGroups>
+            <systemPropertyVariables>
+              <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
+              <tests.level>${tests.level}</tests.level>
+            </systemPropertyVariables>
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
@@ -253,7 +260,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-sources</phase>
+            <phase>verify</phase>
             <goals><goal>check</goal></goals>
           </execution>
         </executions>
@@ -276,7 +283,7 @@
         </configuration>
         <executions>
           <execution>
-            <phase>process-sources</phase>
+            <phase>verify</phase>
             <goals><goal>check</goal></goals>
           </execution>
         </executions>
@@ -286,9 +293,11 @@
 
   <profiles>
     <profile>
-      <!-- The inner loop: compile and test without the house checks. .ci/run runs them beside the tests. -->
+      <!-- The inner loop: no style checks, no slow tests, and few seeds. -->
       <id>quick</id>
       <properties>
+        <tests.level>quick</tests.level>
+        <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
         <enforcer.skip>true</enforcer.skip>
@@ -300,11 +309,26 @@
         <plugins>
           <!-- So that the editor of an application shows the documentation. -->
           <plugin><artifactId>maven-source-plugin</artifactId></plugin>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <scenario.max-seeds>1</scenario.max-seeds>
+                <raft.membership.seeds>10</raft.membership.seeds>
+                <seeds>10</seeds>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
         </plugins>
       </build>
     </profile>
     <profile>
+      <!-- Everything: also all mutants and long searches. -->
       <id>deep</id>
+      <properties>
+        <tests.level>deep</tests.level>
+        <tests.excluded>none</tests.excluded>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -12,12 +12,14 @@ import io.quorate.benchmarks.trial.Trial;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs short trials with real clusters. The tests check counts, not speed. */
+@Tag("slow")
 class ClustersTest {
     private static Candidate candidate(String name) {
         return name.equals(Ideal.NAME) ? new Ideal() : new Quorates(name);

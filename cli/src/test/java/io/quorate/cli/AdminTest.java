@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +35,7 @@ import picocli.CommandLine;
 
 /** Tests the {@code admin} commands against replicas with real connections. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class AdminTest {
     @TempDir
     Path directory;

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +28,7 @@ import picocli.CommandLine;
 
 /** Tests {@code backup}, {@code restore} and {@code recover} with real directories and connections. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("slow")
 class DisasterTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
 

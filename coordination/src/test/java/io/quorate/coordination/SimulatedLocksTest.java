@@ -2,6 +2,7 @@ package io.quorate.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.sim.SimSetup;
@@ -30,6 +31,7 @@ class SimulatedLocksTest {
     /** Partitions, crashes, pauses, wrong clocks, short logs. Repeat one seed with -Dquorate.seed=N -Dsimulator.seeds=1. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
+    @Tag("slow")
     void oneHolderRisingNumbersAndNoStarvation(String protocol) {
         ProtocolFactory factory = factory(protocol);
         LongStream.range(FIRST, FIRST + SEEDS).forEach(seed -> {

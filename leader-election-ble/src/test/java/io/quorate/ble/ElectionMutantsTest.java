@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -19,7 +20,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * detect, with the reasons.
  */
 final class ElectionMutantsTest {
-    private static final int EVERY = 6;
 
     private static final String FILE = "BallotLeaderElection.java";
     private static final String HIGHER_LEADER =
@@ -49,7 +49,7 @@ final class ElectionMutantsTest {
                         takingOver(),
                         limits())
                 .flatMap(some -> some);
-        return Mutant.sample(EVERY, all);
+        return Mutant.sample(1, all);
     }
 
     private static Mutant bug(String description, String text, String replacement) {
@@ -332,7 +332,7 @@ final class ElectionMutantsTest {
      */
     static Stream<Mutant> harmless() {
         return Mutant.sample(
-                EVERY,
+                1,
                 Stream.of(
 
                         // The Prepare of the next leader names it a few ticks later.
@@ -378,13 +378,22 @@ final class ElectionMutantsTest {
     }
 
     @Test
+    @Tag("slow")
     void theRightElectionPassesInTheSameHarness() {
         assertThat(brokenClause(bug("is right", "replies.clear();", "replies.clear() ;")))
                 .isEmpty();
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(Stream.concat(mutants(), harmless()))
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(sources(mutant), mutated(mutant)));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         assertThat(brokenClause(mutant))
                 .as("the clause of the contract that detects an election that %s", mutant)
@@ -393,21 +402,31 @@ final class ElectionMutantsTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("harmless")
+    @Tag("mutant")
     void isHarmless(Mutant mutant) {
         assertThat(brokenClause(mutant))
                 .as("the clause of the contract that detects an election that %s", mutant)
                 .isEmpty();
     }
 
+    private static boolean isInElection(Mutant mutant) {
+        return Files.exists(
+                Path.of("src/main/java/io/quorate/ble", mutant.patches().get(0).file()));
+    }
+
+    private static Path sources(Mutant mutant) {
+        return isInElection(mutant)
+                ? Path.of("src/main/java")
+                : Path.of(System.getProperty("quorate.root", ".."), "spi/src/main/java");
+    }
+
+    private static String mutated(Mutant mutant) {
+        return isInElection(mutant) ? "io.quorate.ble" : "io.quorate.spi.support";
+    }
+
     /** Returns the first clause that the mutant breaks; empty if it breaks none. */
     private static Optional<String> brokenClause(Mutant mutant) {
-        boolean inElection = Files.exists(
-                Path.of("src/main/java/io/quorate/ble", mutant.patches().get(0).file()));
-        ElectionFactory[] wrong = mutant.load(
-                Path.of(inElection ? "src/main/java" : "../spi/src/main/java"),
-                inElection ? "io.quorate.ble" : "io.quorate.spi.support",
-                ElectionFactory[].class,
-                Making.class);
+        ElectionFactory[] wrong = mutant.load(sources(mutant), mutated(mutant), ElectionFactory[].class, Making.class);
         LeaderElectionContract contract = new LeaderElectionContract() {
             @Override
             protected ElectionFactory factory() {

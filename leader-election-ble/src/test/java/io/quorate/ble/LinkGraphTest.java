@@ -9,10 +9,12 @@ import io.quorate.testkit.election.ElectionCluster;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** OmniPaxos paper, section 5.2: one quorum-connected node is enough, regardless of the other links. */
+@Tag("slow")
 class LinkGraphTest {
     /**
      * With quorums (2, 4), only nodes that hear an accept quorum bid. Such a node may learn of a failed leader one round

@@ -7,6 +7,8 @@ import io.quorate.testkit.mutant.Mutant;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -16,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * {@link SnapshotsOfHigherBallotsTest} contain scenarios for those.
  */
 class FaultMutantsTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 800);
+    private static final int SEEDS = 800;
     private static final String ALONE = "        acceptor.install(mark, configuration);\n";
 
     /** Run a single mutant with -Dmutant=PART, where PART is a part of its description. */
@@ -89,8 +91,16 @@ class FaultMutantsTest {
                         + "            append(sync.base(), sync.entries(), sync.decided());"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.omnipaxos"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         ProtocolFactory wrong =
                 mutant.load(Path.of("src/main/java"), ProtocolFactory.class, MakingSmallOmniPaxos.class);

@@ -10,6 +10,8 @@ import io.quorate.testkit.mutant.Mutant;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -28,7 +30,7 @@ final class PaxosContractMutantsTest {
 
     static Stream<Mutant> mutants() {
         return Mutant.sample(
-                16,
+                1,
                 Stream.of(promises(), preparation(), copies(), decisions(), reads(), snapshots(), changes())
                         .flatMap(some -> some));
     }
@@ -299,8 +301,16 @@ final class PaxosContractMutantsTest {
                         "ticks = 0;"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.omnipaxos"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         assertThat(Mutant.brokenClause(contract(mutant)))
                 .as("the clause of the contract that detects a protocol that %s", mutant)

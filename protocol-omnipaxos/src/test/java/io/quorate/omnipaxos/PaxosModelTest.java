@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -46,6 +46,7 @@ class PaxosModelTest {
     }
 
     @Test
+    @Tag("slow")
     void twoRoundsAreSafe() {
         Result result = explore(first(Set.of()), 2, 1, 1_000_000);
         assertThat(result.violation()).isEmpty();
@@ -53,15 +54,16 @@ class PaxosModelTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "model.states", matches = "\\d+")
+    @Tag("search")
     void threeRoundsAreSafe() {
-        assertThat(explore(first(Set.of()), 3, 2, Integer.getInteger("model.states"))
+        assertThat(explore(first(Set.of()), 3, 2, Integer.getInteger("model.states", 500_000))
                         .violation())
                 .isEmpty();
     }
 
     @ParameterizedTest
     @EnumSource(to = "STOP_SIGN_LAST", mode = EnumSource.Mode.INCLUDE)
+    @Tag("slow")
     void eachRuleIsNecessary(Rule rule) {
         PaxosModel first = first(Set.of(rule));
         ModelLog x = ModelLog.EMPTY.then(1, EntryKind.COMMAND);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -110,8 +111,16 @@ class RandomChangesTest {
                         "acceptor.log().configuration(),"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.omnipaxos"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         ProtocolFactory wrong =
                 mutant.load(Path.of("src/main/java"), ProtocolFactory.class, MakingSmallOmniPaxos.class);

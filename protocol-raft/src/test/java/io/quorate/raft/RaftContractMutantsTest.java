@@ -10,6 +10,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -18,7 +20,15 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Raft with one deliberate bug. The contract must detect every one, without the model of Raft and without its own
  * tests. So it also protects the authors of other protocols.
  *
- * <p>{@code docs/extending.md} lists the harmless bugs, which the contract does not detect. {@link WrongRaftTest} covers them.
+ * <p>The list lacks three harmless bugs, which the contract does not detect. {@link WrongRaftTest} covers them.
+ *
+ * <ul>
+ *   <li>A candidate counts its own vote before the write. Its requests for the other votes still wait for this write.
+ *   <li>A follower keeps the wrong end of its log after a snapshot. These entries do not count, and the next append
+ *       replaces them.
+ *   <li>A follower takes over without a check of its log. The leader asks only a follower that has confirmed these
+ *       entries on disk in the same term, so the check only guards against a request that reaches the wrong directory.
+ * </ul>
  */
 final class RaftContractMutantsTest {
     /** Creates the factory of the mutated protocol. */
@@ -30,7 +40,7 @@ final class RaftContractMutantsTest {
     }
 
     static Stream<Mutant> mutants() {
-        return Mutant.sample(16, all());
+        return Mutant.sample(1, all());
     }
 
     private static Stream<Mutant> all() {
@@ -355,8 +365,16 @@ final class RaftContractMutantsTest {
                         "false"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.raft"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         assertThat(Mutant.brokenClause(contract(mutant)))
                 .as("the clause of the contract that detects a protocol that %s", mutant)
@@ -377,6 +395,7 @@ final class RaftContractMutantsTest {
         "aReplacedVoterHasNoRights, takes a replaced node for the old one",
         "aNewLeaderDecidesBeforeItChangesVoters, changes before it has decided anything"
     })
+    @Tag("mutant")
     void theClauseDetectsTheBug(String clause, String bug) {
         Mutant mutant =
                 all().filter(some -> some.description().equals(bug)).findFirst().orElseThrow();

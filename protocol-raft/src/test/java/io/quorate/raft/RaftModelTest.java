@@ -20,8 +20,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -52,6 +52,7 @@ class RaftModelTest {
     }
 
     @Test
+    @Tag("slow")
     void twoTermsAreSafe() {
         List<Result> results = List.of(
                 explore(first(Set.of()), List.of(List.of(N1, N3), List.of(N2)), 0, 1_000_000),
@@ -61,10 +62,10 @@ class RaftModelTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "model.states", matches = "\\d+")
+    @Tag("search")
     void threeTermsAreSafe() {
         List<List<NodeId>> candidates = List.of(List.of(N1), List.of(N2, N3), List.of(N1, N3));
-        assertThat(explore(first(Set.of()), candidates, 4, Integer.getInteger("model.states"))
+        assertThat(explore(first(Set.of()), candidates, 4, Integer.getInteger("model.states", 500_000))
                         .violation())
                 .isEmpty();
     }
@@ -72,6 +73,7 @@ class RaftModelTest {
     /** The rule after these needs five nodes: see {@code docs/raft.md}. */
     @ParameterizedTest
     @EnumSource(to = "ONE_CHANGE", mode = EnumSource.Mode.INCLUDE)
+    @Tag("slow")
     void eachRuleIsNecessary(Rule rule) {
         RaftModel first = first(Set.of(rule));
         Result result = switch (rule) {

@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -53,9 +55,17 @@ class RandomScheduleMutantsTest {
                         "counts itself before its disk has it", "RaftLeader.java", "? log.durable()", "? log.last()"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.raft"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
     @DisplayName("Random schedules detect a defective core")
+    @Tag("mutant")
     void isFound(Mutant mutant) {
         IntConsumer wrong = mutant.load(Path.of("src/main/java"), IntConsumer.class, Player.class);
         assertThat(IntStream.rangeClosed(1, SEEDS).anyMatch(seed -> fails(wrong, seed)))

@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.testkit.mutant.Mutant;
@@ -13,6 +14,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -373,9 +376,17 @@ class WrongRaftTest {
                 .mapToObj(position -> Named.of(CASES.get(position).mutant().toString(), position));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(CASES.stream().map(Case::mutant))
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.raft"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("cases")
     @DisplayName("A scenario fails without its rule")
+    @Tag("mutant")
     void bites(int position) {
         Case wrong = CASES.get(position);
         IntConsumer mutated = wrong.mutant().load(Path.of("src/main/java"), IntConsumer.class, Player.class);

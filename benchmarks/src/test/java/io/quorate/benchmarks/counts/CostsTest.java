@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * matter here. Each bound is a little above the measured value in the comment beside it. If you reduce a cost, lower
  * its bound.
  */
+@Tag("slow")
 class CostsTest {
     private static final long LIVE_BYTES = 64L << 20;
     private static final int WINDOW = 64;

@@ -19,9 +19,11 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that the cost of an append does not depend on the length of the log. */
+@Tag("slow")
 class GrowthTest {
     private static final long FEW = 10_000;
     private static final long MANY = 10_000_000;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import org.junit.jupiter.api.Tag;
 import io.quorate.api.Command;
 import io.quorate.api.Replica;
 import io.quorate.api.Subscriber;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the costs of whole replicas in the simulator. The same seed gives the same counts on every machine. */
+@Tag("slow")
 class SimulatedCostsTest {
     private static final long PATIENCE_MILLIS = 60_000;
     private static final int SEEDS = 20;

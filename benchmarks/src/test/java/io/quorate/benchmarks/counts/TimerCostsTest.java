@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.benchmarks.cluster.ManyTimers;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the costs of timers on three real replicas. Times do not matter here. */
+@Tag("slow")
 class TimerCostsTest {
     private static final int THOUSANDS = 200;
 

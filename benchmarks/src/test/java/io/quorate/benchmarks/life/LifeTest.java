@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,7 @@ class LifeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
+    @Tag("slow")
     void theStepsOfARealClusterAddUp(String protocol, @TempDir Path directory) throws Exception {
         long nanos = TimeUnit.MILLISECONDS.toNanos(200);
         try (Lives lives = Lives.start(protocol, directory)) {

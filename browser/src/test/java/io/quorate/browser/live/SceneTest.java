@@ -5,6 +5,7 @@ import static io.quorate.browser.live.Runs.servesWithLeader;
 import static io.quorate.browser.live.Runs.withRole;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks the text of each scene. {@code -Dsimulator.seeds=50} tries more seeds than that of the story. */
+@Tag("slow")
 class SceneTest {
     private static void play(Scene scene, Consumer<Run> check) {
         for (int seed = 1; seed <= Integer.getInteger("simulator.seeds", 1); seed++) {

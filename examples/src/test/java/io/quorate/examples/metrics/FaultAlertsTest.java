@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Injects faults into simulated clusters. Each must cause its own alert and no other. The alerts are those of
  * {@code examples/conf/alerts.yml}, and see only what Prometheus sees.
  */
+@Tag("slow")
 class FaultAlertsTest {
     private static final Path ALERTS = Path.of("conf/alerts.yml");
     private static final int PATIENCE_MILLIS = 60_000;

@@ -13,9 +13,11 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Flips bits and damages sectors. {@code -Dquorate.flips.segments=64} uses a directory of 64 KiB instead of 4 KiB. */
+@Tag("slow")
 final class BitFlipTest {
     private static final int SECTOR = 512;
     private static final int SEGMENT = 1024;

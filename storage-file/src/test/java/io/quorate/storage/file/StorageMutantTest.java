@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -110,6 +111,7 @@ final class StorageMutantTest {
     }
 
     @Test
+    @Tag("slow")
     void theRightStoragePassesInTheSameHarness() throws Exception {
         Mutant same = Mutant.of("is right", "SegmentWriter.java", "fresh.force();", "fresh.force() ;");
         assertThat(same.load(Path.of("src/main/java"), Callable.class, Suspect.class)
@@ -117,8 +119,16 @@ final class StorageMutantTest {
                 .isInstanceOf(Integer.class);
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Path.of("src/main/java"), "io.quorate.storage.file"));
+    }
+
     @ParameterizedTest
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         Callable<?> checks = mutant.load(Path.of("src/main/java"), Callable.class, Suspect.class);
         assertThatThrownBy(checks::call).isInstanceOfAny(Exception.class, AssertionError.class);

@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Tests the system calls of a {@link RealDisk}. The simulated disk loses data that was not synced; this test shows that
  * the real disk syncs it. Skipped without a C compiler; {@code .ci/run} ensures that there is one.
  */
+@Tag("process")
 final class SystemCallsTest {
     private static final int LENGTH = 100_000;
     private static final int SYNCS = 20;

@@ -9,10 +9,13 @@ import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.system.Repository;
 import io.quorate.testkit.contract.ReconfigurationPolicyContract;
 import io.quorate.testkit.mutant.Mutant;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -202,15 +205,31 @@ final class PolicyMutantsTest {
                 Mutant.of("has a negative lag", FLOOR, "rest.lag()", "-rest.lag()"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants()).isNotEmpty().allSatisfy(mutant -> mutant.check(sources(mutant), mutated(mutant)));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
-        List<?> wrong = mutant.patches().get(0).file().equals(FLOOR)
-                ? mutant.load(Repository.sources("examples"), EXAMPLE, List.class, Making.class)
-                : mutant.load(Repository.sources("spi"), "io.quorate.spi.support", List.class, Making.class, EXAMPLE);
+        List<?> wrong = mutant.load(sources(mutant), mutated(mutant), List.class, Making.class, EXAMPLE);
         assertThat(wrong)
                 .as("the contract detects a policy that %s", mutant)
                 .anyMatch(policy -> brokenClause((Supplier<?>) policy).isPresent());
+    }
+
+    private static boolean isInExample(Mutant mutant) {
+        return mutant.patches().get(0).file().equals(FLOOR);
+    }
+
+    private static Path sources(Mutant mutant) {
+        return Repository.sources(isInExample(mutant) ? "examples" : "spi");
+    }
+
+    private static String mutated(Mutant mutant) {
+        return isInExample(mutant) ? EXAMPLE : "io.quorate.spi.support";
     }
 
     /** Returns the first clause that the policies break; empty if they break none. */

@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,15 +36,9 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Transports with deliberate bugs. The named clause of the contract must fail for each of them. The normal build does not run this test, because it
- * counts threads and open files, which other tests also use:
- *
- * <pre>
- * ./quorate test TransportMutantsTest -Dmutants.every=1
- * </pre>
+ * Transports with deliberate bugs. The named clause of the contract must fail for each of them.
  */
-@EnabledIfSystemProperty(named = "mutants.every", matches = ".*")
-@Isolated
+@Isolated("it counts threads and open files, which other tests also use")
 final class TransportMutantsTest {
     /** The clause, a description of the bug, the class, the text to replace, and the new text. */
     private static final String BUGS = """
@@ -197,13 +192,22 @@ final class TransportMutantsTest {
     /** Otherwise, a clause would catch every bug. */
     @ParameterizedTest
     @MethodSource("clauses")
+    @Tag("mutant")
     void theRightTransportPassesInTheSameHarness(String clause) {
         Mutant same = Mutant.of("is right", "FrameChannel.java", "waiting.add(frame);", "waiting.add(frame) ;");
         assertThatCode(() -> check(new Bug(clause, same))).doesNotThrowAnyException();
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(bugs().map(Bug::mutant))
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Repository.sources("spi"), "io.quorate.spi.stream"));
+    }
+
     @ParameterizedTest
     @MethodSource("bugs")
+    @Tag("mutant")
     void isCaught(Bug bug) {
         assertThat(catchThrowable(() -> check(bug)))
                 .as(bug.clause())

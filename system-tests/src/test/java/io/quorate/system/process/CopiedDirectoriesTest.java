@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import redis.clients.jedis.Jedis;
  */
 @Order(1)
 @Timeout(600)
+@Tag("process")
 class CopiedDirectoriesTest {
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final int KEYS = 200;

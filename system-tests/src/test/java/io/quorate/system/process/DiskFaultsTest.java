@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * process fail. The test is skipped without a C compiler, which {@code .ci/run} installs.
  */
 @Timeout(180)
+@Tag("process")
 class DiskFaultsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Takes all memory or all file descriptors that real processes have. */
 @Timeout(180)
+@Tag("process")
 class ExhaustionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** An idle node uses about 70 descriptors. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
  * scripts/faults} runs this test for a long time. The test is skipped on machines that cannot create a {@link Network}.
  */
 @Order(2)
+@Tag("process")
 class FaultsTest {
     private static final long FIRST_SEED = Long.getLong("faults.first", 1);
     private static final long LAST_SEED = Long.getLong("faults.last", 1);

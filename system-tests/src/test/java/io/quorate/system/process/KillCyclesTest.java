@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills and restarts processes under load. {@code scripts/kill-cycles} runs this test for a long time. */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
+@Tag("process")
 class KillCyclesTest {
     private static final int CYCLES = Integer.getInteger("kill.cycles", 1);
     private static final long SEED = Long.getLong("kill.seed", 1);

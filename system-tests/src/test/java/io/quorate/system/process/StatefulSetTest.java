@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * loopback network. A file resolves the names.
  */
 @Timeout(180)
+@Tag("process")
 class StatefulSetTest {
     private static final Path FILES = Repository.ROOT.resolve("examples/kubernetes");
     private static final Duration PATIENCE = Duration.ofSeconds(60);

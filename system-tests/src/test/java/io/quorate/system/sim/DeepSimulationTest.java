@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and the command that replays it.
  */
 class DeepSimulationTest {
-    private static final int SEEDS = Integer.getInteger("simulator.seeds", 50);
+    private static final int SEEDS = Level.seeds(3, 20, 100);
     private static final int WITHIN = 300;
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
@@ -72,8 +73,16 @@ class DeepSimulationTest {
                 Mutant.of("takes entries back", "LogState.java", "Math.min(last(), truncateFrom - 1)", "last()"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Repository.sources("storage-file"), "io.quorate.storage.file"));
+    }
+
     @ParameterizedTest
     @MethodSource("mutants")
+    @Tag("mutant")
     void aWrongStorageIsCaught(Mutant mutant) {
         isFound(
                 mutant.load(
@@ -85,6 +94,7 @@ class DeepSimulationTest {
     }
 
     @Test
+    @Tag("mutant")
     void aStorageThatDropsTheCellsIsCaught() {
         isFound((disk, random) -> new WithoutCells(new MakingStorage().get().on(disk, random)), "the storage finds");
     }

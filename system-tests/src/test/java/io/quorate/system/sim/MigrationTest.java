@@ -16,6 +16,7 @@ import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * voter joins four voters with limited outgoing bandwidth. If all members are donors, the leader sends only a small
  * part of the data, and the new voter votes much sooner.
  */
+@Tag("slow")
 class MigrationTest {
     private static final int PATIENCE = 120_000;
     private static final int FIRST_ELECTIONS = 2_000;

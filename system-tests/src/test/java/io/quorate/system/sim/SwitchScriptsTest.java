@@ -6,6 +6,7 @@ import io.quorate.testkit.sim.MembershipScript;
 import io.quorate.testkit.sim.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * seeds. To run a single seed: {@code ./quorate test SwitchScriptsTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class SwitchScriptsTest {
-    private static final int SEEDS = Integer.getInteger("simulator.seeds", 200);
+    private static final int SEEDS = Level.seeds(10, 70, 500);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @ParameterizedTest
@@ -30,6 +31,7 @@ class SwitchScriptsTest {
 
     /** A flipped bit or a faulty node must not halt the other nodes or change their disks. */
     @Test
+    @Tag("slow")
     void anAbsurdNumberIsNeitherFatalNorKept() {
         int changes = 0;
         for (long seed = 1; seed <= 20; seed++) {

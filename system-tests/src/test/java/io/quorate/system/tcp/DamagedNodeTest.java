@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * One damaged member attacks the other replicas of its cluster over TCP. They must not halt, must serve clients, and
  * must still do so after a restart of all nodes.
  */
+@Tag("slow")
 class DamagedNodeTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final int DAMAGED = 3;

@@ -22,12 +22,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs releases with different formats in one cluster over real sockets. The simulator tests many more such clusters.
  */
+@Tag("slow")
 class MixedReleasesTest {
     private static final int NODES = 3;
     private static final int COMMANDS = 20;

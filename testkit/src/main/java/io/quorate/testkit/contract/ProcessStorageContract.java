@@ -8,6 +8,7 @@ import io.quorate.testkit.contract.KilledWriter.Shape;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,6 +44,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      */
     @Test
     @Timeout(value = 180, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts six processes.
+    @Tag("process")
     public void aKilledProcessLeavesOnlyWholeWrites() throws Exception {
         for (int eighths = 1; eighths < 8; eighths += 2) {
             killAfter(eighths, Shape.SMALL);
@@ -70,6 +72,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void aWriteSurvivesAFailureOfThePower() throws Exception {
         assumePowerCanFail();
         Path directory = root.resolve(Shape.MANY.name());
@@ -92,6 +95,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void aWriteFailsIfTheDiskIsFull() throws Exception {
         fillDisk(Shape.SMALL);
         fillDisk(Shape.MANY);
@@ -114,6 +118,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void aDirectoryThatAnotherProcessUsesIsRefused() throws Exception {
         try (KilledWriter writer = new KilledWriter(this, Shape.MANY, 1);
                 LogStorage second = open(root.resolve(Shape.MANY.name()))) {
@@ -129,6 +134,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void everyKindOfChangeIsSynced() throws Exception {
         assumePowerCanFail();
         LastChange.checkAll(this);
@@ -141,6 +147,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void aLargeWriteIsAtomic() throws Exception {
         long acknowledged;
         try (KilledWriter writer = new KilledWriter(this, Shape.LARGE, 1)) {

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The part of {@link LogStorageContract} about memory, threads, open files and space on the disk. */
@@ -29,6 +30,7 @@ abstract class ResourceStorageContract extends StorageCase {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void readsKeepNoMemory() throws Exception {
         assertThat(RepeatedReader.growth(this, root.resolve("n1"), READS))
                 .as("bytes that %d reads keep", READS)
@@ -113,6 +115,7 @@ abstract class ResourceStorageContract extends StorageCase {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void aLogMayBeLargerThanTheHeap() throws Exception {
         LargeData.LOG.check(this);
     }
@@ -123,6 +126,7 @@ abstract class ResourceStorageContract extends StorageCase {
      * @throws Exception fails the test
      */
     @Test
+    @Tag("process")
     public void aSnapshotMayBeLargerThanTheHeap() throws Exception {
         LargeData.SNAPSHOT.check(this);
     }

@@ -28,7 +28,8 @@ import org.junit.jupiter.params.support.ParameterDeclarations;
         protected Stream<? extends Arguments> provideArguments(
                 ParameterDeclarations parameters, ExtensionContext context, SeededTest test) {
             long first = Long.getLong("quorate.seed", 1);
-            return LongStream.range(first, first + Long.getLong("simulator.seeds", test.value()))
+            long usual = Math.min(test.value(), Long.getLong("scenario.max-seeds", Long.MAX_VALUE));
+            return LongStream.range(first, first + Long.getLong("simulator.seeds", usual))
                     .mapToObj(Arguments::of);
         }
     }

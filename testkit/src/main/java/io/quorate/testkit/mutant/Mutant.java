@@ -106,8 +106,7 @@ public record Mutant(String description, List<Patch> patches) {
             Class<T> type,
             Class<? extends Supplier<? extends T>> supplier,
             String... users) {
-        MutantSources patched = MutantSources.read(sources, mutated);
-        patches.forEach(patch -> patched.patch(this, patch));
+        MutantSources patched = patch(sources, mutated);
         List<String> anew = new ArrayList<>(List.of(users));
         anew.add(mutated);
         MutantLoader loader = new MutantLoader(supplier, patched.compile(this), anew);
@@ -115,7 +114,24 @@ public record Mutant(String description, List<Patch> patches) {
     }
 
     /**
-     * Chooses the mutants that a test tries. The normal build tries some of them, because each one needs a second or more.
+     * Checks that the mutant still fits the sources. Compiles nothing, so a build that tries no mutants can afford it.
+     *
+     * @param sources the root directory of the mutated sources
+     * @param mutated the name of the mutated package, which includes the packages below it
+     * @throws IllegalStateException if a text does not occur exactly once
+     */
+    public void check(Path sources, String mutated) {
+        patch(sources, mutated);
+    }
+
+    private MutantSources patch(Path sources, String mutated) {
+        MutantSources patched = MutantSources.read(sources, mutated);
+        patches.forEach(patch -> patched.patch(this, patch));
+        return patched;
+    }
+
+    /**
+     * Chooses the mutants that a test tries. A build may try only some of them, because each one needs a second or more.
      * With {@code -Dmutants.every=1}, the test tries all, and with {@code -Dmutants.named=TEXT} those with this text in
      * their description.
      *

@@ -3,6 +3,7 @@ package io.quorate.testkit.arch;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.typesafe.config.Config;
 import io.quorate.api.NodeId;
@@ -141,6 +142,7 @@ class HouseRulesTest {
                 Neighbour.class,
                 Revives.class
             })
+    @Tag("slow")
     void eachOffenceIsFound(Class<?> offender) {
         assertThatThrownBy(() -> core(offender))
                 .isInstanceOf(AssertionError.class)

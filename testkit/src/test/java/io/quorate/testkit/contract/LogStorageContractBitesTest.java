@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ final class LogStorageContractBitesTest {
 
     @ParameterizedTest
     @EnumSource(StorageFlaw.class)
+    @Tag("mutant")
     void theClauseCatchesTheFlaw(StorageFlaw flaw) throws IOException, NoSuchMethodException {
         Files.writeString(root.resolve("flaw"), flaw.name());
         Flawed contract = new Flawed();

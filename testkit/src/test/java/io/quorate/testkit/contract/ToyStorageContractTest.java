@@ -1,10 +1,12 @@
 package io.quorate.testkit.contract;
 
+import org.junit.jupiter.api.Tag;
 import io.quorate.spi.LogStorage;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** A storage without a flaw passes. */
+@Tag("slow")
 final class ToyStorageContractTest extends LogStorageContract {
     @Override
     protected LogStorage open(Path directory) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 final class TransportContractBitesTest {
     @ParameterizedTest
     @EnumSource(TransportFlaw.class)
+    @Tag("mutant")
     void theClauseCatchesTheFlaw(TransportFlaw flaw) throws NoSuchMethodException {
         Flawed contract = new Flawed(flaw);
         Method clause = TransportContract.class.getMethod(flaw.clause());

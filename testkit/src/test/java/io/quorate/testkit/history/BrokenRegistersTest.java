@@ -7,11 +7,13 @@ import io.quorate.testkit.history.Verdict.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks long random histories of a correct register, and of registers that give one wrong answer. */
+@Tag("slow")
 class BrokenRegistersTest {
     private static final int CLIENTS = 8;
     private static final int CALLS = 400;

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,6 +50,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void seedsOfARightProtocolPass() {
         SimReport report = Seeds.run(new ToyFactory(), 1, 20);
         assertThat(report.seeds()).isEqualTo(20);
@@ -56,6 +58,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("process")
     void aSeedMeansTheSameInAnotherJvm() throws IOException {
         assertThat(TraceHashes.elsewhere(MakingToy.class, 1, 3)).isEqualTo(TraceHashes.here(new MakingToy(), 1, 3));
         assertThat(TraceHashes.here(new MakingToy(), 1, 3)).doesNotHaveDuplicates();

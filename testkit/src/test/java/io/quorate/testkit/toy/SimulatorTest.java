@@ -2,6 +2,7 @@ package io.quorate.testkit.toy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import io.quorate.testkit.Simulator;
 import io.quorate.testkit.toy.SimulationTest.Hasty;
 import java.io.ByteArrayOutputStream;
@@ -21,6 +22,7 @@ class SimulatorTest {
     }
 
     @Test
+    @Tag("slow")
     void theSameSeedIsTheSameStory() {
         String story = output(new ToyFactory(), run -> run.one(7, Set.of()), true);
         assertThat(story).contains("faults:", "last events:", "all well").containsPattern("trace +[0-9a-f]+");

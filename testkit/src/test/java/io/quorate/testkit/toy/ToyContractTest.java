@@ -1,9 +1,11 @@
 package io.quorate.testkit.toy;
 
+import org.junit.jupiter.api.Tag;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.contract.ProtocolContract;
 
 /** The toy protocol passes all tests except those about elections. */
+@Tag("slow")
 class ToyContractTest extends ProtocolContract {
     @Override
     protected ProtocolFactory factory() {

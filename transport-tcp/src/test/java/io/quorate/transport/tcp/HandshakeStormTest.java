@@ -3,6 +3,7 @@ package io.quorate.transport.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.quorate.spi.Hello;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A program without a certificate begins one handshake after the other. Members must still connect and send. */
+@Tag("slow")
 final class HandshakeStormTest extends TcpCase {
     @TempDir
     private Path directory;

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -220,6 +221,7 @@ final class PolledTransportTest {
 
     /** The polling thread may wait for the thread that closes. Without a limit, both would wait forever. */
     @Test
+    @Tag("slow")
     void closingDoesNotWaitForEverForOneThatPollsNoMore() throws IOException, InterruptedException {
         start();
         Thread closer = new Thread(transport::close);

@@ -31,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -137,6 +138,7 @@ final class TlsTest extends TcpCase {
     }
 
     @Test
+    @Tag("slow")
     void anExpiredAdministratorIsRefusedOnOpenAndNewConnections() throws IOException {
         TransportNode node = certified(N1, false);
         Path place = certificates.administrator("anna");

@@ -5,9 +5,11 @@ import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the same contract over encrypted connections, while a thread of the caller does the work, as for replicas. */
+@Tag("slow")
 final class TlsTransportContractTest extends TcpTransportContractTest {
     @TempDir
     private static Path directory;

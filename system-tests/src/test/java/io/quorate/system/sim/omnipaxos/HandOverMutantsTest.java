@@ -11,6 +11,8 @@ import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -20,7 +22,7 @@ class HandOverMutantsTest {
     private static final Path SOURCES = Repository.sources("runtime");
 
     static Stream<Mutant> mutants() {
-        return Mutant.sample(2, all());
+        return Mutant.sample(1, all());
     }
 
     private static Stream<Mutant> all() {
@@ -57,8 +59,14 @@ class HandOverMutantsTest {
         }
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants()).isNotEmpty().allSatisfy(mutant -> mutant.check(SOURCES, "io.quorate.internal"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         Runnable scripts =
                 mutant.load(SOURCES, "io.quorate.internal", Runnable.class, Scripts.class, "io.quorate.testkit.sim");

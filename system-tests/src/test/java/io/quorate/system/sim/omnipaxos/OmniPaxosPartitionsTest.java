@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.omnipaxos.MakingOmniPaxos;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.PartialPartition;
 import io.quorate.testkit.sim.PartialPartition.Kind;
@@ -14,6 +15,7 @@ import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -31,7 +33,7 @@ class OmniPaxosPartitionsTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void decidesAgainWithinFiveTimeoutsAfterOneChangeOfLeaderAtMost(Kind kind) {
-        for (long seed = 1; seed <= 10; seed++) {
+        for (long seed = 1; seed <= Level.seeds(1, 4, 10); seed++) {
             Result result = PartialPartition.play(FACTORY, kind, seed, T);
             assertThat(result.timeoutsToDecide())
                     .as("seed %d: %s", seed, result)
@@ -50,6 +52,7 @@ class OmniPaxosPartitionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
+    @Tag("slow")
     void decidesInEveryLinkGraphWithAQuorumConnectedNode(int nodes) {
         int pairs = nodes * (nodes - 1) / 2;
         int graphs = 0;
@@ -136,10 +139,10 @@ class OmniPaxosPartitionsTest {
         cluster.checkHistory();
     }
 
-    /** Run more partitions before a release with -Dsimulator.partitions=10000. */
+    /** Each seed has ten partitions. */
     @Test
     void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
-        int seeds = Integer.getInteger("simulator.partitions", 200) / 10;
+        int seeds = Level.seeds(2, 8, 50);
         int promised = 0;
         for (long seed = 1; seed <= seeds; seed++) {
             promised += RandomPartitions.play(FACTORY, seed, 10);

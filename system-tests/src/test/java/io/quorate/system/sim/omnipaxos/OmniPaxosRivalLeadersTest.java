@@ -4,19 +4,36 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.omnipaxos.MakingRivalLeaders;
 import io.quorate.system.Repository;
+import io.quorate.system.sim.Level;
 import io.quorate.testkit.mutant.Mutant;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /**
  * Leaders that do not hear each other, and voters that open an epoch late. Run more seeds with
  * {@code -Dsimulator.seeds=1000}. Repeat one seed with {@code ./quorate test OmniPaxosRivalLeadersTest
- * -Dsimulator.seeds=1 -Dquorate.seed=17}. Mutants that need many seeds run only with {@code -Dsimulator.slow=true}.
+ * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class OmniPaxosRivalLeadersTest {
-    private static final int SEEDS = Integer.getInteger("simulator.seeds", 2);
+    private static final int SEEDS = Level.seeds(1, 2, 30);
     private static final long FROM = Long.getLong("quorate.seed", 1);
+
+    private static final Mutant LATE_VOTER = Mutant.of(
+            "counts the configuration with which it opens an epoch as learned",
+            "Acceptor.java",
+            "learned = state.learned();",
+            "learned = setup.opened() ? setup.configuration().id() : state.learned();");
+    private static final Mutant ANY_STOP_SIGN = Mutant.of(
+            "takes any stop-sign at the index of the decided one for it",
+            "replica/EpochTransition.java",
+            "if (found.round(0) == told.seal().round()) {",
+            "if (found.round(0) > 0) {");
+    private static final Mutant LATE_BYTES = Mutant.of(
+            "attaches bytes when the disk has answered",
+            "replica/ReadyExecutor.java",
+            "attached.ifPresentOrElse(hot::add, () -> cold.add(outgoing));",
+            "hot.add(outgoing);");
 
     @Test
     void everySeedIsSafeAndAgreesInTheEnd() {
@@ -26,40 +43,33 @@ class OmniPaxosRivalLeadersTest {
         }
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        LATE_VOTER.check(Repository.sources("protocol-omnipaxos"), "io.quorate.omnipaxos");
+        ANY_STOP_SIGN.check(Repository.sources("runtime"), "io.quorate.internal");
+        LATE_BYTES.check(Repository.sources("runtime"), "io.quorate.internal");
+    }
+
     /** About one seed in 80 reveals this defect. */
     @Test
-    @EnabledIfSystemProperty(named = "simulator.slow", matches = "true")
+    @Tag("mutant")
     void aLateVoterThatTakesItsSnapshotForLearnedIsCaught() {
-        Mutant late = Mutant.of(
-                "counts the configuration with which it opens an epoch as learned",
-                "Acceptor.java",
-                "learned = state.learned();",
-                "learned = setup.opened() ? setup.configuration().id() : state.learned();");
         isCaught(
-                late.load(Repository.sources("protocol-omnipaxos"), LongConsumer.class, MakingRivalLeaders.class), 300);
+                LATE_VOTER.load(Repository.sources("protocol-omnipaxos"), LongConsumer.class, MakingRivalLeaders.class), 300);
     }
 
     /** About one seed in 10 reveals this defect. */
     @Test
+    @Tag("mutant")
     void aRuntimeThatTakesAnyStopSignForTheDecidedOneIsCaught() {
-        Mutant any = Mutant.of(
-                "takes any stop-sign at the index of the decided one for it",
-                "replica/EpochTransition.java",
-                "if (found.round(0) == told.seal().round()) {",
-                "if (found.round(0) > 0) {");
-        isCaught(load(any), 60);
+        isCaught(load(ANY_STOP_SIGN), 60);
     }
 
     /** About one seed in 40 reveals this defect. */
     @Test
-    @EnabledIfSystemProperty(named = "simulator.slow", matches = "true")
+    @Tag("mutant")
     void aRuntimeThatAttachesBytesAfterTheDiskHasAnsweredIsCaught() {
-        Mutant late = Mutant.of(
-                "attaches bytes when the disk has answered",
-                "replica/ReadyExecutor.java",
-                "attached.ifPresentOrElse(hot::add, () -> cold.add(outgoing));",
-                "hot.add(outgoing);");
-        isCaught(load(late), 100);
+        isCaught(load(LATE_BYTES), 100);
     }
 
     private static LongConsumer load(Mutant runtime) {

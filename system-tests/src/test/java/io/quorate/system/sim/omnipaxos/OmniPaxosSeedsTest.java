@@ -3,17 +3,19 @@ package io.quorate.system.sim.omnipaxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.omnipaxos.MakingOmniPaxos;
+import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.Seeds;
 import io.quorate.testkit.sim.SimReport;
 import io.quorate.testkit.sim.TraceHashes;
 import io.quorate.testkit.sim.UnequalState;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OmniPaxosSeedsTest {
-    private static final int SEEDS = Integer.getInteger("simulator.seeds", 150);
+    private static final int SEEDS = Level.seeds(5, 50, 300);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @Test
@@ -24,6 +26,7 @@ class OmniPaxosSeedsTest {
     }
 
     @Test
+    @Tag("process")
     void aSeedMeansTheSameInAnotherJvm() throws IOException {
         assertThat(TraceHashes.elsewhere(MakingOmniPaxos.class, 1, 3))
                 .isEqualTo(TraceHashes.here(new MakingOmniPaxos(), 1, 3));

@@ -10,6 +10,8 @@ import io.quorate.testkit.sim.RandomPartitions;
 import java.nio.file.Path;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -38,8 +40,14 @@ class StatusMutantsTest {
         }
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants()).isNotEmpty().allSatisfy(mutant -> mutant.check(SOURCES, "io.quorate.internal"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         Runnable partitions =
                 mutant.load(SOURCES, "io.quorate.internal", Runnable.class, Partitions.class, "io.quorate.testkit.sim");

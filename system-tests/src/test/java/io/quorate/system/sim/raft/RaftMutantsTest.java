@@ -10,6 +10,8 @@ import io.quorate.testkit.sim.Seeds;
 import io.quorate.testkit.sim.SimFailure;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -22,7 +24,7 @@ class RaftMutantsTest {
 
     static Stream<Mutant> mutants() {
         return Mutant.sample(
-                3, Stream.of(durability(), elections(), replication()).flatMap(some -> some));
+                1, Stream.of(durability(), elections(), replication()).flatMap(some -> some));
     }
 
     private static Stream<Mutant> durability() {
@@ -86,8 +88,16 @@ class RaftMutantsTest {
                         "return true;"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Repository.sources("protocol-raft"), "io.quorate.raft"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         ProtocolFactory wrong =
                 mutant.load(Repository.sources("protocol-raft"), ProtocolFactory.class, MakingRaft.class);

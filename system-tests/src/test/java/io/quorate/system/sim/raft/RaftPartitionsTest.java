@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.raft.MakingRaft;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.PartialPartition;
 import io.quorate.testkit.sim.PartialPartition.Kind;
 import io.quorate.testkit.sim.PartialPartition.Result;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Partial partitions: the effects of pre-vote and check-quorum, and the limits of Raft. */
 class RaftPartitionsTest {
     private static final long E = 750;
-    private static final int SEEDS = 10;
+    private static final int SEEDS = Level.seeds(1, 4, 10);
     private static final ProtocolFactory FACTORY = new MakingRaft().get();
 
     /** Check-quorum makes the leader step down, and the node in the middle wins. */
@@ -58,10 +59,10 @@ class RaftPartitionsTest {
         }
     }
 
-    /** Run more partitions before a release with -Dsimulator.partitions=10000. */
+    /** Each seed has ten partitions. */
     @Test
     void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
-        int seeds = Integer.getInteger("simulator.partitions", 200) / 10;
+        int seeds = Level.seeds(2, 8, 50);
         int promised = 0;
         for (long seed = 1; seed <= seeds; seed++) {
             promised += RandomPartitions.play(FACTORY, seed, 10);

@@ -11,6 +11,8 @@ import io.quorate.testkit.sim.SimFailure;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,7 +21,7 @@ class RaftScriptMutantsTest {
     private static final int SEEDS = 500;
 
     static Stream<Mutant> mutants() {
-        return Mutant.sample(4, Stream.concat(configurations(), says()));
+        return Mutant.sample(1, Stream.concat(configurations(), says()));
     }
 
     private static Stream<Mutant> configurations() {
@@ -70,8 +72,16 @@ class RaftScriptMutantsTest {
                         "new Quorum(ids(configuration.members()), configuration.voterIds().size() / 2 + 1)"));
     }
 
+    @Test
+    void everyMutantMatchesItsSource() {
+        assertThat(mutants())
+                .isNotEmpty()
+                .allSatisfy(mutant -> mutant.check(Repository.sources("protocol-raft"), "io.quorate.raft"));
+    }
+
     @ParameterizedTest(name = "{0}")
     @MethodSource("mutants")
+    @Tag("mutant")
     void isCaught(Mutant mutant) {
         ProtocolFactory wrong =
                 mutant.load(Repository.sources("protocol-raft"), ProtocolFactory.class, MakingRaft.class);

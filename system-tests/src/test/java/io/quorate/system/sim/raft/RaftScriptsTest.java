@@ -3,6 +3,7 @@ package io.quorate.system.sim.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.raft.MakingRaft;
+import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class RaftScriptsTest {
-    private static final int SEEDS = Integer.getInteger("simulator.seeds", 300);
+    private static final int SEEDS = Level.seeds(10, 100, 1000);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     private static Map<String, Integer> run(long from, int count) {
