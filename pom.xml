@@ -205,7 +205,7 @@
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
-              <quorate.root>${maven.multiModuleProjectDirectory}</quorate.root>
+              <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
               <tests.level>${tests.level}</tests.level>
             </systemPropertyVariables>
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} -Djava.awt.headless=true</argLine>

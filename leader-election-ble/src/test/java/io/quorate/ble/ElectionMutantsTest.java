@@ -417,7 +417,7 @@ final class ElectionMutantsTest {
     private static Path sources(Mutant mutant) {
         return isInElection(mutant)
                 ? Path.of("src/main/java")
-                : Path.of(System.getProperty("quorate.root", ".."), "spi/src/main/java");
+                : Path.of(System.getProperty("tests.root", ".."), "spi/src/main/java");
     }
 
     private static String mutated(Mutant mutant) {

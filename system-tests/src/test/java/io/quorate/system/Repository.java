@@ -6,7 +6,7 @@ import java.nio.file.Path;
 public final class Repository {
     /** The top of the repository. Maven sets the property; an editor runs tests in the directory of their module. */
     public static final Path ROOT =
-            Path.of(System.getProperty("quorate.root", "..")).toAbsolutePath().normalize();
+            Path.of(System.getProperty("tests.root", "..")).toAbsolutePath().normalize();
 
     private Repository() {}
 
