@@ -1,6 +1,7 @@
 package io.quorate.spi;
 
 import java.io.IOException;
+import java.util.Optional;
 
 /**
  * Stores a replica's log: entries, and a few small cells. When {@link #write} has returned, its data survives any
@@ -12,13 +13,25 @@ import java.io.IOException;
  */
 public interface LogStorage extends AutoCloseable {
     /**
-     * Opens the storage for this process alone and reads its content. Called once, before all other methods.
+     * Opens the storage for this process alone and reads its content. Called once, before all other methods
+     * except {@link #peekIdentity}.
      *
      * @return the stored data
      * @throws IOException if another process uses the storage, if it is unusable, or if it has damage that no crash can
      *     cause. The message tells the operator what to do
      */
     Recovery recover() throws IOException;
+
+    /**
+     * Reads the cell {@link LogWrite.Cell#IDENTITY} before {@link #recover}, and changes nothing. With it, the runtime
+     * refuses the storage of an incompatible build before the recovery repairs or removes any file. The runtime checks
+     * only the format, so an earlier content of the cell is enough. Implementing this method is optional.
+     *
+     * @return a content that the cell has had; empty if there is none, or if it cannot be read for any reason
+     */
+    default Optional<byte[]> peekIdentity() {
+        return Optional.empty();
+    }
 
     /**
      * Writes a unit of data, all or nothing. The order is: truncate, move the beginning, append, cells. The data is

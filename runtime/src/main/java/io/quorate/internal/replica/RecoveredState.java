@@ -105,7 +105,7 @@ record RecoveredState(
      */
     static RecoveredState read(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
         try {
-            Recovery recovery = storage.recover();
+            Recovery recovery = StorageRecovery.recover(storage);
             Optional<Identity> found = recovery.cell(Cell.IDENTITY).map(IdentityFormat::identity);
             Optional<Epoch> epoch = recovery.cell(Cell.EPOCH).map(IdentityFormat::epoch);
             found.ifPresent(identity -> checkOwner(settings, identity));
@@ -128,8 +128,7 @@ record RecoveredState(
                             Optional.empty()));
             return new RecoveredState(identity, epoch, recovery, changes, snapshots);
         } catch (MalformedException e) {
-            throw new StartException(
-                    Subject.STORAGE, "the storage holds records that this release cannot read: " + e.getMessage(), e);
+            throw StorageRecovery.unreadable(e);
         } catch (IOException e) {
             throw new StartException(Subject.STORAGE, e.getMessage(), e);
         }

@@ -51,7 +51,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         Configuration genesis = plan.genesis(incarnations);
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);
         Optional<Identity> found =
-                directory.storage().recover().cell(Cell.IDENTITY).map(IdentityFormat::identity);
+                StorageRecovery.recover(directory.storage()).cell(Cell.IDENTITY).map(IdentityFormat::identity);
         if (found.isEmpty() || found.get().refusal().equals(Optional.of(UNFINISHED))) {
             fill(owner, genesis);
         } else if (!isUnused(found.get(), owner)) {

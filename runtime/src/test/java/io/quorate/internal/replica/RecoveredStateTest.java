@@ -19,6 +19,7 @@ import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import java.io.IOException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -66,6 +67,18 @@ class RecoveredStateTest {
         Epoch next = new Epoch(5, configuration("raft").nextEpoch());
         runsNow(new Epoch(0, configuration("omnipaxos")).towards(next));
         assertThat(start("raft").epoch().orElseThrow().goal()).contains(next);
+    }
+
+    /** This storage cannot show its identity before the recovery. The bytes are those of commit ad1636d. */
+    @Test
+    void theIdentityOfADevelopmentBuildIsRefusedAndStays() throws IOException {
+        byte[] old =
+                HexFormat.of().parseHex("0100066f726465727300026e31fbbc8d2adb184947b5307820a558e3ca000000000000000100");
+        storage.write(LogWrite.of(Cell.IDENTITY, old));
+        assertThatThrownBy(() -> start("raft"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("written by a development build from before the first release");
+        assertThat(storage.recover().cell(Cell.IDENTITY)).contains(old);
     }
 
     @Test

@@ -115,6 +115,16 @@ public final class FileLogStorage implements LogStorage {
         return new Recovery(state.base(), scan.runs().range(), state.cells());
     }
 
+    @Override
+    public Optional<byte[]> peekIdentity() {
+        try {
+            return FirstFrame.ofNewestSegment(disk).map(frame -> frame.cells().get(Cell.IDENTITY));
+        } catch (IOException e) {
+            LOG.debug("{}: no identity is readable before the recovery, which reports any damage", disk.path(), e);
+            return Optional.empty();
+        }
+    }
+
     /** Returns the number of frames that the last recovery read. */
     long framesRecovered() {
         return framesRecovered;
