@@ -8,11 +8,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs git or Maven to its end. */
-final class Tool {
+public final class Tool {
     private Tool() {}
 
     /** Returns the output of the command. Throws an exception with it if the command does not succeed. */
-    static String run(Path directory, List<String> command) throws IOException {
+    public static String run(Path directory, List<String> command) throws IOException {
         // A thread that reads a pipe ignores the interrupt with which JUnit ends a test that takes too long.
         Path output = Files.createTempFile("quorate-tool", ".log");
         try {

@@ -1,0 +1,142 @@
+package io.quorate.system.compatibility.data.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Command;
+import io.quorate.api.StateMachine;
+import io.quorate.coordination.Coordination;
+import io.quorate.examples.kv.KvCommand;
+import io.quorate.examples.kv.KvStore;
+import io.quorate.examples.kv.Reply;
+import io.quorate.internal.format.Application;
+import io.quorate.internal.format.CommandFormat;
+import io.quorate.spi.EntryBlock;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The generated formats of commands, results and states: in general, of coordination, and of {@code ./quorate kv}. */
+final class ApplicationSamples {
+    private static final String COORDINATION = "io.quorate.coordination.CoordinationState$";
+
+    private ApplicationSamples() {}
+
+    static Stream<Sample<?>> all() {
+        return Stream.of(generated(), coordination(), kv()).flatMap(List::stream);
+    }
+
+    private static List<Sample<?>> generated() {
+        Map<String, Command<?, ?>> commands = new LinkedHashMap<>();
+        SampleState.items().forEach((name, item) -> commands.put(name, new SampleState.Store(item)));
+        commands.put("empty", new SampleState.Schedule());
+        commands.put("codec", new SampleState.Custom("text"));
+        commands.put("part", command("Add", "counter", 5));
+        List<Sample<?>> samples = commandsAndState("generated", SampleState.MACHINE, commands);
+        samples.add(result(
+                "generated/result",
+                SampleState.MACHINE,
+                commands.get("numbers"),
+                SampleState.items().get("numbers")));
+        return samples;
+    }
+
+    private static List<Sample<?>> coordination() {
+        Object place = Internals.create(COORDINATION + "Place", "lock/a", 1);
+        Object key = Internals.create(COORDINATION + "Key", "map", "key");
+        Map<String, Command<?, ?>> commands = new LinkedHashMap<>();
+        commands.put("enter", command("Enter", "lock/a", Values.INCARNATION, 5000, true, false));
+        commands.put("enter-again", command("Enter", "lock/b", Values.INCARNATION, 5000, false, true));
+        commands.put("renew", command("Renew", place, 6000));
+        commands.put("leave", command("Leave", Internals.create(COORDINATION + "Place", "lock/c", 9)));
+        commands.put("add", command("Add", "counter", -5));
+        commands.put("put", command("Write", key, Optional.of(0L), Optional.of(new byte[] {1, 2})));
+        commands.put("remove", command("Write", key, Optional.of(300L), Optional.empty()));
+        commands.put("withdraw", command("Withdraw", "lock/c", Values.INCARNATION));
+        List<Sample<?>> samples = commandsAndState("coordination", Coordination.MACHINE, commands);
+        Object standing = Optional.of(Internals.create(COORDINATION + "Standing", place, 7));
+        samples.add(result("coordination/result", Coordination.MACHINE, commands.get("enter"), standing));
+        return samples;
+    }
+
+    private static Command<?, ?> command(String name, Object... args) {
+        return (Command<?, ?>) Internals.create(COORDINATION + name, args);
+    }
+
+    private static List<Sample<?>> kv() {
+        Map<String, Command<?, ?>> commands = new LinkedHashMap<>();
+        for (KvCommand.Op op : KvCommand.Op.values()) {
+            if (op.isWrite()) {
+                byte[] key = op.name().getBytes(StandardCharsets.US_ASCII);
+                commands.put(
+                        op.name().toLowerCase(Locale.ROOT),
+                        new KvCommand(op, op == KvCommand.Op.DEL ? List.of(key) : List.of(key, new byte[] {'7'})));
+            }
+        }
+        List<Sample<?>> samples = commandsAndState("kv", KvStore.MACHINE, commands);
+        Reply reply = new Reply.Many(List.of(
+                new Reply.Text("OK"),
+                new Reply.Failure("no"),
+                new Reply.Int(7),
+                new Reply.Bulk(ByteBuffer.wrap(new byte[] {1})),
+                new Reply.Null()));
+        samples.add(result("kv/result", KvStore.MACHINE, commands.get("set"), reply));
+        return samples;
+    }
+
+    /** Returns a sample of each command, and one of the state after all of them. */
+    private static List<Sample<?>> commandsAndState(
+            String prefix, StateMachine<?> machine, Map<String, Command<?, ?>> commands) {
+        assertThat(commands.values().stream().<Class<?>>map(Object::getClass))
+                .as("the commands of %s that have a sample", prefix)
+                .containsAll(machine.types().stream()
+                        .filter(StateMachine.Type::isCommand)
+                        .<Class<?>>map(StateMachine.Type::type)
+                        .toList());
+        Application<?> application = new Application<>(machine);
+        CommandFormat format = application.commands();
+        List<Sample<?>> samples = new ArrayList<>();
+        EntryBlock.Builder log = new EntryBlock.Builder();
+        commands.forEach((name, command) -> {
+            samples.add(Sample.<Command<?, ?>>of(
+                    prefix + "/command-" + name,
+                    command,
+                    format::encode,
+                    bytes -> format.decode(ByteBuffer.wrap(bytes))));
+            log.add(LogSamples.ORIGIN, samples.size(), format.encode(command));
+        });
+        LogSamples.applier(application).apply(log.build());
+        samples.add(Sample.<Application<?>>of(
+                prefix + "/state", application, ApplicationSamples::save, bytes -> load(machine, bytes)));
+        return samples;
+    }
+
+    private static Sample<Object> result(String name, StateMachine<?> machine, Command<?, ?> command, Object result) {
+        CommandFormat format = new Application<>(machine).commands();
+        return Sample.of(
+                name,
+                result,
+                value -> format.encodeResult(command, value),
+                bytes -> format.decodeResult(command, bytes));
+    }
+
+    private static byte[] save(Application<?> application) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        application.save(bytes);
+        return bytes.toByteArray();
+    }
+
+    private static Application<?> load(StateMachine<?> machine, byte[] bytes) throws IOException {
+        Application<?> application = new Application<>(machine);
+        application.load(new ByteArrayInputStream(bytes));
+        return application;
+    }
+}

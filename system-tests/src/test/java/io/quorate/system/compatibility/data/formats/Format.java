@@ -1,0 +1,33 @@
+package io.quorate.system.compatibility.data.formats;
+
+import io.quorate.spi.Release;
+import java.util.Locale;
+
+/** The formats that have a version. The versions are read from the main code, so a test alone cannot raise one. */
+enum Format {
+    LOG_SEGMENT("io.quorate.storage.file.SegmentHeader", "VERSION"),
+    SNAPSHOT_FILE("io.quorate.storage.file.SnapshotHeader", "VERSION"),
+    SNAPSHOT_HEAD("io.quorate.internal.state.SnapshotHead", "VERSION"),
+    IDENTITY("io.quorate.internal.data.IdentityFormat", "VERSION"),
+    RAFT_STATE("io.quorate.raft.RaftState", "VERSION"),
+    OMNIPAXOS_STATE("io.quorate.omnipaxos.PaxosState", "VERSION"),
+    CONFIGURATION("io.quorate.spi.ConfigurationFormat", "VERSION"),
+    BACKUP("io.quorate.internal.admin.BackupFile", "VERSION"),
+    FRAME("io.quorate.spi.Release", "PRESENT"),
+    HANDSHAKE("io.quorate.transport.tcp.Handshake", "FORMAT");
+
+    private final String owner;
+    private final String constant;
+
+    Format(String owner, String constant) {
+        this.owner = owner;
+        this.constant = constant;
+    }
+
+    /** Returns the name and the present version, such as {@code snapshot-head=6}. */
+    String withVersion() {
+        Object value = Internals.field(Internals.type(owner), constant);
+        Object version = value instanceof Release release ? release.newest() : value;
+        return name().toLowerCase(Locale.ROOT).replace('_', '-') + "=" + version;
+    }
+}

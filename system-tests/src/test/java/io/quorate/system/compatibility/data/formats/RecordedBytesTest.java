@@ -1,0 +1,158 @@
+package io.quorate.system.compatibility.data.formats;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import io.quorate.system.Repository;
+import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.Tool;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Fails if bytes on disk or on the wire change while their version stays.
+ *
+ * <p>The file {@value #FILE} has a line for each sample and version: a key and the bytes. The present build must write
+ * the bytes of its versions, and read those of all versions. Recording other bytes for a key does not help, because
+ * every line that was ever committed must stay.
+ */
+class RecordedBytesTest {
+    private static final String FILE = "recorded-bytes.txt";
+    private static final Path RECORD = Repository.ROOT
+            .resolve("system-tests/src/test/resources/compatibility")
+            .resolve(FILE);
+
+    /** A line of the file. The key has the name of the sample and the versions of its formats. */
+    private record Recorded(String key, String name, String hex) {
+        private static final Pattern LINE = Pattern.compile("((\\S+) \\[\\S*]) ([0-9a-f]*)");
+
+        static Optional<Recorded> parse(String line) {
+            Matcher parts = LINE.matcher(line);
+            return parts.matches()
+                    ? Optional.of(new Recorded(parts.group(1), parts.group(2), parts.group(3)))
+                    : Optional.empty();
+        }
+    }
+
+    @TempDir
+    private Path directory;
+
+    private Map<String, Sample<?>> samples() {
+        return Stream.of(
+                        StorageSamples.all(directory),
+                        RecordSamples.all(),
+                        LogSamples.all(),
+                        ApplicationSamples.all(),
+                        MessageSamples.all(),
+                        AdminSamples.all(),
+                        ConnectionSamples.all())
+                .flatMap(Function.identity())
+                .collect(Collectors.toMap(Sample::name, Function.identity()));
+    }
+
+    private static List<Recorded> recorded() throws IOException {
+        return Files.readAllLines(RECORD).stream()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .map(line -> Recorded.parse(line)
+                        .orElseThrow(() -> new AssertionError(FILE + " has an invalid line: " + line)))
+                .toList();
+    }
+
+    @Test
+    void thePresentBuildWritesTheRecordedBytesOfItsVersions() throws IOException {
+        // A key that occurs twice ends the test here.
+        Map<String, String> recorded = recorded().stream().collect(Collectors.toMap(Recorded::key, Recorded::hex));
+        List<String> changed = new ArrayList<>();
+        List<String> missing = new ArrayList<>();
+        for (Sample<?> sample : new TreeMap<>(samples()).values()) {
+            String written = sample.written();
+            if (!recorded.containsKey(sample.key())) {
+                missing.add(sample.key() + " " + written);
+            } else if (!recorded.get(sample.key()).equals(written)) {
+                changed.add("%s%n  recorded %s%n  written  %s"
+                        .formatted(sample.key(), recorded.get(sample.key()), written));
+            }
+        }
+        assertNone(
+                changed,
+                "These bytes have changed, but their versions have not. Undo the change, or raise the version"
+                        + " of the format and keep reading the old one. Bytes without a version need a new kind instead");
+        assertNone(missing, "These samples or versions are new. Add the lines to " + RECORD);
+    }
+
+    @Test
+    void thePresentBuildReadsTheRecordedBytesOfAllVersions() throws IOException {
+        Map<String, Sample<?>> samples = samples();
+        for (Recorded line : recorded()) {
+            Sample<?> sample = samples.get(line.name());
+            assertThat(sample).as("the sample that reads %s", line.key()).isNotNull();
+            assertThatCode(() -> assertThat(sample.rewritten(line.hex())).isEqualTo(sample.written()))
+                    .as("reading %s, which users may have stored or may still send", line.key())
+                    .doesNotThrowAnyException();
+        }
+    }
+
+    @Test
+    void eachFormatHasASample() {
+        assertThat(samples().values().stream().flatMap(sample -> sample.formats().stream()))
+                .contains(Format.values());
+    }
+
+    @Test
+    @Tag(Baseline.TAG)
+    void everyLineThatWasEverCommittedIsStillRecorded() throws IOException {
+        Baseline first = Baseline.all().get(0);
+        assertThat(first.artifacts()).isNotEmpty(); // Skips the test if there is no history.
+        Path patches = directory.resolve("patches");
+        Tool.run(
+                Repository.ROOT,
+                List.of(
+                        "git",
+                        "log",
+                        "--reverse",
+                        "--topo-order",
+                        "--full-history",
+                        "--patch",
+                        "--no-color",
+                        "--format=",
+                        "--output=" + patches,
+                        first.commit() + "..HEAD",
+                        "--",
+                        "*/" + FILE));
+        // The first bytes of a key count, so that a commit can undo a wrong edit.
+        Map<String, Recorded> committed = new LinkedHashMap<>();
+        Files.readAllLines(patches).stream()
+                .filter(line -> line.startsWith("+"))
+                .flatMap(line -> Recorded.parse(line.substring(1)).stream())
+                .forEach(line -> committed.putIfAbsent(line.key(), line));
+        List<Recorded> present = recorded();
+        assertNone(
+                committed.values().stream()
+                        .filter(line -> !present.contains(line))
+                        .map(line -> line.key() + " " + line.hex())
+                        .toList(),
+                "These committed lines of " + FILE
+                        + " were changed or removed. Restore them; other bytes need a new version");
+    }
+
+    private static void assertNone(List<String> lines, String advice) {
+        assertThat(lines)
+                .withFailMessage("%s:%n%s", advice, String.join("\n", lines))
+                .isEmpty();
+    }
+}
