@@ -1,0 +1,97 @@
+package io.quorate.system.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.system.Repository;
+import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.data.program.Host;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+
+/**
+ * A build of Quorate together with the program {@link Host}. Both builds of a test run the same class files of the
+ * program, which are compiled against the release. So the present build also has to link with them.
+ *
+ * @param program the directory of the program's classes
+ * @param libraries the classes of Quorate and its dependencies
+ */
+record Build(String name, Path program, List<Path> libraries) {
+    private static final Path MODULE = Repository.ROOT.resolve("system-tests");
+    private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
+
+    static Build of(Baseline release) {
+        return new Build(release.commit(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
+    }
+
+    /** Returns the present build with the program of this one. */
+    Build upgraded() {
+        List<Path> present = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(Path::of)
+                .toList();
+        return new Build("present", program, present);
+    }
+
+    /** Returns the command that starts {@link Host}. */
+    List<String> command() {
+        return java(Stream.concat(Stream.of(program), libraries.stream()).toList(), Host.class.getName());
+    }
+
+    /** Returns the command for a JVM that starts quickly and needs little memory. */
+    static List<String> java(List<Path> classPath, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "-Dquorate.log=INFO",
+                "-cp",
+                joined(classPath)));
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    private static Path compile(Baseline release) {
+        String classPath = joined(release.classPath());
+        Path sources = MODULE.resolve("src/test/java")
+                .resolve(Host.class.getPackageName().replace('.', '/'));
+        try (Stream<Path> files = Files.list(sources)) {
+            Path classes =
+                    Files.createDirectories(MODULE.resolve("target/programs").resolve(release.commit()));
+            Files.copy(
+                    MODULE.resolve("src/test/resources/logback-test.xml"),
+                    classes.resolve("logback-test.xml"),
+                    StandardCopyOption.REPLACE_EXISTING);
+            List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
+            files.map(Path::toString).forEach(arguments::add);
+            ByteArrayOutputStream errors = new ByteArrayOutputStream();
+            int exitCode =
+                    ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
+            assertThat(exitCode)
+                    .withFailMessage(
+                            "%s must use only the API of release %s:%n%s",
+                            sources, release, errors.toString(StandardCharsets.UTF_8))
+                    .isZero();
+            return classes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String joined(List<Path> classPath) {
+        return classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+    }
+}

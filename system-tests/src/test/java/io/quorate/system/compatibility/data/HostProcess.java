@@ -1,0 +1,122 @@
+package io.quorate.system.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.coordination.Coordination;
+import io.quorate.raft.RaftFactory;
+import io.quorate.storage.file.FileLogStorage;
+import io.quorate.system.compatibility.data.program.Host;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** A running {@link Host}. Any thread may send requests. */
+final class HostProcess implements AutoCloseable {
+    /** The limit of every wait. Only a failing test reaches it. */
+    static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    private final Build build;
+    private final Path log;
+    private final Process process;
+    private final PrintWriter requests;
+    private final AtomicLong numbers = new AtomicLong();
+    private final Map<String, CompletableFuture<String>> open = new ConcurrentHashMap<>();
+    private volatile boolean ended;
+
+    HostProcess(Build build, Path log) throws IOException {
+        this.build = build;
+        this.log = log;
+        process =
+                new ProcessBuilder(build.command()).redirectError(log.toFile()).start();
+        requests = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
+        Thread reader = new Thread(this::readAnswers, "answers of " + log.getFileName());
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    /** Sends a request. The future fails if the operation fails, or if the process ends first. */
+    CompletableFuture<String> send(List<String> words) {
+        String number = String.valueOf(numbers.incrementAndGet());
+        CompletableFuture<String> answer = new CompletableFuture<>();
+        open.put(number, answer);
+        requests.println(number + "\t" + String.join("\t", words));
+        if (ended) {
+            failOpenRequests();
+        }
+        return answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    /** Sends a request and waits for the answer. */
+    String ask(List<String> words) {
+        try {
+            return send(words).join();
+        } catch (CompletionException e) {
+            throw new AssertionError(
+                    "Build " + build.name() + " failed at " + words + ": " + e.getCause() + ". Its log is " + log, e);
+        }
+    }
+
+    /** Asserts that the process runs the shared program on the classes of the expected build. */
+    void assertRuns(Build expected) {
+        assertThat(origin(Host.class)).isEqualTo(expected.program());
+        for (Class<?> type : List.of(Quorate.class, RaftFactory.class, FileLogStorage.class, Coordination.class)) {
+            assertThat(origin(type)).as("the origin of %s", type).isIn(expected.libraries());
+        }
+    }
+
+    private Path origin(Class<?> type) {
+        return Path.of(URI.create(ask(List.of("origin", type.getName()))));
+    }
+
+    private void readAnswers() {
+        try (BufferedReader answers = process.inputReader(StandardCharsets.UTF_8)) {
+            for (String line = answers.readLine(); line != null; line = answers.readLine()) {
+                complete(line.split("\t", 3));
+            }
+        } catch (IOException e) {
+            open.values().forEach(answer -> answer.completeExceptionally(e));
+        }
+        ended = true;
+        failOpenRequests();
+    }
+
+    private void complete(String[] words) {
+        // The JVM itself may print a warning, and a killed process may leave a part of a line.
+        if (words.length < 3 || !open.containsKey(words[0])) {
+            return;
+        }
+        CompletableFuture<String> answer = open.remove(words[0]);
+        if (words[1].equals("ok")) {
+            answer.complete(words[2]);
+        } else {
+            answer.completeExceptionally(new IllegalStateException(words[2]));
+        }
+    }
+
+    private void failOpenRequests() {
+        open.values()
+                .forEach(answer -> answer.completeExceptionally(new IllegalStateException("the process has ended")));
+    }
+
+    /** Ends the process like {@code kill -9}, and waits until it is gone. */
+    void kill() {
+        process.destroyForcibly().onExit().join();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+}

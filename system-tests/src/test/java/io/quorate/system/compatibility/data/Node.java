@@ -1,0 +1,129 @@
+package io.quorate.system.compatibility.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+
+/** A node with its settings and its directory. Its replica can move from one {@link HostProcess} to another. */
+final class Node {
+    private final String name;
+    private final String address;
+    private final Path file;
+    private final String settings;
+    private volatile HostProcess host;
+
+    /** The part of a replica's status that the tests need. */
+    record Status(
+            boolean serves,
+            String leader,
+            long epoch,
+            String protocol,
+            int version,
+            long base,
+            long snapshot,
+            String health) {}
+
+    Node(String name, String address, Path file, String settings) throws IOException {
+        this.name = name;
+        this.address = address;
+        this.file = file;
+        this.settings = settings;
+        Files.writeString(file, settings);
+    }
+
+    String name() {
+        return name;
+    }
+
+    String address() {
+        return address;
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Sets the newest version of the application that the node accepts from its next start on. */
+    void limitVersion(int newest) throws IOException {
+        Files.writeString(file, settings + "quorate.max-application-version = " + newest);
+    }
+
+    void start(HostProcess process) {
+        process.ask(words("start"));
+        host = process;
+    }
+
+    /** Closes the replica, and returns the last index of its log. */
+    long stop() {
+        return number("stop");
+    }
+
+    CompletableFuture<String> send(String operation, Object... args) {
+        return host.send(words(operation, args));
+    }
+
+    String ask(String operation, Object... args) {
+        return host.ask(words(operation, args));
+    }
+
+    long number(String operation, Object... args) {
+        return Long.parseLong(ask(operation, args));
+    }
+
+    /** Returns the ledger after a linearizable read. */
+    List<Line> lines() {
+        return Line.parseAll(ask("lines"));
+    }
+
+    /** Takes snapshots until the log begins after the index. The log keeps what a connected member still needs. */
+    void cutLogAfter(long index) {
+        await("cuts its log after index " + index).until(() -> {
+            ask("snapshot");
+            return status().base() > index;
+        });
+    }
+
+    Status status() {
+        String[] parts = ask("status").split(" ", 8);
+        return new Status(
+                Boolean.parseBoolean(parts[0]),
+                parts[1],
+                Long.parseLong(parts[2]),
+                parts[3],
+                Integer.parseInt(parts[4]),
+                Long.parseLong(parts[5]),
+                Long.parseLong(parts[6]),
+                parts[7]);
+    }
+
+    /** Waits for a status. A failure shows the last one. */
+    Status await(String what, Predicate<Status> condition) {
+        return await(what).until(this::status, condition);
+    }
+
+    ConditionFactory await(String what) {
+        return Awaitility.await(this + " " + what)
+                .atMost(HostProcess.TIMEOUT)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .dontCatchUncaughtExceptions();
+    }
+
+    private List<String> words(String operation, Object... args) {
+        return Stream.concat(Stream.of(operation, file), Stream.of(args))
+                .map(String::valueOf)
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return name + " of " + file.getParent().getFileName();
+    }
+}

@@ -1,0 +1,193 @@
+package io.quorate.system.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.system.compatibility.Baseline;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Three processes of a release serve under load, and the present build replaces them one by one. Each process runs one
+ * node of a cluster for each protocol, because starting a JVM takes most of the time.
+ */
+@Tag(Baseline.TAG)
+class RollingUpgradeTest {
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    private final Map<Cluster, Load> clusters = new LinkedHashMap<>();
+    private final List<HostProcess> processes = new ArrayList<>();
+
+    @AfterEach
+    void endLoadAndProcesses() {
+        clusters.values().forEach(Load::close);
+        processes.forEach(HostProcess::kill);
+    }
+
+    @ParameterizedTest(name = "from {0}")
+    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    void aClusterUnderLoadIsUpgradedNodeByNodeAndLosesNoWrite(Baseline baseline) throws IOException {
+        Build release = Build.of(baseline);
+        List<HostProcess> old = launch(release);
+        List<HostProcess> upgraded = launch(release.upgraded());
+        warmUp(upgraded);
+        startClusters(old);
+
+        // n1 is closed, and continues from a snapshot of the release.
+        stopAndLeaveBehind(1);
+        old.get(0).kill();
+        start(1, upgraded.get(0));
+        serveUnder(1);
+        serveUnder(2);
+        compareStates(upgraded.get(0), 2);
+
+        // n2 is killed while it leads, and continues from its own log.
+        old.get(1).kill();
+        start(2, upgraded.get(1));
+        serveUnder(2);
+
+        // n3 still runs the release, and continues from a snapshot of the present build.
+        stopAndLeaveBehind(3);
+        start(3, old.get(2));
+        serveUnder(3);
+        compareStates(old.get(2), 1);
+
+        clusters.keySet().forEach(cluster -> cluster.node(3).stop());
+        old.get(2).kill();
+        start(3, upgraded.get(2));
+        serveUnder(3);
+        clusters.forEach(RollingUpgradeTest::assertEachWriteIsAppliedOnce);
+    }
+
+    /** Starts three processes, which run no replica yet. */
+    private List<HostProcess> launch(Build build) throws IOException {
+        int first = processes.size();
+        for (int number = 1; number <= 3; number++) {
+            processes.add(new HostProcess(build, directory.resolve(build.name() + "-n" + number + ".log")));
+        }
+        List<HostProcess> launched = List.copyOf(processes.subList(first, processes.size()));
+        launched.forEach(process -> process.assertRuns(build));
+        return launched;
+    }
+
+    /** A process loads its classes for seconds. That is quicker for all three at once, and before the load begins. */
+    private void warmUp(List<HostProcess> hosts) throws IOException {
+        Cluster other = Cluster.create(directory, "warm-up", "raft");
+        inParallel(number -> {
+            other.node(number).start(hosts.get(number - 1));
+            other.node(number).stop();
+        });
+    }
+
+    private static void inParallel(IntConsumer forNode) {
+        IntStream.rangeClosed(1, 3)
+                .mapToObj(number ->
+                        CompletableFuture.runAsync(() -> forNode.accept(number), task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    private void startClusters(List<HostProcess> hosts) throws IOException {
+        for (String protocol : Cluster.PROTOCOLS) {
+            Cluster cluster = Cluster.create(directory, protocol, protocol);
+            clusters.put(cluster, new Load(cluster));
+        }
+        inParallel(number -> start(number, hosts.get(number - 1)));
+        clusters.forEach((cluster, load) -> {
+            cluster.awaitService();
+            cluster.node(1).ask("tick", "timer", 100, false);
+            load.start();
+        });
+        clusters.forEach((cluster, load) -> load.awaitWrites(cluster.nodes()));
+    }
+
+    private void start(int number, HostProcess process) {
+        clusters.keySet().forEach(cluster -> cluster.node(number).start(process));
+    }
+
+    /** Stops a node, and cuts the logs of the others after its last entry. It can then only continue from a snapshot. */
+    private void stopAndLeaveBehind(int number) {
+        Map<Cluster, Long> lastIndexes = new HashMap<>();
+        clusters.keySet()
+                .forEach(
+                        cluster -> lastIndexes.put(cluster, cluster.node(number).stop()));
+        clusters.forEach((cluster, load) -> {
+            List<Node> others = new ArrayList<>(cluster.nodes());
+            others.remove(cluster.node(number));
+            load.awaitWrites(others);
+            others.forEach(other -> other.cutLogAfter(lastIndexes.get(cluster)));
+        });
+    }
+
+    /** Lets a node lead, and waits until all nodes have acknowledged writes under this leader. */
+    private void serveUnder(int number) {
+        clusters.forEach((cluster, load) -> {
+            Node leader = cluster.node(number);
+            cluster.awaitService();
+            // A busy machine can cause an election at any time. Then the step begins again.
+            leader.await("leads").until(() -> {
+                leader.ask("lead");
+                if (!leads(leader)) {
+                    return false;
+                }
+                load.awaitWrites(cluster.nodes());
+                return leads(leader);
+            });
+        });
+    }
+
+    private static boolean leads(Node node) {
+        return node.status().leader().equals(node.name());
+    }
+
+    /** Runs {@code admin check}, which compares the bytes of the states. Its client and its node may differ in build. */
+    private void compareStates(HostProcess client, int number) {
+        for (Cluster cluster : clusters.keySet()) {
+            Node node = cluster.node(number);
+            List<String> check = List.of("quorate", "admin", "--connect", node.address(), "check");
+            String verdict = node.await("compares the states")
+                    .until(
+                            () -> client.send(check)
+                                    .exceptionally(Throwable::toString)
+                                    .join(),
+                            text -> text.matches(".*states (differ|are equal).*"));
+            assertThat(verdict).contains("all states are equal");
+        }
+    }
+
+    private static void assertEachWriteIsAppliedOnce(Cluster cluster, Load load) {
+        load.close();
+        List<Line> acknowledged = load.acknowledged();
+        List<Line> lines = cluster.node(1).lines();
+        Set<Line> applied = new HashSet<>(lines);
+        assertThat(acknowledged)
+                .as("lost writes of %s", cluster.name())
+                .filteredOn(line -> !applied.contains(line))
+                .isEmpty();
+        assertThat(lines).extracting(Line::name).doesNotHaveDuplicates();
+        List<Long> ticks = Line.ticks(lines, "timer");
+        assertThat(ticks)
+                .hasSizeGreaterThan(1)
+                .isEqualTo(LongStream.rangeClosed(1, ticks.size()).boxed().toList());
+        for (Node node : cluster.nodes()) {
+            assertThat(node.lines()).as("the ledger of %s", node).startsWith(lines.toArray(Line[]::new));
+        }
+    }
+}

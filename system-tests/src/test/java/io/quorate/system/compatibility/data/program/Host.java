@@ -1,0 +1,76 @@
+package io.quorate.system.compatibility.data.program;
+
+import io.quorate.cli.Main;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+
+/**
+ * A process that runs replicas for a test. This package is compiled against the jars of each release, so it may use only
+ * the published API of the oldest one.
+ *
+ * <p>A request is a line on standard input: a number, an operation and its arguments, separated by tabs. The answer is
+ * a line with the same number, {@code ok} or {@code failed}, and a text. Requests run concurrently.
+ */
+public final class Host {
+    private final Map<String, HostedReplica> replicas = new ConcurrentHashMap<>();
+
+    private Host() {}
+
+    public static void main(String[] args) throws IOException {
+        PrintStream answers = System.out;
+        System.setOut(System.err); // A logger must not write between the answers.
+        Host host = new Host();
+        Executor threads = Executors.newCachedThreadPool();
+        BufferedReader requests = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String line = requests.readLine(); line != null; line = requests.readLine()) {
+            List<String> words = List.of(line.split("\t", -1));
+            threads.execute(() ->
+                    answers.println(words.get(0) + "\t" + host.answer(words).replace('\n', ' ')));
+        }
+        // The input also ends when the test's process dies, so no host outlives it.
+        Runtime.getRuntime().halt(0);
+    }
+
+    private String answer(List<String> words) {
+        try {
+            return "ok\t" + run(words.get(1), words.subList(2, words.size()));
+        } catch (RuntimeException | LinkageError | ClassNotFoundException e) {
+            return "failed\t" + e;
+        }
+    }
+
+    private Object run(String operation, List<String> args) throws ClassNotFoundException {
+        return switch (operation) {
+            case "origin" ->
+                Class.forName(args.get(0)).getProtectionDomain().getCodeSource().getLocation();
+            case "quorate" -> commandLine(args);
+            case "start" -> {
+                replicas.put(args.get(0), new HostedReplica(Path.of(args.get(0))));
+                yield "started";
+            }
+            default -> replicas.get(args.get(0)).run(operation, args.subList(1, args.size()));
+        };
+    }
+
+    /** Runs a command of {@code ./quorate}, and returns its output. */
+    private static String commandLine(List<String> args) {
+        StringWriter output = new StringWriter();
+        PrintWriter printer = new PrintWriter(output);
+        int exitCode = Main.commandLine().setOut(printer).setErr(printer).execute(args.toArray(String[]::new));
+        if (exitCode != 0) {
+            throw new IllegalStateException("exit code " + exitCode + ": " + output);
+        }
+        return output.toString();
+    }
+}
