@@ -96,7 +96,7 @@ final class StorageSamples {
             storage.recover();
             EntryBlock other = Values.entries();
             storage.write(new LogWrite(0, Mark.NONE, 1, List.of(other, log.entries()), log.cells()));
-            long next = other.count() + log.entries().count() + 1;
+            long next = 1L + other.count() + log.entries().count();
             for (int i = 0; i < 4; i++) {
                 storage.write(new LogWrite(0, Mark.NONE, next, List.of(other), Map.of()));
                 storage.write(new LogWrite(next, Mark.NONE, 0, List.of(), Map.of()));
@@ -116,10 +116,10 @@ final class StorageSamples {
     private static void writeSnapshots(byte[] state, SnapshotStore store) throws IOException {
         SnapshotStore.Draft taken = store.begin(BASE);
         taken.write(ByteBuffer.wrap(state));
-        taken.publish().orElseThrow();
+        assertThat(taken.publish()).isPresent();
         SnapshotStore.Draft fetched = store.fetch(FETCHED);
         fetched.write(ByteBuffer.wrap(state));
-        fetched.publish().orElseThrow();
+        assertThat(fetched.publish()).isPresent();
     }
 
     private static byte[] readSnapshots(SnapshotStore store) throws IOException {
