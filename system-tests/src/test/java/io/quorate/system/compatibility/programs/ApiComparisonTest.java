@@ -3,6 +3,7 @@ package io.quorate.system.compatibility.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import io.quorate.system.compatibility.Pom;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Shows on small libraries that the comparison finds each kind of break, and accepts additions. */
+@Tag("slow")
 class ApiComparisonTest {
     private static final String HIDDEN = "package io.quorate.internal.x; public class Hidden {}";
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The settings, commands, exit codes, JSON fields, metrics and routes of a release stay as they are. */
 class OfferedItemsTest {
     @Test
+    @Tag("slow")
     void theBuildOffersExactlyTheListedItems(@TempDir Path directory) throws IOException, ReflectiveOperationException {
         Set<String> offered = new TreeSet<>(SettingItems.collect(directory));
         offered.addAll(CommandItems.collect());

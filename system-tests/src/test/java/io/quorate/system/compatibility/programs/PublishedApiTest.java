@@ -48,6 +48,7 @@ class PublishedApiTest {
     }
 
     @Test
+    @Tag("slow")
     void noFurtherInternalTypeEntersAPublishedSignature() throws IOException {
         try (Build present = Build.present()) {
             Map<String, String> internal = new PublishedTypes(present).internal();
