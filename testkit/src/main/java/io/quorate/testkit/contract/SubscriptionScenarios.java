@@ -24,6 +24,7 @@ public abstract class SubscriptionScenarios extends ClusterScenarios {
     private static final class Copy implements Subscriber {
         final List<Long> indexes = new ArrayList<>();
         boolean fails = true;
+        boolean hasFailed;
         long behind;
 
         @Override
@@ -40,6 +41,7 @@ public abstract class SubscriptionScenarios extends ClusterScenarios {
 
         private void fail() {
             if (fails) {
+                hasFailed = true;
                 throw new IllegalStateException("the database of this subscriber does not answer");
             }
         }
@@ -85,6 +87,7 @@ public abstract class SubscriptionScenarios extends ClusterScenarios {
         replica(node).subscribe(0, copy);
         write(100);
         until("a short log", () -> status(leader()).base() > 60);
+        until("a failure of the subscriber", () -> copy.hasFailed);
         assertThat(status(node).base()).as("entries before the first command").isLessThan(3);
         copy.fails = false;
         until("all commands", () -> copy.indexes.size() == 100);
