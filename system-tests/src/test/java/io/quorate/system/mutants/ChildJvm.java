@@ -25,7 +25,7 @@ final class ChildJvm {
             "-XX:-UsePerfData",
             "-Djava.awt.headless=true",
             "-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD",
-            "-Dquorate.root=" + Repository.ROOT);
+            "-Dtests.root=" + Repository.ROOT);
 
     private final String module;
     private final Path scratch;
