@@ -24,8 +24,9 @@ public interface LogStorage extends AutoCloseable {
 
     /**
      * Reads the cell {@link LogWrite.Cell#IDENTITY} before {@link #recover}, and changes nothing. With it, the runtime
-     * refuses the storage of an incompatible build before the recovery repairs or removes any file. The runtime checks
-     * only the format, so an earlier content of the cell is enough. Implementing this method is optional.
+     * refuses the storage of an incompatible build before the recovery repairs or removes any file. An earlier content
+     * of the cell is allowed, because the runtime checks the present one after the recovery. Implementing this method
+     * is optional.
      *
      * @return a content that the cell has had; empty if there is none, or if it cannot be read for any reason
      */

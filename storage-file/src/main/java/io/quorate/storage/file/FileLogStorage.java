@@ -117,6 +117,10 @@ public final class FileLogStorage implements LogStorage {
 
     @Override
     public Optional<byte[]> peekIdentity() {
+        // Any other disk may rely on Disk.acquire being the first call.
+        if (!(disk instanceof RealDisk)) {
+            return Optional.empty();
+        }
         try {
             return FirstFrame.ofNewestSegment(disk).map(frame -> frame.cells().get(Cell.IDENTITY));
         } catch (IOException e) {

@@ -9,12 +9,15 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Recovery;
+import io.quorate.spi.disk.Disk;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -57,6 +60,43 @@ final class FileLogStorageTest {
             assertThat(found.cell(Cell.IDENTITY)).contains(bytes("me"));
             assertThat(found.cell(Cell.PROTOCOL)).contains(bytes("p200"));
             assertThat(payloads(storage, 200)).isEqualTo(written);
+        }
+    }
+
+    @Test
+    void theIdentityIsReadBeforeTheRecoveryUnlessTheNewestSegmentIsMissingOrDamaged() throws IOException {
+        Path directory = root.resolve("n1");
+        try (FileLogStorage storage = open(directory)) {
+            assertThat(storage.peekIdentity()).isEmpty();
+            assertThat(directory).doesNotExist();
+            storage.recover();
+            storage.write(LogWrite.of(Cell.IDENTITY, bytes("me")));
+            for (int i = 1; i <= 200; i++) {
+                storage.write(entry(i, "x".repeat(1000)));
+            }
+        }
+        try (FileLogStorage storage = open(directory)) {
+            assertThat(storage.peekIdentity()).contains(bytes("me"));
+            Path newest = directory.resolve(SegmentHeader.name(segments().size()));
+            byte[] whole = Files.readAllBytes(newest);
+            for (int length : List.of(0, SegmentHeader.BYTES - 1, SegmentHeader.BYTES + 1)) {
+                Files.write(newest, Arrays.copyOf(whole, length));
+                assertThat(storage.peekIdentity()).as("%d bytes", length).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void aDiskOfTheApplicationIsNotReadBeforeItIsAcquired() throws IOException {
+        List<String> calls = new ArrayList<>();
+        Disk disk = (Disk) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return null;
+                });
+        try (FileLogStorage storage = new FileLogStorage(disk, FileSettings.MIN_SEGMENT, 0, () -> 1, Runnable::run)) {
+            assertThat(storage.peekIdentity()).isEmpty();
+            assertThat(calls).isEmpty();
         }
     }
 
