@@ -314,8 +314,6 @@
             <configuration>
               <systemPropertyVariables>
                 <scenario.max-seeds>1</scenario.max-seeds>
-                <raft.membership.seeds>10</raft.membership.seeds>
-                <seeds>10</seeds>
               </systemPropertyVariables>
             </configuration>
           </plugin>

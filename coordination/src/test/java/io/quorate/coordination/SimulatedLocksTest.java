@@ -2,11 +2,11 @@ package io.quorate.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

@@ -28,6 +28,7 @@ class RandomChangesTest {
 
     @Test
     @DisplayName("all nodes decide at most one stop-sign, and no entry after it")
+    @Tag("slow")
     void stopSignsUnderFaults() {
         Long replayed = Long.getLong("seed");
         long first = replayed == null ? 1 : replayed;

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ class RandomMembershipTest {
 
     @Test
     @DisplayName("Random membership changes are safe, and end after the faults")
+    @Tag("slow")
     void randomChanges() {
         Integer one = Integer.getInteger("raft.seed");
         TreeMap<String, Integer> seen = new TreeMap<>();

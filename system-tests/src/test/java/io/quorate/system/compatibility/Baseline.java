@@ -91,8 +91,13 @@ public final class Baseline {
      * first version. Builds nothing, but needs the history.
      */
     public List<String> committedLines(String fileName) throws IOException {
-        History.PRESENT.require(commit);
+        requireHistory();
         return History.PRESENT.firstLines(commit, fileName);
+    }
+
+    /** Skips or fails the calling test unless the git history has this commit. */
+    public void requireHistory() {
+        History.PRESENT.require(commit);
     }
 
     @Override
@@ -111,7 +116,7 @@ public final class Baseline {
     private synchronized Path directory() {
         Path directory = CACHE.resolve(commit + "-" + BaselineBuild.LAYOUT);
         if (!Files.isDirectory(directory)) {
-            History.PRESENT.require(commit);
+            requireHistory();
             new BaselineBuild(commit).into(directory);
         }
         return directory;

@@ -1,9 +1,9 @@
 package io.quorate.testkit.contract;
 
-import org.junit.jupiter.api.Tag;
 import io.quorate.spi.LogStorage;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** A storage without a flaw passes. */
 @Tag("slow")

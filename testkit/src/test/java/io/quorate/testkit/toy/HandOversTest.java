@@ -2,9 +2,9 @@ package io.quorate.testkit.toy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.quorate.testkit.sim.HandOvers;
 import io.quorate.testkit.sim.SimSetup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

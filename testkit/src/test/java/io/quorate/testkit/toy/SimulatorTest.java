@@ -2,7 +2,6 @@ package io.quorate.testkit.toy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Tag;
 import io.quorate.testkit.Simulator;
 import io.quorate.testkit.toy.SimulationTest.Hasty;
 import java.io.ByteArrayOutputStream;
@@ -10,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SimulatorTest {

@@ -1,8 +1,8 @@
 package io.quorate.testkit.toy;
 
-import org.junit.jupiter.api.Tag;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.contract.ProtocolContract;
+import org.junit.jupiter.api.Tag;
 
 /** The toy protocol passes all tests except those about elections. */
 @Tag("slow")

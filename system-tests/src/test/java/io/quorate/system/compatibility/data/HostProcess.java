@@ -10,8 +10,10 @@ import io.quorate.system.compatibility.data.program.Host;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -70,14 +72,28 @@ final class HostProcess implements AutoCloseable {
 
     /** Asserts that the process runs the shared program on the classes of the expected build. */
     void assertRuns(Build expected) {
-        assertThat(origin(Host.class)).isEqualTo(expected.program());
+        assertThat(origin(Host.class)).isEqualTo(real(expected.program()));
         for (Class<?> type : List.of(Quorate.class, RaftFactory.class, FileLogStorage.class, Coordination.class)) {
-            assertThat(origin(type)).as("the origin of %s", type).isIn(expected.libraries());
+            assertThat(origin(type))
+                    .as("the origin of %s", type)
+                    .isIn(expected.libraries().stream()
+                            .filter(Files::exists)
+                            .map(HostProcess::real)
+                            .toList());
         }
     }
 
     private Path origin(Class<?> type) {
-        return Path.of(URI.create(ask(List.of("origin", type.getName()))));
+        return real(Path.of(URI.create(ask(List.of("origin", type.getName())))));
+    }
+
+    /** The repository may be reached through a symbolic link, which the JVM resolves. */
+    private static Path real(Path path) {
+        try {
+            return path.toRealPath();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private void readAnswers() {

@@ -55,7 +55,8 @@ class OmniPaxosRivalLeadersTest {
     @Tag("mutant")
     void aLateVoterThatTakesItsSnapshotForLearnedIsCaught() {
         isCaught(
-                LATE_VOTER.load(Repository.sources("protocol-omnipaxos"), LongConsumer.class, MakingRivalLeaders.class), 300);
+                LATE_VOTER.load(Repository.sources("protocol-omnipaxos"), LongConsumer.class, MakingRivalLeaders.class),
+                300);
     }
 
     /** About one seed in 10 reveals this defect. */

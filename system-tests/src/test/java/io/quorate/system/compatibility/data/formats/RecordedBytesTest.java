@@ -117,7 +117,7 @@ class RecordedBytesTest {
     @Tag(Baseline.TAG)
     void everyLineThatWasEverCommittedIsStillRecorded() throws IOException {
         Baseline first = Baseline.all().get(0);
-        assertThat(first.artifacts()).isNotEmpty(); // Skips the test if there is no history.
+        first.requireHistory();
         Path patches = directory.resolve("patches");
         Tool.run(
                 Repository.ROOT,
@@ -128,6 +128,7 @@ class RecordedBytesTest {
                         "--topo-order",
                         "--full-history",
                         "--patch",
+                        "-m", // Also the lines that a merge has added.
                         "--no-color",
                         "--format=",
                         "--output=" + patches,
@@ -140,6 +141,7 @@ class RecordedBytesTest {
                 .filter(line -> line.startsWith("+"))
                 .flatMap(line -> Recorded.parse(line.substring(1)).stream())
                 .forEach(line -> committed.putIfAbsent(line.key(), line));
+        assertThat(committed).as("the lines of %s in the git history", FILE).isNotEmpty();
         List<Recorded> present = recorded();
         assertNone(
                 committed.values().stream()
