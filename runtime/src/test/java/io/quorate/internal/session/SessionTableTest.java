@@ -13,6 +13,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -276,5 +277,19 @@ class SessionTableTest {
         byte[] opening = SessionEntry.opening(new SessionBounds(7, 70));
         assertThat(SessionEntry.parse(ByteBuffer.wrap(opening)))
                 .isEqualTo(new SessionEntry.Opening(new SessionBounds(7, 70)));
+    }
+
+    /** A recovered cluster uses the indexes of lost entries again, and the client of a lost session may still run. */
+    @Test
+    void aSessionAfterARecoveryDoesNotGetTheNumberOfALostOne() {
+        long lost = ((SessionVerdict.Opened) table.open(7, SessionBounds.DEFAULT)).session();
+        table = new SessionTable();
+        table.recoveredAt(List.of(5L));
+
+        long fresh = ((SessionVerdict.Opened) table.open(7, SessionBounds.DEFAULT)).session();
+
+        assertThat(fresh).isNotEqualTo(lost);
+        assertThat(apply(lost, 1, 0, "a")).isNotEqualTo("applied");
+        assertThat(apply(fresh, 1, 0, "a")).isEqualTo("applied");
     }
 }
