@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
-/** The code in which {@link TrialTest} makes its mistakes, with its tests. They run only in a child JVM. */
+/** The code in which {@link MistakeTrialTest} makes its mistakes, with its tests. They run only in a child JVM. */
 @EnabledIfSystemProperty(named = FailFastRunner.REPORT, matches = ".+")
 class Specimen {
     private static int answer() throws TimeoutException {

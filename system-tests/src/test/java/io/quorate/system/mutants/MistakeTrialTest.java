@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The controls for {@link ListedMutantsTest}: nothing but a real failure of a test counts as a catch. */
 @Tag("mutant")
 @EnabledIfSystemProperty(named = ClassPaths.WRITTEN, matches = "true", disabledReason = "needs the profile deep")
-class TrialTest {
+class MistakeTrialTest {
     @TempDir
     private Path scratch;
 
