@@ -53,8 +53,10 @@
     <tests.excluded>mutant,search</tests.excluded>
     <!-- With -Dtest=NAME, most modules have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
-    <!-- Tests are short, so the JVM optimizes less thoroughly. Otherwise its compiler takes a third of the time. Only Linux knows the huge pages. -->
-    <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.jvm>
+    <!-- Most tests are over before the optimizing JIT compiler pays off. Only Linux knows the huge pages. -->
+    <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1</tests.jvm>
+    <!-- For tests that compute for minutes. With its usual thoroughness, the JIT compiler takes a third of their time. -->
+    <tests.optimizing-jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.optimizing-jvm>
     <errorprone>-Xplugin:ErrorProne</errorprone>
     <errorprone.tests>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF</errorprone.tests>
 
@@ -278,6 +280,7 @@
         <configuration>
           <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
           <consoleOutput>true</consoleOutput>
+          <excludeGeneratedSources>true</excludeGeneratedSources>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <violationSeverity>warning</violationSeverity>
         </configuration>
@@ -325,6 +328,7 @@
       <id>deep</id>
       <properties>
         <tests.level>deep</tests.level>
+        <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
         <tests.excluded>none</tests.excluded>
       </properties>
       <build>

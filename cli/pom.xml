@@ -12,7 +12,6 @@
   <properties>
     <module.name>io.quorate.cli</module.name>
     <tests.per-core>2</tests.per-core>
-    <tests.jvm>-XX:TieredStopAtLevel=1</tests.jvm>
   </properties>
 
   <dependencies>

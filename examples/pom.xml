@@ -12,6 +12,7 @@
   <properties>
     <module.name>io.quorate.examples</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
+    <tests.per-core>1.5</tests.per-core>
   </properties>
 
   <dependencies>

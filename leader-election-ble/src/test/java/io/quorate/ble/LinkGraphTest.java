@@ -14,22 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** OmniPaxos paper, section 5.2: one quorum-connected node is enough, regardless of the other links. */
-@Tag("slow")
 class LinkGraphTest {
-    /**
-     * With quorums (2, 4), only nodes that hear an accept quorum bid. Such a node may learn of a failed leader one round
-     * later, through another node.
-     */
     @ParameterizedTest(name = "{0} nodes, {1} to prepare, {2} to accept: {3} cases, a leader in {4} T")
-    @CsvSource({
-        "2, 2, 2, 2, 5",
-        "3, 2, 2, 21, 5",
-        "4, 3, 3, 216, 5",
-        "5, 3, 3, 4990, 5",
-        "3, 1, 3, 12, 5",
-        "5, 4, 2, 3855, 5",
-        "5, 2, 4, 3855, 7"
-    })
+    @CsvSource({"2, 2, 2, 2, 5", "3, 2, 2, 21, 5", "4, 3, 3, 216, 5", "3, 1, 3, 12, 5"})
     @DisplayName(
             "in every link graph with a quorum-connected node, from every old leader: a leader soon, then for good")
     void everyLinkGraph(int size, int prepare, int accept, int cases, int bound) {
@@ -46,6 +33,17 @@ class LinkGraphTest {
         System.out.println(
                 size + " nodes, " + quorums + ", " + run + " cases, worst recovery " + (double) worst / T + " T");
         assertThat(run).as("the number of cases").isEqualTo(cases);
+    }
+
+    /**
+     * With quorums (2, 4), only nodes that hear an accept quorum bid. Such a node may learn of a failed leader one round
+     * later, through another node.
+     */
+    @ParameterizedTest(name = "{0} to prepare, {1} to accept: {2} cases, a leader in {3} T")
+    @CsvSource({"3, 3, 4990, 5", "4, 2, 3855, 5", "2, 4, 3855, 7"})
+    @Tag("search")
+    void everyLinkGraphOfFiveNodesGetsALeader(int prepare, int accept, int cases, int bound) {
+        everyLinkGraph(5, prepare, accept, cases, bound);
     }
 
     /** Returns the ticks from the cut to a working leader; -1 if no node reaches a quorum. */

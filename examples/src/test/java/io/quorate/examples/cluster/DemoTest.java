@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("search")
 class DemoTest {
     @Test
     @Timeout(240)

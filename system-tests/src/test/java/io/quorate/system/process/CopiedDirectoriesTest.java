@@ -88,6 +88,7 @@ class CopiedDirectoriesTest {
     /** After the restore of n1, only n2 still has the acknowledged writes. n3 was down when they were written. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
+    @Tag("search")
     void anImageThatLacksAcknowledgedWritesIsRefusedByOneLiveWitness(String protocol) throws Exception {
         try (KvCluster cluster = new KvCluster(root, protocol)) {
             startAll(cluster);
@@ -114,6 +115,7 @@ class CopiedDirectoriesTest {
      */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
+    @Tag("search")
     void aCopyOfAStoppedNodeIsRefusedBesideItAndInItsPlace(String protocol) throws Exception {
         Path staging = root.resolve("staging");
         try (KvCluster cluster = new KvCluster(root, protocol);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
  */
 @Order(2)
 @Tag("process")
+@Tag("search")
 class FaultsTest {
     private static final long FIRST_SEED = Long.getLong("faults.first", 1);
     private static final long LAST_SEED = Long.getLong("faults.last", 1);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The real code of each release writes directories and a backup, and the present build opens them. */
 @Tag(Baseline.TAG)
+@Order(3)
 class ReleasedDataTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

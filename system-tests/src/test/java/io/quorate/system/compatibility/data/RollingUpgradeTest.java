@@ -17,6 +17,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * node of a cluster for each protocol, because starting a JVM takes most of the time.
  */
 @Tag(Baseline.TAG)
+@Order(1)
 class RollingUpgradeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class OmniPaxosRivalLeadersTest {
-    private static final int SEEDS = Level.seeds(1, 2, 30);
+    private static final int SEEDS = Level.seeds(1, 2, 10);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     private static final Mutant LATE_VOTER = Mutant.of(

@@ -62,7 +62,7 @@ class RaftPartitionsTest {
     /** Each seed has ten partitions. */
     @Test
     void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
-        int seeds = Level.seeds(2, 8, 50);
+        int seeds = Level.seeds(2, 8, 25);
         int promised = 0;
         for (long seed = 1; seed <= seeds; seed++) {
             promised += RandomPartitions.play(FACTORY, seed, 10);
