@@ -9,7 +9,11 @@
   </parent>
   <artifactId>quorate-transport-tcp</artifactId>
   <name>Quorate TCP transport</name>
-  <properties><module.name>io.quorate.transport.tcp</module.name></properties>
+  <properties>
+    <module.name>io.quorate.transport.tcp</module.name>
+    <!-- Only the optimizing JIT compiler uses the processor's instructions for the ciphers of TLS. -->
+    <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>

@@ -8,9 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("process")
 @Order(1)
@@ -18,9 +17,18 @@ class MigrateTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest
-    @ValueSource(strings = {"omnipaxos", "raft"})
-    void aClusterBecomesAnotherOneWhileClientsWrite(String protocol) throws Exception {
+    @Test
+    void aRaftClusterBecomesAnotherOneWhileClientsWrite() throws Exception {
+        migrate("raft");
+    }
+
+    @Test
+    @Tag("search")
+    void anOmniPaxosClusterBecomesAnotherOneWhileClientsWrite() throws Exception {
+        migrate("omnipaxos");
+    }
+
+    private void migrate(String protocol) throws Exception {
         ByteArrayOutputStream shown = new ByteArrayOutputStream();
         Scenario.Result result;
         try (PrintStream out = new PrintStream(shown, true, StandardCharsets.UTF_8);

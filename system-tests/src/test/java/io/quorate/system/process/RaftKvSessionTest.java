@@ -1,5 +1,6 @@
 package io.quorate.system.process;
 
+@Tag("search")
 class RaftKvSessionTest extends KvSession {
     RaftKvSessionTest() {
         super("raft", "omnipaxos");
