@@ -1,5 +1,7 @@
 package io.quorate.system.process;
 
+import org.junit.jupiter.api.Tag;
+
 @Tag("search")
 class RaftKvSessionTest extends KvSession {
     RaftKvSessionTest() {
