@@ -392,6 +392,7 @@ final class RaftContractMutantsTest {
         "aLearnerReplacesAVoter, a removed leader goes on",
         "aJointDecisionNeedsBothMajorities, asks only the new voters",
         "aNodeWithoutTheLogDoesNotBecomeAVoter, a node without entries becomes a voter",
+        "aNodeWithAHigherPromiseFollowsAgain, ignores a higher term of others",
         "aReplacedVoterHasNoRights, takes a replaced node for the old one",
         "aNewLeaderDecidesBeforeItChangesVoters, changes before it has decided anything"
     })

@@ -3,10 +3,13 @@ package io.quorate.testkit.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.Role;
+import io.quorate.spi.Admission;
 import io.quorate.spi.Ballot;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
@@ -220,5 +223,85 @@ abstract class RoundContract extends LeadershipContract {
         cluster.heal();
         cluster.snapshots().automatic(1);
         decide(cluster, "end");
+    }
+
+    /**
+     * A leader that was paused does not know that another node has decided entries since. The followers of the new
+     * leader confirm none of its reads.
+     */
+    @Test
+    public void aReplacedLeaderGrantsNoStaleRead() {
+        for (long seed = 1; seed <= 3 && elects(); seed++) {
+            CoreCluster cluster = led(3, seed);
+            decide(cluster, "a");
+            cluster.run(100);
+            String old = leader(cluster);
+            List<String> rest = others(cluster, old);
+            Predicate<String> leads = name -> cluster.core(name).status().role() == Role.LEADER;
+            cluster.isolate(old);
+            stepWithout(cluster, old, "another node leads", () -> rest.stream().anyMatch(leads));
+            String next = rest.stream().filter(leads).findFirst().orElseThrow();
+            stepWithout(cluster, old, next + " accepts b", () -> cluster.propose(next, "b") == Admission.ACCEPTED);
+            stepWithout(
+                    cluster,
+                    old,
+                    next + " decides b",
+                    () -> cluster.decided(next).contains("b"));
+            long decided = cluster.core(next).status().decided();
+
+            cluster.heal();
+            cluster.cut(old, next);
+            cluster.readIndex(old, 1);
+            cluster.deliverAll();
+
+            assertThat(cluster.permits(old))
+                    .as("the reads that %s grants after %s has decided index %d", old, next, decided)
+                    .noneMatch(permit -> permit.granted() && permit.index() < decided);
+        }
+    }
+
+    /**
+     * A node begins a round of which no other node learns, and the leader of the earlier round returns. The node may
+     * not follow that leader, so the cluster has to find a round for all of them.
+     */
+    @Test
+    public void aNodeWithAHigherPromiseFollowsAgain() {
+        for (long seed = 1; seed <= 3 && elects(); seed++) {
+            CoreCluster cluster = led(3, seed);
+            decide(cluster, "a");
+            cluster.run(100);
+            String old = leader(cluster);
+            Ballot round = cluster.core(old).status().promised();
+            Predicate<String> ahead =
+                    name -> cluster.core(name).status().promised().compareTo(round) > 0;
+            cluster.isolate(old);
+            stepWithout(
+                    cluster,
+                    old,
+                    "a node begins a new round",
+                    () -> cluster.names().stream().anyMatch(ahead));
+            String rival = cluster.names().stream().filter(ahead).findFirst().orElseThrow();
+            cluster.dropAll();
+            cluster.heal();
+            cluster.isolate(rival);
+            cluster.run(SHORT);
+
+            cluster.heal();
+            cluster.run(300);
+
+            decide(cluster, "b");
+        }
+    }
+
+    /** Delivers single messages until a condition is true. Meanwhile, the clock of one node stands still. */
+    private static void stepWithout(CoreCluster cluster, String paused, String expected, BooleanSupplier condition) {
+        for (int i = 0; !condition.getAsBoolean(); i++) {
+            assertThat(i).as("steps until %s", expected).isLessThan(10 * PATIENCE);
+            if (cluster.inFlight().isEmpty()) {
+                others(cluster, paused).forEach(name -> cluster.tick(name, 1));
+            } else {
+                cluster.deliver(cluster.inFlight().get(0));
+            }
+        }
     }
 }

@@ -21,6 +21,8 @@ final class ProtocolContractBitesTest {
      * {@code RaftContractMutantsTest} and {@code PaxosContractMutantsTest} cover these clauses.
      */
     private static final List<String> ELSEWHERE = List.of(
+            "aReplacedLeaderGrantsNoStaleRead",
+            "aNodeWithAHigherPromiseFollowsAgain",
             "earlierEntriesAreDecidedInTheNewRound",
             "anElectionDoesNotWaitForADeadNode",
             "entriesThatReturnAfterACrashDoNotCount",
