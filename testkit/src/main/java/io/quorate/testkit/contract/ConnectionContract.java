@@ -128,7 +128,8 @@ abstract class ConnectionContract extends VisitContract {
         chat(c, a, () -> {}); // Meanwhile, the begin of the large frame is on its way.
         a.close();
         b.release();
-        chat(c, b, () -> {}); // Meanwhile, the node notices the end of the other connection.
+        b.awaitDisconnected(N1);
+        chat(c, b, () -> {}); // Meanwhile, a frame that follows the end of the other connection would arrive.
         assertThat(b.arrivals().stream().filter(arrival -> arrival.from().equals(a.hello())))
                 .as("the frame 'first', and possibly one of %d bytes", maxFrameBytes())
                 .allMatch(arrival ->
