@@ -300,7 +300,7 @@
       <id>quick</id>
       <properties>
         <tests.level>quick</tests.level>
-        <scenario.max-seeds>1</scenario.max-seeds>
+        <tests.scenario-seeds>1</tests.scenario-seeds>
         <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
@@ -317,7 +317,7 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <scenario.max-seeds>${scenario.max-seeds}</scenario.max-seeds>
+                <scenario.max-seeds>${tests.scenario-seeds}</scenario.max-seeds>
               </systemPropertyVariables>
             </configuration>
           </plugin>
