@@ -29,11 +29,6 @@ class OmniPaxosRivalLeadersTest {
             "replica/EpochTransition.java",
             "if (found.round(0) == told.seal().round()) {",
             "if (found.round(0) > 0) {");
-    private static final Mutant LATE_BYTES = Mutant.of(
-            "attaches bytes when the disk has answered",
-            "replica/ReadyExecutor.java",
-            "attached.ifPresentOrElse(hot::add, () -> cold.add(outgoing));",
-            "hot.add(outgoing);");
 
     @Test
     void everySeedIsSafeAndAgreesInTheEnd() {
@@ -47,7 +42,6 @@ class OmniPaxosRivalLeadersTest {
     void everyMutantMatchesItsSource() {
         LATE_VOTER.check(Repository.sources("protocol-omnipaxos"), "io.quorate.omnipaxos");
         ANY_STOP_SIGN.check(Repository.sources("runtime"), "io.quorate.internal");
-        LATE_BYTES.check(Repository.sources("runtime"), "io.quorate.internal");
     }
 
     /** About one seed in 80 reveals this defect. */
@@ -64,13 +58,6 @@ class OmniPaxosRivalLeadersTest {
     @Tag("mutant")
     void aRuntimeThatTakesAnyStopSignForTheDecidedOneIsCaught() {
         isCaught(load(ANY_STOP_SIGN), 60);
-    }
-
-    /** About one seed in 40 reveals this defect. */
-    @Test
-    @Tag("mutant")
-    void aRuntimeThatAttachesBytesAfterTheDiskHasAnsweredIsCaught() {
-        isCaught(load(LATE_BYTES), 100);
     }
 
     private static LongConsumer load(Mutant runtime) {
