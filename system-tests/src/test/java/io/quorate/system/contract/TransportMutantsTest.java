@@ -168,7 +168,7 @@ final class TransportMutantsTest {
 
         /** A silent node counts as lost after 5 s. On a busy machine, full buffers also need seconds to drain. */
         Duration patience() {
-            return clause.contains("Silent") || clause.contains("DoesNotRead")
+            return clause.contains("Silent") || clause.contains("DoesNotRead") || clause.contains("CutOff")
                     ? Duration.ofSeconds(12)
                     : Duration.ofMillis(500);
         }
