@@ -1,2 +1,2 @@
-/** Log lines about data from the network. A sender can neither forge them nor flood the log. */
+/** Logging that cannot harm a node: a sender can neither forge lines nor flood the log, and a backend cannot block. */
 package io.quorate.spi.logging;

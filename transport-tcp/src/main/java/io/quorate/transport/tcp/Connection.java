@@ -12,6 +12,7 @@ import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.util.concurrent.Future;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.Credentials;
 import java.io.IOException;
@@ -27,8 +28,6 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The common part of both ends of a connection. The handshake must finish before a deadline. Frames and keep-alives
@@ -36,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * limited number of frames. One sender of tiny frames can therefore not delay the others. Runs in the event loop.
  */
 abstract class Connection extends ChannelInboundHandlerAdapter {
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
     /**
      * The minimum number of pieces that a connection handles in one turn. A piece is the header or the body of a frame,
      * or the part of it that has arrived.

@@ -3,13 +3,12 @@ package io.quorate.transport.tcp;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Transport;
+import io.quorate.spi.logging.GuardedLogger;
 import java.nio.ByteBuffer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Protects the event loop from exceptions of the receiver. Passes on no more calls once the transport closes. */
 final class GuardedReceiver implements Transport.Receiver {
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
 
     private final Transport.Receiver receiver;
     private volatile boolean muted;

@@ -4,6 +4,7 @@ import io.netty.util.concurrent.Future;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.HostPort;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,15 +13,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to one peer. It dials again after growing pauses, until it is closed. Any thread may call
  * {@link #send}; all other methods run in the event loop.
  */
 final class PeerLink {
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
     /** Without this limit, a peer could cause handshakes and log lines as fast as it can connect. */
     private static final int MAX_SKIPPED_PAUSES = 8;
 

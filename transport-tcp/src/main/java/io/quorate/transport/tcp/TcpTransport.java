@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.support.Invariant;
 import java.io.IOException;
@@ -21,15 +22,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends frames over TCP connections. One thread does the work: its own, or the one that polls. Short-lived threads
  * resolve names.
  */
 public final class TcpTransport implements Transport {
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
 
     /** The time between two looks at the files of the certificate, and between two peers that are connected again. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -10,12 +10,11 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.quorate.spi.Transport;
+import io.quorate.spi.logging.GuardedLogger;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Does all work on the connections of a transport in one thread: its own, or the one that polls. Thread-safe, except
@@ -33,7 +32,7 @@ final class TransportLoop implements Transport.Poll, AutoCloseable {
     /** The pool allocates memory from the system in chunks of {@code PAGE_BYTES << CHUNK_ORDER}. */
     private static final int CHUNK_ORDER = 7;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
 
     private final SocketTypes sockets;
     private final ManualIoEventLoop events;

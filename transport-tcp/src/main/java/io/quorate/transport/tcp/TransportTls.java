@@ -3,6 +3,7 @@ package io.quorate.transport.tcp;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslHandler;
 import io.quorate.spi.Hello;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.Credentials;
@@ -11,15 +12,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The certificate of one transport. Encrypts connections with it, and replaces it when its files change. The event loop
  * calls all methods, unless stated otherwise.
  */
 final class TransportTls implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
 
     private static final int DAYS_TO_RENEW = 30;
 

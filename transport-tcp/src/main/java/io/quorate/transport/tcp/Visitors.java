@@ -1,6 +1,7 @@
 package io.quorate.transport.tcp;
 
 import io.quorate.spi.Reception;
+import io.quorate.spi.logging.GuardedLogger;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -8,8 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The visitors of a node, and the reception that answers them. Runs in the event loop. */
 final class Visitors {
@@ -17,7 +16,7 @@ final class Visitors {
     /** The maximum number of visitors with one certified name. */
     static final int MAX_PER_ADMINISTRATOR = 4;
 
-    private static final Logger LOG = LoggerFactory.getLogger(TcpTransport.class);
+    private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
 
     private final Optional<Reception> reception;
     private final Set<IncomingConnection> present = new LinkedHashSet<>();

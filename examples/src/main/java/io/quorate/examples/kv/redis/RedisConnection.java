@@ -10,6 +10,7 @@ import io.quorate.api.Replica;
 import io.quorate.examples.kv.KvCommand;
 import io.quorate.examples.kv.KvStore;
 import io.quorate.examples.kv.Reply;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Collections;
@@ -17,8 +18,6 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connection of one client. Requests take effect and are answered in the order in which they were sent:
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * The server stops reading from a client with too many open requests or unread replies.
  */
 final class RedisConnection extends SimpleChannelInboundHandler<Request> {
-    private static final Logger LOG = LoggerFactory.getLogger(RedisConnection.class);
+    private static final GuardedLogger LOG = new GuardedLogger(RedisConnection.class);
 
     private static final class Slot {
         final Call call;

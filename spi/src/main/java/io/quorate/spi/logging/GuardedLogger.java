@@ -1,0 +1,74 @@
+package io.quorate.spi.logging;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs through SLF4J, but protects the caller from the application's logging backend, which may block or throw. Use it on
+ * the threads of a replica. A separate thread writes each line, under the name of the calling thread. The caller waits
+ * for it, but for 250 ms at most, and not at all while the backend is behind. Thread-safe.
+ *
+ * <p>The formats are those of SLF4J: each {@code {}} stands for an argument, and an exception may follow as the last one.
+ */
+public final class GuardedLogger {
+    private static final LogThread THREAD = new LogThread();
+
+    private final Logger logger;
+
+    /**
+     * Creates a logger.
+     *
+     * @param owner the class whose name the logger has
+     */
+    public GuardedLogger(Class<?> owner) {
+        this.logger = LoggerFactory.getLogger(owner);
+    }
+
+    /**
+     * Logs a detail for developers.
+     *
+     * @param format the line
+     * @param arguments its arguments; they must not change afterwards
+     */
+    public void debug(String format, Object... arguments) {
+        if (logger.isDebugEnabled()) {
+            THREAD.write(() -> logger.debug(format, arguments));
+        }
+    }
+
+    /**
+     * Logs an ordinary event.
+     *
+     * @param format the line
+     * @param arguments its arguments; they must not change afterwards
+     */
+    public void info(String format, Object... arguments) {
+        if (logger.isInfoEnabled()) {
+            THREAD.write(() -> logger.info(format, arguments));
+        }
+    }
+
+    /**
+     * Logs a problem after which the node continues.
+     *
+     * @param format the line
+     * @param arguments its arguments; they must not change afterwards
+     */
+    public void warn(String format, Object... arguments) {
+        if (logger.isWarnEnabled()) {
+            THREAD.write(() -> logger.warn(format, arguments));
+        }
+    }
+
+    /**
+     * Logs a problem that an operator must solve.
+     *
+     * @param format the line
+     * @param arguments its arguments; they must not change afterwards
+     */
+    public void error(String format, Object... arguments) {
+        if (logger.isErrorEnabled()) {
+            THREAD.write(() -> logger.error(format, arguments));
+        }
+    }
+}
