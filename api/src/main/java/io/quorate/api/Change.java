@@ -27,7 +27,7 @@ public interface Change {
     Progress progress();
 
     /**
-     * Registers a listener for the progress. The replica's own thread calls it, so it must return quickly.
+     * Registers a listener for the progress. It runs like the other callbacks of a {@link Replica}.
      *
      * @param listener called at once with the present progress, and then after every step
      */

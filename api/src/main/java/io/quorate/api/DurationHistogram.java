@@ -42,11 +42,17 @@ public final class DurationHistogram {
     /**
      * Calls a listener with each later duration, for instance to copy it to another library.
      *
-     * @param next receives nanoseconds, on the thread that measures. That is a thread of the replica, so the listener
-     *     must be quick and must not throw
+     * @param next receives nanoseconds, on the thread that measures. That is the applier or the writer of the
+     *     replica, which waits for the listener. Its exceptions are ignored
      */
     public synchronized void listen(LongConsumer next) {
-        listener = listener.andThen(next);
+        listener = listener.andThen(nanos -> {
+            try {
+                next.accept(nanos);
+            } catch (Throwable e) {
+                // A lost measurement must not cost the outcome of a command, or stop the log.
+            }
+        });
     }
 
     /**

@@ -11,8 +11,10 @@ import java.util.function.Function;
  *
  * <p>Any thread may call these methods. Only {@link #close} blocks. Every future completes: with an outcome within the
  * configured deadline, or with {@link Outcome.Unknown} or {@link Outcome.Dropped} when the replica is closed or halts.
- * Futures complete on the replica's own threads. Continue with short work, or use the {@code Async} methods of the
- * future.
+ *
+ * <p>Callbacks of these futures, and listeners, run on the replica's own threads, one after another. They may throw,
+ * block, and use or close the replica. If one has not returned after 100 ms, the others continue beside it. Until then
+ * it delays them, so use the {@code Async} methods of the future for longer work.
  *
  * @param <S> the type of the state
  */
@@ -92,6 +94,7 @@ public interface Replica<S> extends AutoCloseable {
     /**
      * Delivers the commands that this replica applies, each once and in order. This includes the commands of sessions
      * and timers, and commands that were applied before this call. A slow subscriber does not delay the replica.
+     * Each busy subscriber has a thread; if 4,096 are busy, the others wait.
      *
      * <p>A subscriber with a copy of the state begins with a read: the index of its outcome is exactly the state that
      * the function saw. Then it subscribes after this index. It stores the index of each command with its copy. So it
@@ -199,8 +202,9 @@ public interface Replica<S> extends AutoCloseable {
     Metrics metrics();
 
     /**
-     * Registers a listener that is called after every change of role, leader, configuration or health. The replica's
-     * own thread calls it, so it must return quickly.
+     * Registers a listener that is called after every change of role, leader, configuration or health. The calls come
+     * in order, one at a time, and {@link #status} may already be newer. A listener that blocks misses all but the
+     * newest 256 changes.
      *
      * @param listener the listener
      */
@@ -208,8 +212,11 @@ public interface Replica<S> extends AutoCloseable {
 
     /**
      * Stops this replica: ends its threads, closes storage and transport, and completes all open futures. A leader first
-     * hands over leadership, within half a second. Waits at most 10 seconds for each thread that a disk or a state machine
-     * blocks. Such a thread continues in the background. Idempotent.
+     * hands over leadership, within half a second. The state machine stops after its present command. Idempotent.
+     *
+     * <p>Returns after 10 seconds at most, or after one second on an interrupted thread. If a disk or the state machine
+     * has not returned by then, the storage is closed in the background as soon as it has. The same holds if the state
+     * machine or a read calls this method.
      */
     @Override
     void close();

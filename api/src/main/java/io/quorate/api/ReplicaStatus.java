@@ -82,8 +82,8 @@ public record ReplicaStatus(
             /** The disk does not answer. The replica is inactive until it does. */
             DISK_HANGS,
             /**
-             * The state machine, or a client's callback on its thread, has not returned for about 3 seconds. The replica
-             * stores the log and votes, but answers nothing until it returns.
+             * The state machine has not returned for about 3 seconds, or slow callbacks delay the results of clients for
+             * that long. The replica stores the log and votes, but clients get no answers in time.
              */
             STATE_MACHINE_BUSY,
             /** Is no longer a member. */
@@ -96,7 +96,12 @@ public record ReplicaStatus(
             /** Stopped itself after a storage failure or a broken invariant. */
             HALTED,
             /** Was closed. */
-            CLOSED;
+            CLOSED,
+            /**
+             * The main thread of the replica has not run for about 3 seconds, so nothing else is known about it. Only
+             * {@link Replica#status} and the metrics report this state; listeners are not called.
+             */
+            STALLED;
 
             /**
              * Tells if clients get answers.

@@ -2,22 +2,33 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Change;
 import io.quorate.api.Change.Progress.Step;
-import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Listener;
+import io.quorate.internal.lanes.Reply;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 /** A change as its caller sees it. The loop updates it; any thread may read it. */
 public final class PendingChange implements Change {
-    private final CompletableFuture<Result> result = new CompletableFuture<>();
-    private final List<Consumer<Progress>> listeners = new CopyOnWriteArrayList<>();
+    private final Callbacks callbacks;
+    private final Reply<Result> result;
+    private final List<Listener<Progress>> listeners = new CopyOnWriteArrayList<>();
+    private volatile boolean isOpen = true;
     private volatile Progress progress = new Progress(Step.PLANNING, "");
     private volatile boolean cancelled;
 
-    /** Creates a change that has not begun. */
-    public PendingChange() {}
+    /** Creates a change that has not begun, and whose listeners run on the loop. */
+    public PendingChange() {
+        this(Callbacks.DIRECT);
+    }
+
+    /** Creates a change of a client that has not begun. */
+    public PendingChange(Callbacks callbacks) {
+        this.callbacks = callbacks;
+        this.result = new Reply<>(callbacks);
+    }
 
     @Override
     public CompletionStage<Result> result() {
@@ -31,8 +42,12 @@ public final class PendingChange implements Change {
 
     @Override
     public void onProgress(Consumer<Progress> listener) {
-        listeners.add(listener);
-        tell(listener, progress);
+        Listener<Progress> added = new Listener<>(listener, callbacks);
+        synchronized (this) {
+            listeners.add(added);
+            added.add(progress);
+        }
+        added.deliver();
     }
 
     @Override
@@ -45,14 +60,14 @@ public final class PendingChange implements Change {
     }
 
     boolean isOpen() {
-        return !result.isDone();
+        return isOpen;
     }
 
-    void at(Step step, String detail) {
+    synchronized void at(Step step, String detail) {
         Progress next = new Progress(step, detail);
         if (isOpen() && !next.equals(progress)) {
             progress = next;
-            listeners.forEach(listener -> tell(listener, next));
+            listeners.forEach(listener -> listener.tell(next));
         }
     }
 
@@ -66,11 +81,10 @@ public final class PendingChange implements Change {
     }
 
     void end(Result end) {
-        at(Step.ENDED, "");
-        result.complete(end);
-    }
-
-    private static void tell(Consumer<Progress> listener, Progress progress) {
-        Guard.run("a listener of a change", () -> listener.accept(progress));
+        if (isOpen) {
+            at(Step.ENDED, "");
+            isOpen = false;
+            result.send(end);
+        }
     }
 }

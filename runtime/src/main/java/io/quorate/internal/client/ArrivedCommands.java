@@ -20,6 +20,9 @@ final class ArrivedCommands {
     /** The age from which a batch should leave. Checked only when a command arrives. */
     static final int ENOUGH_MICROS = 500;
 
+    /** The limit on the commands of one task. Clients may add commands as fast as the loop refuses them. */
+    static final int MOST_PER_TASK = 8_192;
+
     private final Executor loop;
     private final Consumer<PendingCommand> receiver;
     private final Runnable takeAll = this::takeAll;
@@ -78,8 +81,15 @@ final class ArrivedCommands {
     private void takeAll() {
         gatheredBytes.set(0);
         takeScheduled.set(false);
-        for (PendingCommand command = waiting.poll(); command != null; command = waiting.poll()) {
+        for (int taken = 0; taken < MOST_PER_TASK; taken++) {
+            PendingCommand command = waiting.poll();
+            if (command == null) {
+                return;
+            }
             receiver.accept(command);
+        }
+        if (takeScheduled.compareAndSet(false, true)) {
+            loop.execute(takeAll);
         }
     }
 }

@@ -3,12 +3,14 @@ package io.quorate.internal.client;
 import io.quorate.api.Command;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
+import io.quorate.internal.lanes.Reply;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A session, as its client uses it on this replica. Its state is owned by the loop.
@@ -27,15 +29,18 @@ final class LocalSession<S> implements Session<S> {
 
     private long next;
     private Optional<String> closed = Optional.empty();
-    /** The first sequence without an answer. It does not change after the session is closed. */
-    private volatile long unanswered;
+    /**
+     * The first sequence without an answer. It advances when the client gets an answer, so that a token never covers an
+     * answer that still waits for its callback.
+     */
+    private final AtomicLong unanswered;
 
     LocalSession(Sessions<S> sessions, SessionToken token) {
         this.sessions = sessions;
         this.cluster = token.cluster();
         this.id = token.session();
         this.next = token.next();
-        this.unanswered = token.next();
+        this.unanswered = new AtomicLong(token.next());
     }
 
     @Override
@@ -64,7 +69,7 @@ final class LocalSession<S> implements Session<S> {
 
     @Override
     public SessionToken token() {
-        return new SessionToken(cluster, id, unanswered);
+        return new SessionToken(cluster, id, unanswered.get());
     }
 
     @Override
@@ -107,7 +112,7 @@ final class LocalSession<S> implements Session<S> {
         final Command<S, R> command;
         final byte[] encoded;
         final int version;
-        final CompletableFuture<Answer<R>> future = new CompletableFuture<>();
+        final Reply<Answer<R>> future = new Reply<>(sessions.callbacks());
         long sequence;
         /** Completes the future with the decoded result. */
         private Runnable applied = () -> {};
@@ -136,9 +141,9 @@ final class LocalSession<S> implements Session<S> {
             if (verdict instanceof SessionVerdict.Answered answered) {
                 try {
                     R result = decode(answered.result());
-                    applied = () -> future.complete(new Answer.Applied<>(answered.index(), result));
+                    applied = () -> future.send(new Answer.Applied<>(answered.index(), result));
                 } catch (Throwable e) {
-                    applied = () -> future.completeExceptionally(e);
+                    applied = () -> future.fail(e);
                 }
             }
         }
@@ -149,7 +154,8 @@ final class LocalSession<S> implements Session<S> {
                 return false;
             }
             open.remove(sequence);
-            unanswered = open.isEmpty() ? next : open.firstKey();
+            long position = open.isEmpty() ? next : open.firstKey();
+            future.first(() -> unanswered.accumulateAndGet(position, Math::max));
             if (verdict instanceof SessionVerdict.Answered) {
                 sessions.release(encoded.length);
                 applied.run();
@@ -195,7 +201,7 @@ final class LocalSession<S> implements Session<S> {
 
         private void answer(Answer<R> answer) {
             sessions.release(encoded.length);
-            future.complete(answer);
+            future.send(answer);
         }
     }
 }

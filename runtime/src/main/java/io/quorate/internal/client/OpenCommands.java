@@ -156,7 +156,7 @@ public final class OpenCommands {
         if (command != null) {
             bytes.release(command.bytes());
             counters.ended(command.began, outcome);
-            command.future.complete(outcome);
+            command.future.send(outcome);
         }
     }
 

@@ -1,7 +1,8 @@
 package io.quorate.internal.client;
 
 import io.quorate.api.Outcome;
-import java.util.concurrent.CompletableFuture;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Reply;
 
 /** A command without an outcome, on the replica where the client proposed it. */
 class PendingCommand {
@@ -12,7 +13,7 @@ class PendingCommand {
     /** The version of the application that all members need. */
     final int version;
 
-    final CompletableFuture<Outcome<Object>> future = new CompletableFuture<>();
+    final Reply<Outcome<Object>> future;
     /** True if the command was ever sent. Only then may a log contain it. */
     boolean exposed;
     /** The time of the proposal, from {@link CommandCounters#began}. */
@@ -22,7 +23,13 @@ class PendingCommand {
     /** The position of the command among those of this replica. The loop assigns it. */
     long sequence;
 
+    /** Creates a command whose outcome only the runtime sees. */
     PendingCommand(byte[] payload, int version) {
+        this(payload, version, Callbacks.DIRECT);
+    }
+
+    PendingCommand(byte[] payload, int version, Callbacks callbacks) {
+        this.future = new Reply<>(callbacks);
         this.payload = payload;
         this.version = version;
     }

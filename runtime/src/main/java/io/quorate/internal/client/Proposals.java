@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.data.RuntimeMessage.Forward;
 import io.quorate.internal.data.RuntimeMessage.Taken;
+import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
@@ -58,6 +59,7 @@ public final class Proposals {
     /** The commands of the next message. */
     private final List<PendingCommand> chosen = new ArrayList<>();
 
+    private Callbacks callbacks = Callbacks.DIRECT;
     private Versions versions = Versions.ALL;
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
@@ -104,6 +106,19 @@ public final class Proposals {
     }
 
     /**
+     * Sets the place where the futures of clients complete. Call this before the first command.
+     *
+     * @param place runs the callbacks of commands and sessions
+     */
+    public void callbacks(Callbacks place) {
+        callbacks = place;
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
+    }
+
+    /**
      * Proposes a command. Thread-safe.
      *
      * @param payload the encoded command; must not change afterwards
@@ -115,7 +130,10 @@ public final class Proposals {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
         }
-        return offer(new PendingCommand(payload, version));
+        Optional<String> jammed = callbacks.refusal();
+        return jammed.isPresent()
+                ? refused(new Outcome.Dropped<>(jammed.get()))
+                : offer(new PendingCommand(payload, version, callbacks));
     }
 
     /**

@@ -6,6 +6,8 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Reply;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionVerdict;
@@ -85,7 +87,7 @@ public final class Sessions<S> {
     public CompletableFuture<Session<S>> open() {
         Opening opening = new Opening();
         admit(0).ifPresentOrElse(opening::refuse, () -> context.loop.execute(() -> begin(opening)));
-        return opening.future;
+        return Reply.of(opening.future, callbacks());
     }
 
     /**
@@ -117,6 +119,10 @@ public final class Sessions<S> {
         return context.decoder.apply(command, result);
     }
 
+    Callbacks callbacks() {
+        return context.proposals.callbacks();
+    }
+
     void onLoop(Runnable task) {
         context.loop.execute(task);
     }
@@ -127,6 +133,10 @@ public final class Sessions<S> {
         if (bytes > limits.commandBytes()) {
             return Optional.of("the command has " + bytes + " bytes; at most " + limits.commandBytes()
                     + " are allowed (limits.command-bytes)");
+        }
+        Optional<String> jammed = callbacks().refusal();
+        if (jammed.isPresent()) {
+            return jammed;
         }
         long held = heldBytes.addAndGet(bytes + OVERHEAD);
         if (held > limits.pendingBytes()) {

@@ -4,6 +4,7 @@ import io.quorate.spi.Transport;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
@@ -15,9 +16,14 @@ import java.util.function.IntConsumer;
 final class EventLoop implements Loop {
     /** The limit on tasks per turn, so that many tasks cannot delay the end of the turn. */
     private static final int TASKS_PER_TURN = 4096;
+    /** The limit on the time for the tasks of a turn, because tasks can add further ones. */
+    private static final long NANOS_PER_TURN = TimeUnit.MILLISECONDS.toNanos(20);
+    /** The time without a turn after which the loop counts as stalled. */
+    private static final long STALL_NANOS = TimeUnit.MILLISECONDS.toNanos(2_500);
 
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final Thread thread;
+    private final Runnable atEachTick;
     /** True while the thread waits or is about to wait. A thread that changes it to false must wake the loop. */
     private final AtomicBoolean resting = new AtomicBoolean();
 
@@ -35,7 +41,10 @@ final class EventLoop implements Loop {
     /** True if the thread has ended and takes no more tasks. */
     private volatile boolean gone;
 
-    EventLoop(String name, Optional<Transport.Poll> work) {
+    private volatile long lastTickNanos = System.nanoTime();
+
+    EventLoop(String name, Optional<Transport.Poll> work, Runnable atEachTick) {
+        this.atEachTick = atEachTick;
         thread = work.map(poll -> poll.newThread(this::run)).orElseGet(() -> new Thread(this::run));
         thread.setName(name);
         thread.setDaemon(true);
@@ -75,10 +84,18 @@ final class EventLoop implements Loop {
         return Thread.currentThread() == thread;
     }
 
-    /** Runs the waiting tasks and waits for the end of the thread, unless the caller is this thread. */
-    boolean end() {
+    @Override
+    public boolean isStalled() {
+        return System.nanoTime() - lastTickNanos > STALL_NANOS;
+    }
+
+    Thread thread() {
+        return thread;
+    }
+
+    /** Lets the thread end after the waiting tasks. */
+    void end() {
         execute(() -> ended = true);
-        return Lane.hasEnded(thread);
     }
 
     private void run() {
@@ -89,6 +106,10 @@ final class EventLoop implements Loop {
             int ticks = schedule.take(System.nanoTime());
             if (worked || ticks > 0) {
                 endTurn(ticks);
+            }
+            if (ticks > 0) {
+                lastTickNanos = System.nanoTime();
+                runTask(atEachTick);
             }
         }
         gone = true;
@@ -133,10 +154,12 @@ final class EventLoop implements Loop {
     private boolean takeTasks() {
         int taken = 0;
         Runnable task = tasks.poll();
+        long end = task == null ? 0 : System.nanoTime() + NANOS_PER_TURN;
         while (task != null) {
             runTask(task);
             taken++;
-            task = taken < TASKS_PER_TURN && !ended ? tasks.poll() : null;
+            boolean isOver = ended || tasks.isEmpty() || taken == TASKS_PER_TURN || System.nanoTime() - end > 0;
+            task = isOver ? null : tasks.poll();
         }
         return taken > 0;
     }

@@ -1,14 +1,13 @@
 package io.quorate.internal.lanes;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Calls code that must not end the calling thread when it fails: callbacks of users, and the last steps of a stopping
  * replica.
  */
 public final class Guard {
-    private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
+    private static final GuardedLogger LOG = new GuardedLogger(Guard.class);
 
     private Guard() {}
 

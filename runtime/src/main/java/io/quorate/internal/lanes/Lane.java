@@ -1,34 +1,33 @@
 package io.quorate.internal.lanes;
 
-import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A thread that runs tasks from a queue, until it reads the task {@link #END}. A task that throws does not end the
- * thread.
+ * Runs tasks from a queue on a thread, one at a time, until it reads the task {@link #END}. A task that throws does not
+ * end the thread.
  */
 final class Lane implements Executor {
-    static final Runnable END = () -> {};
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
-    private static final Duration PATIENCE_AFTER_INTERRUPT = Duration.ofSeconds(1);
+    private static final Runnable END = () -> {};
 
+    private final String name;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Thread thread;
+    private volatile Runnable afterEachTask = () -> {};
+    private volatile LaneThread thread;
+    /** The task that comes before those in the queue; null if there is none. */
+    private Runnable first;
 
     Lane(String name) {
-        thread = daemon(name, this::run);
+        this.name = name;
+        thread = new LaneThread(name, this::run);
         thread.start();
     }
 
-    /** Creates a daemon thread. So an application can end even if it did not close its replica. */
-    static Thread daemon(String name, Runnable work) {
-        Thread thread = new Thread(work, name);
-        thread.setDaemon(true);
-        return thread;
+    /** Sets work that follows each task. Only during this work may {@link #replaceThread} be called. */
+    void afterEachTask(Runnable work) {
+        afterEachTask = work;
     }
 
     @Override
@@ -37,57 +36,50 @@ final class Lane implements Executor {
         LockSupport.unpark(thread);
     }
 
-    private void run() {
-        Runnable task = next();
-        while (task != END) {
-            Guard.run("a task of a lane", task);
-            task = next();
+    /** Lets a task run before all waiting ones. A task of this lane may call this once. */
+    void executeFirst(Runnable task) {
+        first = task;
+    }
+
+    /** Continues on a new thread. The present one ends when it returns from {@link #afterEachTask}. */
+    void replaceThread() {
+        LaneThread before = thread;
+        thread = new LaneThread(name, this::run);
+        try {
+            thread.start();
+        } catch (OutOfMemoryError e) {
+            thread = before;
+            throw e;
         }
     }
 
-    /**
-     * Returns the next task. Interrupts are not used here. They are deferred, so that they cannot stop a write before
-     * its end.
-     */
+    /** Returns the thread that runs the tasks at this moment. */
+    LaneThread thread() {
+        return thread;
+    }
+
+    private void run() {
+        while (Thread.currentThread() == thread) {
+            Runnable task = next();
+            if (task == END) {
+                return;
+            }
+            Guard.run("a task of a lane", task);
+            Guard.run("the work between two tasks", afterEachTask);
+        }
+    }
+
     private Runnable next() {
-        boolean interrupted = false;
-        while (tasks.isEmpty()) {
-            interrupted |= Thread.interrupted();
+        Runnable task = first;
+        first = null;
+        while (task == null && tasks.isEmpty()) {
             LockSupport.park(this);
         }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return tasks.remove();
+        return task == null ? tasks.remove() : task;
     }
 
-    /** Runs the waiting tasks and waits for the end of the thread, unless the caller is this thread. */
-    boolean end() {
+    /** Lets the thread end after the waiting tasks. */
+    void end() {
         execute(END);
-        return hasEnded(thread);
-    }
-
-    /**
-     * Waits for a thread that is about to end. Returns at once if the caller is this thread. An interrupt only shortens the
-     * wait, because the storage stays open if a thread has not ended.
-     */
-    static boolean hasEnded(Thread thread) {
-        if (Thread.currentThread() == thread) {
-            return true;
-        }
-        boolean interrupted = false;
-        long end = System.nanoTime() + PATIENCE.toNanos();
-        while (thread.isAlive() && System.nanoTime() - end < 0) {
-            try {
-                TimeUnit.NANOSECONDS.timedJoin(thread, end - System.nanoTime());
-            } catch (InterruptedException e) {
-                end = interrupted ? end : System.nanoTime() + PATIENCE_AFTER_INTERRUPT.toNanos();
-                interrupted = true;
-            }
-        }
-        if (interrupted) {
-            Thread.currentThread().interrupt();
-        }
-        return !thread.isAlive();
     }
 }

@@ -43,9 +43,36 @@ public interface Lanes {
     Executor subscribers();
 
     /**
-     * Ends the loop. Then the other lanes finish their waiting tasks, each within a limited time.
+     * Returns the place where futures complete and listeners run.
      *
-     * @return true if all have ended; false if a disk or a state machine blocks
+     * @return the callbacks
      */
-    boolean end();
+    default Callbacks callbacks() {
+        return Callbacks.DIRECT;
+    }
+
+    /**
+     * Continues a task of the applier after the callbacks that it has caused, unless they are slow. A task may call this
+     * once.
+     *
+     * @param task runs on the applier's lane, before all other tasks
+     */
+    default void afterCallbacks(Runnable task) {
+        task.run();
+    }
+
+    /**
+     * Runs the steps that close a replica, and waits for them and for the remaining callbacks, but 10 seconds at most.
+     * A task of a lane waits only for the end of the loop.
+     *
+     * @param steps the steps, which include {@link #end}; they may block
+     * @return false if the time was not enough. The steps then continue in the background
+     */
+    default boolean close(Runnable steps) {
+        steps.run();
+        return true;
+    }
+
+    /** Ends the loop, and then the other lanes after their waiting tasks. Blocks until all have ended. */
+    void end();
 }

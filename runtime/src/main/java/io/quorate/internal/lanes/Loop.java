@@ -48,4 +48,13 @@ public interface Loop extends Executor {
      * @return true within a turn
      */
     boolean isCaller();
+
+    /**
+     * True if the loop has not finished a turn for seconds, so that the state of the replica is out of date. Thread-safe.
+     *
+     * @return false for a virtual thread, because nothing else runs in its process while it stands still
+     */
+    default boolean isStalled() {
+        return false;
+    }
 }

@@ -2,6 +2,7 @@ package io.quorate.internal.replica;
 
 import io.quorate.internal.data.ClusterTime;
 import io.quorate.internal.data.LogTime;
+import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
 import io.quorate.internal.state.Feeder;
@@ -10,7 +11,6 @@ import io.quorate.internal.state.StoredStream;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Snapshot;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,16 +53,9 @@ final class ApplierTasks {
             next += block.count();
             size += block.size();
         }
-        run(() -> applyTimed(chunk.entries()));
+        run(() -> chunk.entries().forEach(applier::apply), true);
         // This comes second, because a due snapshot must follow the chunk on the lane of the applier.
         scheduler.handed(next - 1, size, chunk.due(), replica.epoch.get().snapshotMarks);
-    }
-
-    private void applyTimed(List<EntryBlock> entries) {
-        long before = applier.applied();
-        long began = replica.parts.clocks().nanos();
-        entries.forEach(applier::apply);
-        nanosPerEntry = (replica.parts.clocks().nanos() - began) / Math.max(1, applier.applied() - before);
     }
 
     /** Returns the average time for an entry of the last chunk, including the callbacks of clients. */
@@ -74,10 +67,12 @@ final class ApplierTasks {
     void load(Snapshot snapshot) {
         scheduler.jumped(snapshot.mark().index());
         replica.pipeline.subscriptions.jumped(snapshot.mark().index());
-        run(() -> {
-            read(snapshot);
-            replica.loop.execute(() -> scheduler.catalog().unpin(snapshot.mark()));
-        });
+        run(
+                () -> {
+                    read(snapshot);
+                    replica.loop.execute(() -> scheduler.catalog().unpin(snapshot.mark()));
+                },
+                false);
     }
 
     /** Runs on the lane of the applier. A damaged snapshot is not a defect of the state machine. */
@@ -97,31 +92,47 @@ final class ApplierTasks {
     }
 
     /** Runs a task on the lane of the applier. The feeder continues at the end of the turn. */
-    private void run(Work work) {
-        replica.parts.lanes().applier().execute(() -> {
+    private void run(Work work, boolean isTimed) {
+        Lanes lanes = replica.parts.lanes();
+        lanes.applier().execute(() -> {
             try {
+                long before = applier.applied();
+                long began = replica.parts.clocks().nanos();
                 work.run();
                 replica.requests.questions().askAll();
-                LogTime time = applier.time();
-                ClusterTime due = applier.timers().nextDue();
-                int version = applier.version();
-                Map<Long, Optional<byte[]>> exceptions = applier.takeExceptions();
-                replica.loop.executeInNextTurn(() -> {
-                    replica.versions.applied(version);
-                    done(time, due);
-                    replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);
-                });
-                if (wakesLoop) {
-                    replica.loop.execute(() -> {}); // Only wakes the loop.
-                } else {
-                    replica.publisher.applied(applier.applied());
-                }
+                // The callbacks come first: their commands belong to the batch that the report lets the loop send.
+                lanes.afterCallbacks(() -> report(isTimed ? applier.applied() - before : 0, began));
             } catch (ApplyFailure e) {
                 replica.loop.execute(() -> degrade(e));
             } catch (Throwable e) {
                 replica.loop.execute(() -> replica.halt(e));
             }
         });
+    }
+
+    /** Tells the loop that a task has ended, which applied a number of entries. Runs on the lane of the applier. */
+    private void report(long entries, long began) {
+        try {
+            if (entries > 0) {
+                nanosPerEntry = (replica.parts.clocks().nanos() - began) / entries;
+            }
+            LogTime time = applier.time();
+            ClusterTime due = applier.timers().nextDue();
+            int version = applier.version();
+            Map<Long, Optional<byte[]>> exceptions = applier.takeExceptions();
+            replica.loop.executeInNextTurn(() -> {
+                replica.versions.applied(version);
+                done(time, due);
+                replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);
+            });
+            if (wakesLoop) {
+                replica.loop.execute(() -> {}); // Only wakes the loop.
+            } else {
+                replica.publisher.applied(applier.applied());
+            }
+        } catch (Throwable e) {
+            replica.loop.execute(() -> replica.halt(e));
+        }
     }
 
     private void done(LogTime time, ClusterTime due) {

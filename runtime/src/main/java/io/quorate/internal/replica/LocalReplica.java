@@ -28,10 +28,14 @@ import io.quorate.internal.client.Sessions;
 import io.quorate.internal.data.Frame;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.lanes.Reply;
 import io.quorate.internal.state.Applier;
 import io.quorate.spi.Hello;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Transport;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import java.io.IOException;
 import java.net.BindException;
@@ -49,8 +53,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The replica in this process. Passes the calls of clients and of the transport to the loop.
@@ -58,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> the type of the state
  */
 public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalReplica.class);
+    private static final GuardedLogger LOG = new GuardedLogger(LocalReplica.class);
 
     /** The memory for a waiting frame in addition to its bytes. */
     private static final int FRAME_OVERHEAD = 256;
@@ -78,9 +80,11 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     private LocalReplica(ReplicaParts<S> parts, Application<S> application, RecoveredState recovered, Hello me) {
         this.parts = parts;
         this.application = application;
-        this.publisher = new StatusPublisher(me.node());
+        this.publisher =
+                new StatusPublisher(me.node(), callbacks(), parts.lanes().loop()::isStalled);
         this.replicaLoop = new ReplicaLoop<>(parts, application, recovered, me, publisher);
         this.closed = new AtomicBoolean();
+        replicaLoop.requests.proposals().callbacks(callbacks());
     }
 
     /** Creates a view for a part of the application. It counts as closed, so {@link #close} does nothing. */
@@ -116,13 +120,27 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             return replica;
         } catch (IOException e) {
             release(parts);
+            refuseInterrupt(parts, e);
             throw new StartException(
                     e instanceof BindException ? StartException.Subject.ADDRESS : StartException.Subject.TRANSPORT,
                     e.getMessage(),
                     e);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             release(parts);
+            refuseInterrupt(parts, e);
             throw e;
+        }
+    }
+
+    /** An interrupt closes the files that its thread reads, and the exceptions then seem to accuse the disk. */
+    private static void refuseInterrupt(ReplicaParts<?> parts, Throwable cause) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new StartException(
+                    StartException.Subject.STORAGE,
+                    parts.settings().node()
+                            + " was not started, because the calling thread is interrupted. Its storage is"
+                            + " not damaged. Clear the flag with Thread.interrupted(), or start it on another thread",
+                    cause);
         }
     }
 
@@ -173,11 +191,16 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     @Override
     public <A> CompletableFuture<Outcome<A>> read(Function<? super S, ? extends A> question, Consistency consistency) {
         Reads reads = replicaLoop.requests.reads();
+        Optional<String> jammed = callbacks().refusal();
+        if (jammed.isPresent()) {
+            return CompletableFuture.completedFuture(new Outcome.Dropped<>(jammed.get()));
+        }
         if (!reads.admit()) {
             long most = parts.settings().limits().waitingReads();
             return CompletableFuture.completedFuture(new Outcome.Overloaded<>(most, most));
         }
         PendingRead<A> read = new PendingRead<>(() -> query(question));
+        CompletableFuture<Outcome<A>> reply = Reply.of(read.outcome(), callbacks());
         replicaLoop.loop.execute(() -> {
             if (consistency == Consistency.LOCAL) {
                 reads.addLocal(read, replicaLoop.directories::whenOpen);
@@ -185,7 +208,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
                 reads.add(read);
             }
         });
-        return read.outcome();
+        return reply;
     }
 
     /** Asks the state machine. Runs on the lane of the applier. */
@@ -199,12 +222,26 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public <A> CompletableFuture<A> await(Function<? super S, Optional<A>> question) {
-        CompletableFuture<A> answer = new CompletableFuture<>();
-        replicaLoop.loop.execute(() -> replicaLoop
+        return request(answer -> replicaLoop
                 .requests
                 .questions()
                 .add(() -> query(question).orThrow(), answer, replicaLoop.directories::whenOpen));
-        return answer;
+    }
+
+    /** Lets the loop begin a request with the future for its result, and returns the future for the client. */
+    private <T> CompletableFuture<T> request(Consumer<CompletableFuture<T>> begin) {
+        Optional<String> jammed = callbacks().refusal();
+        if (jammed.isPresent()) {
+            return CompletableFuture.failedFuture(new IllegalStateException(jammed.get()));
+        }
+        CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<T> reply = Reply.of(result, callbacks());
+        replicaLoop.loop.execute(() -> begin.accept(result));
+        return reply;
+    }
+
+    private Callbacks callbacks() {
+        return parts.lanes().callbacks();
     }
 
     @Override
@@ -220,16 +257,12 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         if (from < 1 || maxBytes < 1) {
             throw new IllegalArgumentException("entries from " + from + " in " + maxBytes + " bytes");
         }
-        CompletableFuture<List<DecidedEntry>> result = new CompletableFuture<>();
-        replicaLoop.loop.execute(() -> replicaLoop.logReader.scan(from, maxBytes, result));
-        return result;
+        return request(result -> replicaLoop.logReader.scan(from, maxBytes, result));
     }
 
     @Override
     public CompletableFuture<Long> snapshot() {
-        CompletableFuture<Long> result = new CompletableFuture<>();
-        replicaLoop.loop.execute(() -> replicaLoop.snapshot(result));
-        return result;
+        return request(replicaLoop::snapshot);
     }
 
     @Override
@@ -258,7 +291,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     }
 
     private Change change(ChangeRequest request) {
-        PendingChange asked = new PendingChange();
+        PendingChange asked = new PendingChange(callbacks());
         replicaLoop.loop.execute(() -> replicaLoop.changes.ask(asked, request, this::waitsFor));
         return asked;
     }
@@ -334,19 +367,25 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public void close() {
-        if (!closed.get() && !parts.lanes().loop().isCaller()) {
-            waitForHeir();
-        }
-        kill();
+        close(this::waitForHeir);
     }
 
     /**
      * Closes this replica as if its process were killed. The other replicas have to notice it themselves. Idempotent.
      */
     public void kill() {
+        close(() -> {});
+    }
+
+    private void close(Runnable farewell) {
         if (closed.compareAndSet(false, true)) {
-            replicaLoop.loop.execute(replicaLoop::close);
-            release(parts);
+            release(parts, () -> {
+                farewell.run();
+                replicaLoop.loop.execute(() -> {
+                    replicaLoop.close();
+                    replicaLoop.pipeline.applier.stop();
+                });
+            });
         }
     }
 
@@ -376,15 +415,26 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     }
 
     private static void release(ReplicaParts<?> parts) {
-        parts.transport().close();
-        if (!parts.lanes().end()) {
-            LOG.warn("a disk or a state machine hangs: its thread continues, and its storage stays open");
-            return;
-        }
-        try {
-            parts.storage().close();
-        } catch (IOException e) {
-            LOG.warn("the storage could not be closed", e);
+        release(parts, () -> {});
+    }
+
+    /** Closes the storage last, whenever that is: a thread that still runs could write into the files of the next start. */
+    private static void release(ReplicaParts<?> parts, Runnable first) {
+        boolean isInTime = parts.lanes().close(() -> {
+            first.run();
+            Guard.run("closing the transport", parts.transport()::close);
+            parts.lanes().end();
+            try {
+                parts.storage().close();
+            } catch (IOException e) {
+                LOG.warn("the storage could not be closed", e);
+            }
+        });
+        if (!isInTime) {
+            LOG.warn(
+                    "{} continues to close in the background, because its disk, its state machine or a callback has not"
+                            + " returned. Its storage stays in use until the disk and the state machine have",
+                    parts.settings().node());
         }
     }
 

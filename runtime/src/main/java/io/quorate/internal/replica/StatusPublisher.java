@@ -8,21 +8,30 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.Role;
-import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Listener;
 import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.BooleanSupplier;
 
 /** Publishes the status of the replica. The loop and the applier write it; any thread may read it. */
 final class StatusPublisher {
-    private static final Logger LOG = LoggerFactory.getLogger(StatusPublisher.class);
+    private static final GuardedLogger LOG = new GuardedLogger(StatusPublisher.class);
+
+    private static final Health STALLED = new Health(
+            State.STALLED,
+            "the main thread of this replica has not run for seconds. If this lasts, the JVM lacks memory or processor"
+                    + " time, or a plugin blocks. A thread dump (jstack) shows the code, in the thread whose name ends"
+                    + " with -loop");
 
     private final NodeId node;
-    private final List<StatusListener> listeners = new CopyOnWriteArrayList<>();
+    private final Callbacks callbacks;
+    private final BooleanSupplier loopIsStalled;
+    private final List<Listener<ReplicaStatus>> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder leaderChanges = new LongAdder();
     /** The newest status, except for its indexes. They change in almost every turn, and are rarely read. */
     private ReplicaStatus status;
@@ -44,8 +53,10 @@ final class StatusPublisher {
         Health health = Health.SERVING;
     }
 
-    StatusPublisher(NodeId node) {
+    StatusPublisher(NodeId node, Callbacks callbacks, BooleanSupplier loopIsStalled) {
         this.node = node;
+        this.callbacks = callbacks;
+        this.loopIsStalled = loopIsStalled;
         this.status = new ReplicaStatus(
                 node,
                 Role.FOLLOWER,
@@ -61,7 +72,14 @@ final class StatusPublisher {
                 new Health(State.WAITING_FOR_MEMBERS, "is starting"));
     }
 
-    synchronized ReplicaStatus status() {
+    /** Returns the status for readers. Only the loop renews it, so the reader itself has to notice a stalled loop. */
+    ReplicaStatus status() {
+        boolean isStalled = loopIsStalled.getAsBoolean();
+        ReplicaStatus last = published();
+        return isStalled && last.isAlive() ? aside(last, STALLED) : last;
+    }
+
+    private synchronized ReplicaStatus published() {
         applied = Math.max(applied, Math.min(appliedEarly, decided));
         if (status.last() != last || status.decided() != decided || status.applied() != applied) {
             status = new ReplicaStatus(
@@ -87,7 +105,7 @@ final class StatusPublisher {
     }
 
     void listen(StatusListener listener) {
-        listeners.add(listener);
+        listeners.add(new Listener<>(listener::changed, callbacks));
     }
 
     void forming(String waitsFor) {
@@ -99,6 +117,10 @@ final class StatusPublisher {
      * protocol still does.
      */
     void running(Status protocol, Configuration configuration, Progress progress) {
+        Optional<String> delayed = callbacks.problem();
+        if (delayed.isPresent() && progress.health.state().canServe()) {
+            progress.health = new Health(State.STATE_MACHINE_BUSY, delayed.get());
+        }
         boolean deposed = progress.cutOff && protocol.role() == Role.LEADER;
         Role role = deposed ? Role.FOLLOWER : protocol.role();
         Optional<NodeId> leader = progress.cutOff ? Optional.empty() : protocol.leader();
@@ -174,8 +196,11 @@ final class StatusPublisher {
      * follows.
      */
     void aside(Health health) {
-        ReplicaStatus before = status();
-        show(new ReplicaStatus(
+        show(aside(published(), health));
+    }
+
+    private ReplicaStatus aside(ReplicaStatus before, Health health) {
+        return new ReplicaStatus(
                 node,
                 Role.FOLLOWER,
                 Optional.empty(),
@@ -187,7 +212,7 @@ final class StatusPublisher {
                 before.base(),
                 before.snapshot(),
                 before.version(),
-                health));
+                health);
     }
 
     private void show(ReplicaStatus next) {
@@ -204,7 +229,7 @@ final class StatusPublisher {
                 || !before.waiting().equals(next.waiting());
         if (changed) {
             LOG.debug("{} is now {}", node, next);
-            listeners.forEach(listener -> Guard.run("a status listener", () -> listener.changed(next)));
+            listeners.forEach(listener -> listener.tell(next));
         }
     }
 }

@@ -2,31 +2,49 @@ package io.quorate.internal.replica;
 
 import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
+import io.quorate.internal.data.EntryLoader;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.state.AppliedCommands;
 import io.quorate.spi.EntryBlock;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Queue;
 
 /**
- * Delivers applied commands to subscribers. Reads them from the log, so a slow subscriber needs no memory. Owned by the
- * loop.
+ * Delivers applied commands to subscribers. Reads them from the log, so a slow subscriber holds only the block that it is
+ * working on. All subscribers share one budget for these blocks, and one place in the queue of the log writer. Owned by
+ * the loop.
  */
 final class Subscriptions {
-    private static final Logger LOG = LoggerFactory.getLogger(Subscriptions.class);
+    private static final GuardedLogger LOG = new GuardedLogger(Subscriptions.class);
     private static final long PAUSE_TICKS = Ticks.ofMillis(1_000);
+
+    /** The limit on subscribers that work at the same time, each on its own thread. Further ones wait for their turn. */
+    private static final int MOST_BUSY = 4_096;
+
+    /** The memory for all blocks. Each new block gets a part of the rest, because a subscriber may keep it for ever. */
+    private static final int BUDGET_BYTES = 16 << 20;
+
+    private static final int PARTS_OF_BUDGET = 16;
+    /** The size of a block if the budget is used up. So blocked subscribers cannot stop the others. */
+    private static final int LEAST_BYTES = 8 << 10;
 
     private final ReplicaLoop<?> replica;
     private final CommandFormat commands;
     private final AppliedCommands log = new AppliedCommands();
     private final List<Delivery> open = new ArrayList<>();
+    private final Queue<Delivery> waitingForThread = new ArrayDeque<>();
+    private final Queue<Delivery> waitingForDisk = new ArrayDeque<>();
+    private boolean readsDisk;
+    private int busy;
+    private long heldBytes;
     private boolean ended;
     private long applied;
     private long now;
@@ -42,7 +60,10 @@ final class Subscriptions {
         /** The last index that the subscriber does not need any more. Its lane changes it during a task. */
         volatile long after;
 
+        /** True from the wait for a thread until the end of the task. */
         boolean isBusy;
+
+        int blockBytes;
         long notBefore;
         volatile boolean isClosed;
 
@@ -71,8 +92,10 @@ final class Subscriptions {
         }
 
         void endBehind(long index) {
-            subscriber.behind(index);
-            isClosed = true;
+            if (!isClosed) {
+                subscriber.behind(index);
+                isClosed = true;
+            }
         }
 
         /** Runs a task on a thread of the subscriber. */
@@ -83,9 +106,10 @@ final class Subscriptions {
                     replica.loop.execute(() -> done(succeeded));
                 });
             } catch (OutOfMemoryError e) { // The system allows no more threads.
-                done(succeeds(() -> {
+                succeeds(() -> {
                     throw e;
-                }));
+                });
+                replica.loop.execute(() -> done(false));
             }
         }
 
@@ -109,33 +133,76 @@ final class Subscriptions {
 
         private void done(boolean succeeded) {
             isBusy = false;
+            busy--;
+            heldBytes -= blockBytes;
+            blockBytes = 0;
             notBefore = succeeded ? now : now + PAUSE_TICKS;
             next();
+            startWaiting();
         }
 
-        /** Begins the next task, unless one is under way. */
+        /** Asks for a thread if there is work, unless a task is under way. */
         void next() {
-            if (isBusy || isClosed || now < notBefore) {
-                return;
-            }
-            long begin = begin();
-            if (after < begin) {
+            if (!isBusy && !isClosed && now >= notBefore && after < Math.max(begin(), applied)) {
                 isBusy = true;
-                run(() -> endBehind(begin));
-            } else if (after < applied) {
-                isBusy = true;
-                int most = replica.parts.settings().limits().messageBytes();
-                replica.log.entries().block(after + 1, applied, most, this::loaded);
+                waitingForThread.add(this);
+                startWaiting();
             }
         }
 
-        private void loaded(EntryBlock entries) {
+        /** Begins the task, unless it needs the disk. Returns false in that case. */
+        boolean beginsFromMemory() {
+            long begin = begin();
+            if (isClosed || after < begin) {
+                run(() -> endBehind(begin));
+                return true;
+            }
+            Optional<EntryBlock> cached = entries().cache().readOn(after + 1, applied, blockBudget());
+            cached.ifPresent(this::loaded);
+            return cached.isPresent();
+        }
+
+        void loaded(EntryBlock entries) {
+            long begin = begin();
             if (after < log.begin()) {
-                isBusy = false;
-                next();
+                run(() -> endBehind(begin));
             } else {
-                AppliedCommands.Part part = log.of(after + 1, entries);
+                // A copy, because a part of a larger block would keep all of it in memory.
+                AppliedCommands.Part part = log.of(after + 1, EntryBlock.joined(List.of(entries)));
+                blockBytes = entries.size();
+                heldBytes += blockBytes;
                 run(() -> deliver(part));
+            }
+        }
+    }
+
+    private EntryLoader entries() {
+        return replica.log.entries();
+    }
+
+    private int blockBudget() {
+        long share = Math.max(LEAST_BYTES, (BUDGET_BYTES - heldBytes) / PARTS_OF_BUDGET);
+        return (int) Math.min(share, replica.parts.settings().limits().messageBytes());
+    }
+
+    /** Begins the tasks for which there is a thread. Only one reads from disk at a time, so writes wait for one read. */
+    private void startWaiting() {
+        while (busy < MOST_BUSY && !waitingForThread.isEmpty()) {
+            Delivery next = waitingForThread.remove();
+            busy++;
+            if (!next.beginsFromMemory()) {
+                waitingForDisk.add(next);
+            }
+        }
+        while (!readsDisk && !waitingForDisk.isEmpty()) {
+            Delivery next = waitingForDisk.remove();
+            if (!next.beginsFromMemory()) {
+                readsDisk = true;
+                entries().writer().read(next.after + 1, applied, blockBudget(), block -> {
+                    readsDisk = false;
+                    next.loaded(block);
+                    startWaiting();
+                });
             }
         }
     }
@@ -198,5 +265,7 @@ final class Subscriptions {
     void end() {
         ended = true;
         open.forEach(Delivery::close);
+        waitingForThread.clear();
+        waitingForDisk.clear();
     }
 }

@@ -63,6 +63,8 @@ public final class Applier {
     /** The index of the entry that is being applied, or 0. Written without a memory barrier, because this happens for each entry. */
     private final AtomicLong current = new AtomicLong();
 
+    private volatile boolean isStopped;
+
     private Optional<ApplyFailure> failure = Optional.empty();
     /** The indexes at which another command was applied than the log contains, or none. */
     private Map<Long, Optional<byte[]>> exceptions = new TreeMap<>();
@@ -121,7 +123,7 @@ public final class Applier {
     public void apply(EntryBlock block) {
         ByteBuffer bytes = block.bytes();
         ByteBuffer payloads = block.bytes().asReadOnlyBuffer();
-        for (int i = 0; i < block.count(); i++) {
+        for (int i = 0; i < block.count() && !isStopped; i++) {
             EntryKind kind = block.kind(i);
             long epoch = origins.epoch() + (kind == EntryKind.STOP_SIGN ? 1 : 0);
             log.add(bytes, block.size(i, i + 1), epoch, block.round(i));
@@ -141,6 +143,11 @@ public final class Applier {
             }
         }
         current.lazySet(0);
+    }
+
+    /** Skips all entries after the present one, because the replica is closed. Any thread may call this. */
+    public void stop() {
+        isStopped = true;
     }
 
     /**

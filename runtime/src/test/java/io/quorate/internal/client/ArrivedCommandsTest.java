@@ -3,8 +3,10 @@ package io.quorate.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.internal.Tasks;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +45,22 @@ class ArrivedCommandsTest {
             add(ArrivedCommands.ENOUGH_BYTES / 2, 0);
             assertThat(taken).hasSize(2 * batch + 2);
         }
+    }
+
+    @Test
+    void aTaskOfTheLoopEndsEvenIfClientsAddCommandsAsFastAsItTakesThem() {
+        Queue<Runnable> tasks = new ArrayDeque<>();
+        List<ArrivedCommands> refilled = new ArrayList<>();
+        refilled.add(new ArrivedCommands(tasks::add, command -> {
+            taken.add(command);
+            if (taken.size() < 3 * ArrivedCommands.MOST_PER_TASK) {
+                refilled.get(0).add(command);
+            }
+        }));
+        refilled.get(0).add(new PendingCommand(new byte[0], 1));
+        tasks.remove().run();
+        assertThat(taken).hasSize(ArrivedCommands.MOST_PER_TASK);
+        assertThat(tasks).hasSize(1);
     }
 
     @ParameterizedTest

@@ -12,6 +12,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -39,7 +41,7 @@ class ThreadLanesTest {
     void theLoopTicksAndEndsItsTurns() throws InterruptedException {
         start(lanes);
         assertThat(ticks.await(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(lanes.end()).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
         assertThat(ends.get()).isPositive();
     }
 
@@ -52,7 +54,7 @@ class ThreadLanesTest {
                 .forEach(failure -> lanes.loop().execute(() -> {
                     throw failure;
                 }));
-        assertThat(lanes.end()).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
         assertThat(failures).containsExactly(first, second);
     }
 
@@ -74,7 +76,7 @@ class ThreadLanesTest {
     @Test
     void afterTheEndWhoeverComesIsStillServed() {
         start(lanes);
-        assertThat(lanes.end()).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
         AtomicInteger ran = new AtomicInteger();
         lanes.loop().execute(ran::incrementAndGet);
         assertThat(ran).hasValue(1);
@@ -93,7 +95,7 @@ class ThreadLanesTest {
         });
         lanes.subscribers().execute(second::countDown);
         assertThat(second.await(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(lanes.end()).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
         never.countDown();
     }
 
@@ -104,9 +106,9 @@ class ThreadLanesTest {
             lanes.writer().execute(ran::incrementAndGet);
             lanes.applier().execute(ran::incrementAndGet);
         }
-        assertThat(lanes.end()).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
         assertThat(ran).hasValue(100);
-        assertThat(lanes.end()).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
     }
 
     @Test
@@ -114,7 +116,7 @@ class ThreadLanesTest {
         start(lanes);
         CountDownLatch ended = new CountDownLatch(1);
         lanes.loop().execute(() -> {
-            lanes.end();
+            lanes.close(lanes::end);
             ended.countDown();
         });
         assertThat(ended.await(20, TimeUnit.SECONDS)).isTrue();
@@ -127,9 +129,27 @@ class ThreadLanesTest {
         CountDownLatch served = new CountDownLatch(1);
         lanes.loop().execute(() -> {
             lanes.loop().execute(() -> lanes.applier().execute(served::countDown));
-            lanes.end();
+            lanes.close(lanes::end);
         });
         assertThat(served.await(10, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void theLoopIsStalledWhileATaskBlocksIt() {
+        start(lanes);
+        Semaphore unblocked = new Semaphore(0);
+        lanes.loop().execute(unblocked::acquireUninterruptibly);
+        await(lanes.loop()::isStalled);
+        unblocked.release();
+        await(() -> !lanes.loop().isStalled());
+        assertThat(lanes.close(lanes::end)).isTrue();
+    }
+
+    private static void await(BooleanSupplier condition) {
+        while (!condition.getAsBoolean()) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+            assertThat(Thread.interrupted()).as("timeout").isFalse();
+        }
     }
 
     /** The transport's work: does nothing until it is woken. */
@@ -180,7 +200,7 @@ class ThreadLanesTest {
             assertThat(ran).isEqualTo(work.workers);
         }
         assertThat(ticks.await(20, TimeUnit.SECONDS)).isTrue();
-        assertThat(working.end()).isTrue();
+        assertThat(working.close(working::end)).isTrue();
     }
 
     @Test
@@ -208,7 +228,7 @@ class ThreadLanesTest {
             work.wake();
             Thread.onSpinWait();
         }
-        assertThat(working.end()).isTrue();
+        assertThat(working.close(working::end)).isTrue();
         assertThat(idle.get()).isLessThanOrEqualTo(2);
     }
 
@@ -228,6 +248,6 @@ class ThreadLanesTest {
         start(working);
         assertThat(ticks.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(failures).containsExactly(failure);
-        assertThat(working.end()).isTrue();
+        assertThat(working.close(working::end)).isTrue();
     }
 }

@@ -125,9 +125,7 @@ class SnapshotSchedulerTest {
         }
 
         @Override
-        public boolean end() {
-            return true;
-        }
+        public void end() {}
     }
 
     private void apply(long upTo) {

@@ -23,9 +23,8 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
     }
 
     @Override
-    public boolean end() {
+    public void end() {
         all().forEach(SimThread::end);
-        return true;
     }
 
     /** True if all writes are on disk. A waiting task of the loop may still begin the next write. */

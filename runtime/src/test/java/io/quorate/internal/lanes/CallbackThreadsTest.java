@@ -1,0 +1,202 @@
+package io.quorate.internal.lanes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The test gives the ticks itself, so no case depends on real time. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+class CallbackThreadsTest {
+    private final Lane applier = new Lane("applier");
+    private final ExecutorService pool = Executors.newCachedThreadPool();
+    private final CallbackThreads callbacks = new CallbackThreads("callbacks", applier, pool);
+    private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
+    private final Semaphore entered = new Semaphore(0);
+
+    @AfterEach
+    void end() {
+        unblocked.complete(null);
+        applier.end();
+        pool.shutdown();
+    }
+
+    private void block() {
+        entered.release();
+        unblocked.join();
+    }
+
+    private void tick(int count) {
+        for (int i = 0; i < count; i++) {
+            callbacks.tick();
+        }
+    }
+
+    private void leaveBlockedCallbackBehind() {
+        entered.acquireUninterruptibly();
+        tick(CallbackThreads.PATIENCE_TICKS + 1);
+    }
+
+    private <T> CompletableFuture<T> onApplier(Supplier<T> task) {
+        return CompletableFuture.supplyAsync(task, applier);
+    }
+
+    private <T> CompletableFuture<T> asCallback(Supplier<T> callback) {
+        return CompletableFuture.supplyAsync(callback, callbacks);
+    }
+
+    @Test
+    void theApplierRunsItsOwnCallbacksAfterItsTaskAndInOrder() {
+        List<String> ran = new CopyOnWriteArrayList<>();
+        applier.execute(() -> {
+            callbacks.execute(() -> ran.add("first on " + Thread.currentThread().getName()));
+            callbacks.execute(() -> ran.add("second"));
+            applier.executeFirst(() -> ran.add("report"));
+            ran.add("task");
+        });
+        onApplier(() -> ran.add("next task")).join();
+        assertThat(ran).containsExactly("task", "first on applier", "second", "report", "next task");
+    }
+
+    @Test
+    void theApplierAndTheOtherCallbacksContinueBesideABlockedOne() {
+        CompletableFuture<CompletableFuture<Boolean>> later = onApplier(() -> {
+            callbacks.execute(this::block);
+            return asCallback(() -> true);
+        });
+        CompletableFuture<String> task = onApplier(() -> Thread.currentThread().getName());
+        entered.acquireUninterruptibly();
+        tick(CallbackThreads.PATIENCE_TICKS);
+        assertThat(later.join()).isNotDone();
+        tick(1);
+        assertThat(later.join().join()).isTrue();
+        assertThat(task.join()).isEqualTo("applier");
+    }
+
+    @Test
+    void callbacksDoNotWaitForAStateMachineThatHangs() {
+        CompletableFuture<Boolean> ran = new CompletableFuture<>();
+        applier.execute(() -> {
+            callbacks.execute(() -> ran.complete(true));
+            block();
+        });
+        entered.acquireUninterruptibly();
+        tick(2);
+        assertThat(ran.join()).isTrue();
+    }
+
+    @Test
+    void theApplierPassesManySlowCallbacksToThePool() {
+        CompletableFuture<CompletableFuture<String>> last = onApplier(() -> {
+            for (int i = 0; i < CallbackThreads.PATIENCE_TICKS; i++) {
+                callbacks.execute(callbacks::tick);
+            }
+            return asCallback(() -> Thread.currentThread().getName());
+        });
+        assertThat(last.join().join()).startsWith("pool");
+    }
+
+    @Test
+    void anInterruptWorksWithinACallbackAndReachesNothingElse() {
+        List<Boolean> flags = new CopyOnWriteArrayList<>();
+        Runnable note = () -> flags.add(Thread.currentThread().isInterrupted());
+        Runnable interrupt = () -> {
+            Thread.currentThread().interrupt();
+            note.run();
+        };
+        applier.execute(() -> List.of(interrupt, note, interrupt).forEach(callbacks::execute));
+        applier.execute(note);
+        applier.execute(interrupt);
+        onApplier(() -> true).join();
+        assertThat(flags).containsExactly(true, false, true, false, false);
+    }
+
+    @Test
+    void moreCallbacksThanThreadsCanEachWaitForAnotherReply() {
+        List<Future<?>> all = new ArrayList<>();
+        callbacks.execute(this::block);
+        for (int i = 0; i < 2 * CallbackThreads.MOST_BLOCKED; i++) {
+            all.add(asCallback(() -> {
+                Reply<Boolean> inner = new Reply<>(callbacks);
+                inner.send(true);
+                return inner.join();
+            }));
+        }
+        while (!all.stream().allMatch(Future::isDone)) {
+            callbacks.tick();
+            Thread.yield();
+        }
+        assertThat(all).noneMatch(Future::isCancelled);
+    }
+
+    @Test
+    void atTheLimitOfThreadsTheProblemIsReportedAndRequestsAreRefused() {
+        for (int i = 0; i < CallbackThreads.MOST_BLOCKED; i++) {
+            callbacks.execute(this::block);
+            leaveBlockedCallbackBehind();
+        }
+        assertThat(callbacks.problem()).isEmpty();
+        CompletableFuture<Boolean> waiting = asCallback(() -> true);
+        tick(CallbackThreads.PROBLEM_TICKS + 1);
+        assertThat(waiting).isNotDone();
+        assertThat(callbacks.problem()).get().asString().contains("slow or blocked");
+        assertThat(callbacks.refusal()).isEmpty();
+        for (int i = 0; i < CallbackThreads.MOST_WAITING; i++) {
+            callbacks.execute(() -> {});
+        }
+        tick(1);
+        assertThat(callbacks.refusal()).get().asString().contains("Async");
+
+        unblocked.complete(null);
+        while (!callbacks.end()) {
+            Thread.onSpinWait();
+        }
+        tick(1);
+        assertThat(waiting).isDone();
+        assertThat(callbacks.problem()).isEmpty();
+        assertThat(callbacks.refusal()).isEmpty();
+    }
+
+    @Test
+    void aBlockedListenerGetsTheNewestEventsInOrderWhenItReturns() {
+        List<Integer> heard = new CopyOnWriteArrayList<>();
+        CompletableFuture<Void> heardAll = new CompletableFuture<>();
+        int last = 10 * Listener.MOST_WAITING;
+        Listener<Integer> listener = new Listener<>(
+                event -> {
+                    heard.add(event);
+                    block();
+                    if (event == last) {
+                        heardAll.complete(null);
+                    }
+                },
+                callbacks);
+        listener.tell(0);
+        leaveBlockedCallbackBehind();
+        for (int event = 1; event <= last; event++) {
+            listener.tell(event);
+        }
+        asCallback(() -> true).join();
+        assertThat(heard).containsExactly(0);
+        unblocked.complete(null);
+        heardAll.join();
+        assertThat(heard).isSorted().hasSize(1 + Listener.MOST_WAITING);
+    }
+
+    @Test
+    void cancellingAReplyCancelsItsSource() {
+        CompletableFuture<String> source = new CompletableFuture<>();
+        Reply.of(source, callbacks).cancel(false);
+        assertThat(source).isCancelled();
+    }
+}
