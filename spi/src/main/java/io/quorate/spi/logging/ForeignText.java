@@ -1,13 +1,18 @@
 package io.quorate.spi.logging;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Makes text from the network safe for a log line, an error message or a terminal. */
+/** Makes text from the network or from a file safe for a log line, an error message, a terminal or a shell. */
 public final class ForeignText {
     private static final int MAX_LENGTH = 200;
 
     /** Matches line breaks, escape codes, and characters that change the direction of writing. */
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
+    private static final Pattern PLAIN_WORD = Pattern.compile("[A-Za-z0-9_.,:/@+-]+");
 
     private ForeignText() {}
 
@@ -29,5 +34,28 @@ public final class ForeignText {
      */
     public static String line(String foreign) {
         return UNPRINTABLE.matcher(foreign).replaceAll("?");
+    }
+
+    /**
+     * Quotes a text as one argument of a suggested shell command.
+     *
+     * @param foreign a path, an address or a name
+     * @return one line of printable characters from which a POSIX shell reads exactly this text; the text itself if it
+     *     needs no quotes. Unprintable characters take the form {@code $'\012'}, which bash and zsh understand
+     */
+    public static String shellWord(String foreign) {
+        if (PLAIN_WORD.matcher(foreign).matches()) {
+            return foreign;
+        }
+        String quoted = "'" + foreign.replace("'", "'\\''") + "'";
+        return UNPRINTABLE.matcher(quoted).replaceAll(found -> Matcher.quoteReplacement(escaped(found.group())));
+    }
+
+    private static String escaped(String unprintable) {
+        StringBuilder escapes = new StringBuilder("'$'");
+        for (byte one : unprintable.getBytes(StandardCharsets.UTF_8)) {
+            escapes.append(String.format(Locale.ROOT, "\\%03o", one));
+        }
+        return escapes + "''";
     }
 }
