@@ -1,6 +1,7 @@
 package io.quorate.spi;
 
 import io.quorate.api.NodeId;
+import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -116,6 +117,17 @@ public interface Transport extends AutoCloseable {
      * @return the end; empty without a certificate
      */
     default Optional<Instant> certifiedUntil() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a dialer that reaches nodes with this transport and these settings. The commands for operators call it on
+     * a transport that they never start. Does no I/O.
+     *
+     * @return the dialer. If it is empty, the commands take a dialer from {@link java.util.ServiceLoader} that lies in
+     *     or below the package of this transport's class
+     */
+    default Optional<Dialer> dialer() {
         return Optional.empty();
     }
 

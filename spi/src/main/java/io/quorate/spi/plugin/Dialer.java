@@ -9,7 +9,8 @@ import java.util.Optional;
 
 /**
  * Connects a visitor to a node; see {@link io.quorate.spi.Reception}. A transport that accepts visitors provides a
- * dialer for {@link java.util.ServiceLoader}. Programs outside the cluster use it and need only an address.
+ * dialer for {@link java.util.ServiceLoader}. Programs outside the cluster use it and need only an address. A dialer
+ * that needs settings comes from {@link io.quorate.spi.Transport#dialer} instead.
  */
 public interface Dialer {
     /**
@@ -19,7 +20,8 @@ public interface Dialer {
      * @param patience the maximum duration, above 0
      * @return the connection
      * @throws RefusedException if the node answers but refuses visitors
-     * @throws IOException if no node answers in time; the message gives the reason
+     * @throws IOException if no node answers in time; the message gives the reason. If nothing listens at the address,
+     *     it is a {@link java.net.ConnectException} or has one as its cause; {@code recover} needs this certainty
      */
     Conversation dial(String address, Duration patience) throws IOException;
 

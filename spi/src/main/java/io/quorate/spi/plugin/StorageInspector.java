@@ -35,6 +35,28 @@ public interface StorageInspector {
     record EntrySummary(
             long index, EntryKind kind, long round, Optional<ProposalId> proposal, int bytes, int checksum) {}
 
+    /** The answer to the question if a directory belongs to the storage of an inspector. */
+    enum Ownership {
+        /** This storage has made the directory, which may be damaged. */
+        OWN,
+        /** The directory belongs to something else. */
+        FOREIGN,
+        /** The inspector cannot tell. It judges the directory only if all other inspectors call it foreign. */
+        UNKNOWN
+    }
+
+    /**
+     * Tells if this inspector may judge a directory. The files of another storage would look like damage to it. Changes
+     * nothing.
+     *
+     * @param directory an existing directory
+     * @return {@link Ownership#UNKNOWN} unless the method is overridden
+     * @throws IOException if the directory cannot be read
+     */
+    default Ownership ownership(Path directory) throws IOException {
+        return Ownership.UNKNOWN;
+    }
+
     /**
      * Reads the whole directory and changes nothing. Takes no lock, because a replica may use the directory. An
      * unfinished write of that replica is not a problem.
