@@ -59,6 +59,9 @@ public final class UnixStreams implements Streams {
 
     @Override
     public ByteChannel connect(String address) throws IOException {
+        if (Files.notExists(file(address))) {
+            throw new ConnectException("there is no socket " + file(address));
+        }
         return SocketChannel.open(UnixDomainSocketAddress.of(file(address)));
     }
 

@@ -5,6 +5,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.WarningLimiter;
+import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
@@ -64,6 +65,11 @@ public final class StreamTransport implements Transport {
     @Override
     public void receive(Reception visitors) {
         reception = Optional.of(visitors);
+    }
+
+    @Override
+    public Optional<Dialer> dialer() {
+        return Optional.of(new StreamDialer(streams));
     }
 
     @Override

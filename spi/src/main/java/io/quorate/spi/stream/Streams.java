@@ -34,7 +34,8 @@ public interface Streams {
      *
      * @param address the address of the node
      * @return the channel
-     * @throws IOException if nothing listens there
+     * @throws java.net.ConnectException if nothing listens there
+     * @throws IOException if the connection fails for another reason
      */
     ByteChannel connect(String address) throws IOException;
 
