@@ -4,23 +4,29 @@ import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
 import io.quorate.spi.SnapshotStore.Published;
 import io.quorate.spi.disk.Disk;
+import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.plugin.StorageInspector.EntrySummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Inspects the directory of a {@link FileLogStorage}. Takes no lock, reads everything and changes nothing. A running
  * replica may be in the middle of a write. A problem therefore counts only if the next inspection finds it again.
  */
 public final class LogInspection {
+    private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
     private static final int LOOKS = 10;
     private static final Pattern UNREADABLE = Pattern.compile("[^ -~]+");
 
@@ -53,6 +59,34 @@ public final class LogInspection {
             look = next;
         }
         return look;
+    }
+
+    /**
+     * Tells if a directory can be that of a {@link FileLogStorage}: it has a segment, or no file of another program.
+     *
+     * @param disk the directory; neither locked nor closed
+     * @return true if an inspection can judge it
+     * @throws IOException if this user may not read the directory or its log, which is not damage
+     */
+    public static boolean recognizes(Disk disk) throws IOException {
+        List<String> names = disk.list();
+        for (String name : names) {
+            if (SegmentHeader.number(name) > 0 || SnapshotHeader.index(name) > 0) {
+                checkAccess(disk, name);
+            }
+        }
+        return names.stream().anyMatch(name -> SegmentHeader.number(name) > 0)
+                || names.stream().allMatch(LogScan::isHarmless);
+    }
+
+    private static void checkAccess(Disk disk, String name) throws AccessDeniedException {
+        try {
+            disk.openToRead(name).close();
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            LOG.debug("{}/{} cannot be opened; the inspection reports it", disk.path(), name, e);
+        }
     }
 
     private static LogInspection look(Disk disk) {
@@ -118,7 +152,7 @@ public final class LogInspection {
     }
 
     private void found(IOException e) {
-        problem = problem.or(() -> Optional.of(e.getMessage() == null ? e.toString() : e.getMessage()));
+        problem = problem.or(() -> Optional.of(FileErrors.explain(e)));
     }
 
     /**
@@ -198,7 +232,11 @@ public final class LogInspection {
                                 "index", one.snapshot().mark().index(),
                                 "round", one.snapshot().mark().round(),
                                 "bytes", one.snapshot().length(),
-                                "checksum", "%08x".formatted(one.snapshot().checksum())))
+                                "checksum",
+                                        String.format(
+                                                Locale.ROOT,
+                                                "%08x",
+                                                one.snapshot().checksum())))
                         .toList());
         return values;
     }
@@ -208,30 +246,45 @@ public final class LogInspection {
         SegmentHeader newest = state.segments.get(state.segments.size() - 1);
         long bytes = state.segments.stream().mapToLong(SegmentHeader::size).sum();
         Mark base = state.base();
-        lines.add("  segments   %d, %,d bytes: %s to %s"
-                .formatted(state.segments.size(), bytes, oldest.name(), newest.name()));
-        lines.add("  frames     %d, the last is number %d"
-                .formatted(scan.map(LogScan::frames).orElse(0L), state.nextSequence - 1));
-        lines.add("  log        begins after index %d of round %d, ends at index %d: %d entries"
-                .formatted(base.index(), base.round(), state.last(), state.last() - base.index()));
+        lines.add(String.format(
+                Locale.ROOT,
+                "  segments   %d, %,d bytes: %s to %s",
+                state.segments.size(),
+                bytes,
+                oldest.name(),
+                newest.name()));
+        lines.add(String.format(
+                Locale.ROOT,
+                "  frames     %d, the last is number %d",
+                scan.map(LogScan::frames).orElse(0L),
+                state.nextSequence - 1));
+        lines.add(String.format(
+                Locale.ROOT,
+                "  log        begins after index %d of round %d, ends at index %d: %d entries",
+                base.index(),
+                base.round(),
+                state.last(),
+                state.last() - base.index()));
         state.cells()
-                .forEach((cell, content) ->
-                        lines.add("  cell       %s, %d bytes: %s".formatted(cell, content.length, readable(content))));
-        tail.ifPresent(end -> lines.add("  end        at offset %d of %s%s"
-                .formatted(
-                        end.end(),
-                        end.segment().name(),
-                        end.torn() > 0 ? ", followed by an unfinished write, which the next start removes" : "")));
+                .forEach((cell, content) -> lines.add(String.format(
+                        Locale.ROOT, "  cell       %s, %d bytes: %s", cell, content.length, readable(content))));
+        tail.ifPresent(end -> lines.add(String.format(
+                Locale.ROOT,
+                "  end        at offset %d of %s%s",
+                end.end(),
+                end.segment().name(),
+                end.torn() > 0 ? ", followed by an unfinished write, which the next start removes" : "")));
     }
 
     private static String line(Published found) {
-        return "index %d of round %d, %s, %,d bytes, checksum %08x"
-                .formatted(
-                        found.snapshot().mark().index(),
-                        found.snapshot().mark().round(),
-                        found.fetched() ? "fetched" : "taken",
-                        found.snapshot().length(),
-                        found.snapshot().checksum());
+        return String.format(
+                Locale.ROOT,
+                "index %d of round %d, %s, %,d bytes, checksum %08x",
+                found.snapshot().mark().index(),
+                found.snapshot().mark().round(),
+                found.fetched() ? "fetched" : "taken",
+                found.snapshot().length(),
+                found.snapshot().checksum());
     }
 
     /** Returns the readable text in a cell, for instance the names of nodes and protocols. */

@@ -1,6 +1,7 @@
 package io.quorate.storage.file;
 
 import io.quorate.spi.disk.Disk;
+import io.quorate.spi.logging.ForeignText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -67,14 +68,16 @@ final class LogScan {
             if (number > 0) {
                 segments.add(number);
             } else if (!isHarmless(name)) {
-                throw new IOException(disk.path() + "/" + name + " does not belong to a Quorate log. The directory must"
+                throw new IOException(disk.path() + "/" + ForeignText.line(name)
+                        + " does not belong to a Quorate log. The directory must"
                         + " hold nothing else: name another directory, or move the file away if you know its origin.");
             }
         }
         return segments;
     }
 
-    private static boolean isHarmless(String name) {
+    /** True for the files that may lie beside the segments. */
+    static boolean isHarmless(String name) {
         return name.equals(RealDisk.LOCK)
                 || Spares.isName(name)
                 || name.equals(SnapshotFiles.DRAFT)

@@ -1,17 +1,16 @@
 package io.quorate.storage.file;
 
-import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
+import io.quorate.spi.disk.FileErrors;
+import io.quorate.spi.logging.ForeignText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -27,28 +26,24 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * A directory of a POSIX file system. It creates the directory with mode 0700 and files with mode 0600.
  *
- * <p>A lock on the file {@code LOCK} protects the directory against other processes. Within this process, a set of
- * paths protects it. The operating system releases the lock when this process closes any channel to that file. This
- * class therefore never opens the file twice.
+ * <p>{@link #acquire} keeps other processes and other class loaders out of the directory.
  */
 public final class RealDisk implements Disk {
     /** The lock on this file protects the directory. */
     public static final String LOCK = "LOCK";
 
-    private static final Logger LOG = LoggerFactory.getLogger(RealDisk.class);
-    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
-    private static final FileAttribute<?> ONLY_OWNER =
+    static final FileAttribute<?> ONLY_OWNER =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private static final Logger LOG = LoggerFactory.getLogger(RealDisk.class);
     private static final Set<PosixFilePermission> ONLY_OWNER_ENTERS = PosixFilePermissions.fromString("rwx------");
     private static final String DEVICE = "unix:dev";
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
@@ -60,8 +55,7 @@ public final class RealDisk implements Disk {
     /** False if the settings forbid direct writes, or if the system has refused them. */
     private volatile boolean writesDirectly;
 
-    private Path held;
-    private FileChannel lock;
+    private DirectoryLock lock;
 
     /**
      * Creates the object. Does no I/O yet.
@@ -81,31 +75,25 @@ public final class RealDisk implements Disk {
 
     @Override
     public void acquire() throws IOException {
-        Path real = madeDirectory();
-        if (!HELD.add(real)) {
-            throw new IOException(directory + " is in use by another replica of this process");
-        }
-        held = real;
         try {
-            lockFile();
+            makeDirectory();
+            syncNames(directory.toRealPath());
+        } catch (FileSystemException e) {
+            throw new IOException(
+                    directory + " cannot be used: " + FileErrors.explain(e)
+                            + (e instanceof AccessDeniedException
+                                    ? ""
+                                    : "; name a directory on a local disk in which this user may write"),
+                    e);
+        }
+        lock = DirectoryLock.acquire(directory);
+        try {
+            if (LocalizedNames.rename(directory)) {
+                sync();
+            }
         } catch (IOException | RuntimeException e) {
             close();
             throw e;
-        }
-    }
-
-    private Path madeDirectory() throws IOException {
-        try {
-            makeDirectory();
-            Path real = directory.toRealPath();
-            syncNames(real);
-            return real;
-        } catch (FileSystemException e) {
-            String why = e instanceof AccessDeniedException ? "access is denied" : e.getReason();
-            throw new IOException(
-                    directory + " cannot be used: " + (why == null ? "it cannot be created at " + e.getFile() : why)
-                            + "; name a directory on a local disk in which this user may write",
-                    e);
         }
     }
 
@@ -115,9 +103,27 @@ public final class RealDisk implements Disk {
         } else if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " is not a directory: name one that belongs to this node alone");
         } else if (list().isEmpty()) {
-            Files.setPosixFilePermissions(directory, ONLY_OWNER_ENTERS);
+            closeToOthers();
         }
         refuseOthers(directory);
+    }
+
+    /** Only the owner may do this. A volume of another user is still good if only its group has access. */
+    private void closeToOthers() throws IOException {
+        try {
+            Files.setPosixFilePermissions(directory, ONLY_OWNER_ENTERS);
+        } catch (FileSystemException e) {
+            if (Files.getPosixFilePermissions(directory).stream().anyMatch(OTHERS::contains)) {
+                throw new IOException(
+                        directory + " is open to other users, and this user cannot change that; name a new directory"
+                                + " within it, or let its owner run: " + closingCommand(directory),
+                        e);
+            }
+        }
+    }
+
+    private static String closingCommand(Path path) {
+        return "chmod o-rwx " + ForeignText.shellWord(path.toString());
     }
 
     /**
@@ -139,37 +145,13 @@ public final class RealDisk implements Disk {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
         if (permissions.stream().anyMatch(OTHERS::contains)) {
             throw new IOException(path + " is open to other users (" + PosixFilePermissions.toString(permissions)
-                    + "), who could read or change the log: chmod o-rwx " + path);
-        }
-    }
-
-    private void lockFile() throws IOException {
-        Path file = directory.resolve(LOCK);
-        lock = FileChannel.open(file, Set.of(READ, WRITE, CREATE, LinkOption.NOFOLLOW_LINKS), ONLY_OWNER);
-        FileLock got = lock.tryLock();
-        if (got == null) {
-            ByteBuffer holder = ByteBuffer.allocate(32);
-            lock.read(holder, 0);
-            String process = new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII).trim();
-            throw new IOException(directory + " is in use by another process"
-                    + (process.isEmpty() ? "" : ", " + process) + "; stop that process first");
-        }
-        try {
-            lock.truncate(0);
-            lock.write(StandardCharsets.US_ASCII.encode(ProcessHandle.current().pid() + "\n"), 0);
-        } catch (IOException e) {
-            if (!lock.isOpen()) {
-                throw e;
-            }
-            LOG.debug("{}: the number of this process is missing: the disk may be full", file, e);
+                    + "), who could read or change the log: " + closingCommand(path));
         }
     }
 
     @Override
     public List<String> list() throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).sorted().toList();
-        }
+        return List.copyOf(LocalizedNames.files(directory).keySet());
     }
 
     @Override
@@ -186,7 +168,10 @@ public final class RealDisk implements Disk {
 
     @Override
     public DiskFile openToRead(String name) throws IOException {
-        return open(directory.resolve(name), Set.of(READ, LinkOption.NOFOLLOW_LINKS));
+        Path file = directory.resolve(name);
+        // An inspection reads without the lock, so the file may still have a localized name.
+        Path found = Files.exists(file) ? file : LocalizedNames.files(directory).getOrDefault(name, file);
+        return open(found, Set.of(READ, LinkOption.NOFOLLOW_LINKS));
     }
 
     private DiskFile open(Path file, Set<OpenOption> options) throws IOException {
@@ -231,16 +216,10 @@ public final class RealDisk implements Disk {
 
     @Override
     public void close() throws IOException {
-        try {
-            if (lock != null) {
-                lock.close();
-            }
-        } finally {
-            lock = null;
-            if (held != null) {
-                HELD.remove(held);
-                held = null;
-            }
+        DirectoryLock held = lock;
+        lock = null;
+        if (held != null) {
+            held.close();
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.storage.file;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.function.LongFunction;
 
 /**
@@ -37,7 +38,7 @@ record SegmentHeader(long number, long salt, long previousSalt, long firstSequen
     }
 
     static String name(long number) {
-        return String.format("segment-%010d.log", number);
+        return String.format(Locale.ROOT, "segment-%010d.log", number);
     }
 
     /** Returns the number in the name of a segment file; 0 for any other name. */

@@ -4,6 +4,7 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -36,7 +37,7 @@ record SnapshotHeader(Mark mark, Optional<Snapshot> wanted) {
     }
 
     static String name(long index) {
-        return String.format("snapshot-%019d.snap", index);
+        return String.format(Locale.ROOT, "snapshot-%019d.snap", index);
     }
 
     /** Returns the index in the name of a snapshot file; 0 for any other name. */

@@ -2,6 +2,7 @@ package io.quorate.storage.file;
 
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
+import io.quorate.spi.disk.FileErrors;
 import io.quorate.storage.file.Trouble.Task;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -257,7 +258,7 @@ final class Spares implements AutoCloseable {
             return filled(bytes);
         } catch (IOException e) {
             String needed = (bytes + 1023) / 1024 + " KiB in " + disk.path();
-            throw new IOException(e.getMessage() + "; a new segment needs " + needed, e);
+            throw new IOException(FileErrors.explain(e) + "; a new segment needs " + needed, e);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.storage.file;
 
 import io.quorate.spi.disk.Disk;
+import io.quorate.spi.disk.FileErrors;
 import java.io.IOException;
 
 /** Remembers the first failure of an operation on file names. From then on, the names on the disk are unknown. */
@@ -32,7 +33,7 @@ final class Trouble {
         Throwable failure = first;
         if (failure != null) {
             throw new IOException(
-                    "files beside the log could not be renamed or removed: " + failure.getMessage(), failure);
+                    "files beside the log could not be renamed or removed: " + FileErrors.explain(failure), failure);
         }
     }
 }

@@ -3,6 +3,7 @@
  *
  * <pre>
  * LOCK                                locked while a replica uses the directory
+ * .owner                              a second lock file; removed at the close
  * segment-0000000007.log              header | frame | frame | ... | mark | zeros, or old data of a reused segment
  * segment-0000000008.log              header | frame | frame | ... | zeros or old data | mark, with direct writes
  * spare-7.tmp                         zeros or an unused segment; becomes the next segment

@@ -3,6 +3,7 @@ package io.quorate.storage.file;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchIOException;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.LogWrite;
@@ -230,6 +231,21 @@ final class RealDiskTest {
                         .hasMessageEndingWith("chmod o-rwx " + path);
             }
             Files.setPosixFilePermissions(path, before);
+        }
+    }
+
+    @Test
+    void theSuggestedCommandWorksInAShell() throws Exception {
+        directory = Files.createDirectories(root.resolve("Application Support/it's $(echo n1)"));
+        Files.createDirectory(directory.resolve("lost+found"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        try (FileLogStorage storage = storage()) {
+            String message = catchIOException(storage::recover).getMessage();
+            ProcessBuilder shell = new ProcessBuilder("sh", "-c", message.substring(message.indexOf("chmod ")));
+            assertThat(shell.directory(root.toFile()).start().waitFor()).isZero();
+        }
+        try (FileLogStorage storage = storage()) {
+            storage.recover();
         }
     }
 

@@ -11,6 +11,11 @@ import java.util.List;
 /** Inspects a directory of the file storage. */
 public final class FileStorageInspector implements StorageInspector {
     @Override
+    public Ownership ownership(Path directory) throws IOException {
+        return LogInspection.recognizes(new RealDisk(directory)) ? Ownership.OWN : Ownership.FOREIGN;
+    }
+
+    @Override
     public Inspection inspect(Path directory) throws IOException {
         LogInspection look = LogInspection.of(disk(directory));
         return new Inspection(look.report(), look.values(), look.problem());

@@ -1,0 +1,143 @@
+package io.quorate.storage.file;
+
+import java.io.IOException;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a second replica out of a directory. One POSIX lock is not enough inside an application: it ends when any code
+ * of the process closes any descriptor of the file, and a deleted file protects nothing. Therefore:
+ *
+ * <ul>
+ *   <li>There are two files. All releases lock {@link RealDisk#LOCK}. {@link #OWNER} exists only until the close, and
+ *       has a name that the first release ignores.
+ *   <li>A start that gets a lock still gives up if the process that is named in the file has it open. Only Linux tells
+ *       this, and only within one container.
+ *   <li>The holder renews its locks every second, for the starts that cannot see its process.
+ * </ul>
+ *
+ * <p>All of these end with the process, so a start after a crash needs no cleanup.
+ */
+final class DirectoryLock implements AutoCloseable {
+    private static final String OWNER = ".owner";
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private final Path directory;
+    private final Path real;
+    private final Semaphore closing = new Semaphore(0);
+    private LockFile lock;
+    /** Null if the file could not be created. */
+    private LockFile owner;
+
+    private boolean acquired;
+
+    private DirectoryLock(Path directory, Path real) {
+        this.directory = directory;
+        this.real = real;
+    }
+
+    /**
+     * Locks an existing directory. A refusal changes no file.
+     *
+     * @throws IOException if the directory is in use or cannot be locked
+     */
+    static DirectoryLock acquire(Path directory) throws IOException {
+        Path real = directory.toRealPath();
+        if (!HELD.add(real)) {
+            throw LockFile.inUseByThisProcess(directory);
+        }
+        DirectoryLock held = new DirectoryLock(directory, real);
+        try {
+            held.take();
+            return held;
+        } finally {
+            if (!held.acquired) {
+                held.close();
+            }
+        }
+    }
+
+    private void take() throws IOException {
+        Path ownerPath = directory.resolve(OWNER);
+        if (Files.exists(ownerPath, LinkOption.NOFOLLOW_LINKS)) {
+            owner = LockFile.open(ownerPath);
+            owner.lock();
+        }
+        lock = LockFile.open(directory.resolve(RealDisk.LOCK));
+        lock.lock();
+        if (owner == null) {
+            createOwner(ownerPath);
+        }
+        lock.sign();
+        if (owner != null) {
+            owner.sign();
+        }
+        Thread renewer = new Thread(this::renewUntilClosed, "quorate-directory-lock");
+        renewer.setDaemon(true);
+        renewer.start();
+        acquired = true;
+    }
+
+    private void createOwner(Path path) throws IOException {
+        try {
+            owner = LockFile.open(path);
+        } catch (IOException e) {
+            LOG.warn(
+                    "{} cannot be created: the disk may be full. Only {} protects the directory",
+                    path,
+                    RealDisk.LOCK,
+                    e);
+            return;
+        }
+        owner.lock();
+    }
+
+    private void renewUntilClosed() {
+        while (!waitForClose()) {
+            renew(lock);
+            if (owner != null) {
+                renew(owner);
+            }
+        }
+    }
+
+    private boolean waitForClose() {
+        try {
+            return closing.tryAcquire(1, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            return false; // Only the close ends the protection.
+        }
+    }
+
+    /** A failure is no reason to stop: a start that is about to be refused holds a lock for a moment. */
+    private void renew(LockFile file) {
+        try {
+            file.renew();
+        } catch (IOException | OverlappingFileLockException | OutOfMemoryError e) {
+            LOG.debug("{}: the lock could not be renewed; trying again in a second", directory, e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        closing.release();
+        LockFile last = lock;
+        try (last;
+                LockFile second = owner) {
+            if (acquired && second != null) {
+                second.delete();
+            }
+        } finally {
+            HELD.remove(real);
+        }
+    }
+}
