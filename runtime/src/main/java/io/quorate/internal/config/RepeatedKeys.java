@@ -7,6 +7,7 @@ import com.typesafe.config.parser.ConfigDocument;
 import com.typesafe.config.parser.ConfigDocumentFactory;
 import java.io.File;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -14,6 +15,14 @@ import java.util.regex.Pattern;
  * {@code members} is copied, and its name is not changed.
  */
 final class RepeatedKeys {
+    /** Matches comments and quoted texts whole, so that nothing within them looks like a key. */
+    private static final Pattern TOKEN = Pattern.compile(
+            "(?:#|//)[^\\n]*+|\"\"\"(?s:.*?)\"{3,}+|(\"(?:[^\"\\\\]++|\\\\.)*+\"|[\\w-]++)(\\s*+[=:](\\s*+\\$\\{\\?)?)?");
+
+    private static final int WORD = 1;
+    private static final int ASSIGNMENT = 2;
+    private static final int OVERRIDE = 3;
+
     private RepeatedKeys() {}
 
     /**
@@ -41,12 +50,20 @@ final class RepeatedKeys {
      */
     private static boolean isTwice(String key, ConfigDocument document) {
         List<String> path = ConfigUtil.splitPath(key);
-        String name = "(?<![\\w-])\"?" + Pattern.quote(path.get(path.size() - 1)) + "\"?\\s*[=:]";
-        boolean overridden = count(name + "\\s*\\$\\{\\?", document) > 0;
-        return !overridden && count(name, document) > count(name, document.withValueText(key, "null"));
+        String name = path.get(path.size() - 1);
+        List<MatchResult> assignments = assignments(name, document);
+        boolean overridden = assignments.stream().anyMatch(found -> found.group(OVERRIDE) != null);
+        return !overridden
+                && assignments.size()
+                        > assignments(name, document.withValueText(key, "null")).size();
     }
 
-    private static long count(String pattern, ConfigDocument document) {
-        return Pattern.compile(pattern).matcher(document.render()).results().count();
+    private static List<MatchResult> assignments(String name, ConfigDocument document) {
+        return TOKEN.matcher(document.render())
+                .results()
+                .filter(token -> token.group(ASSIGNMENT) != null)
+                .filter(token ->
+                        token.group(WORD).equals(name) || token.group(WORD).equals('"' + name + '"'))
+                .toList();
     }
 }

@@ -112,6 +112,24 @@ class ConfigurationFilesTest extends ConfCase {
     }
 
     @Test
+    void theNameOfAMemberWithinAValueIsNoRepetition() {
+        for (String members : List.of(
+                "n2 = \"n2:7400\"",
+                "\"n2\" : \"n2:7400\", n3 = \"db.n3:7400\"",
+                "2 = \"10.0.0.2:7400\"",
+                "n2 = n2\":7400\"",
+                "n2 = \"\"\"n2:7400\"\"\"")) {
+            assertThat(builder().check(Quorate.read(file(withLines("members { " + members + " }")))))
+                    .as(members)
+                    .isEmpty();
+        }
+        assertThat(problems(withLines("members { n2 = \"n2:1\" # n2 = ${?A} \"", "n2 = \"n2:2\" }")))
+                .singleElement()
+                .asString()
+                .contains("n2 is listed twice");
+    }
+
+    @Test
     void checkingStartsNothing() {
         NoTransport transport = new NoTransport();
         plugins.set(1, FakePlugin.none(transport));
