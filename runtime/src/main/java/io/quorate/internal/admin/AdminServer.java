@@ -102,8 +102,8 @@ public final class AdminServer implements Reception {
         if (!onlyLooks) {
             LOG.info(
                     "administration request from {} at {}: {}",
-                    visitor.administrator().orElse("an unknown administrator"),
-                    visitor.place(),
+                    ForeignText.line(visitor.administrator().orElse("an unknown administrator")),
+                    ForeignText.line(visitor.place()),
                     ForeignText.cut(request.toString()));
         }
         replica.apply(request, progress -> report(visitor, progress))

@@ -81,7 +81,7 @@ public record NodeDiagnostics(
         if (!member.address().equals(says)) {
             notes.add(member.id() + " says that it listens at " + says + ", but the others dial it at "
                     + member.address() + ": correct the file of " + member.id() + ", or run "
-                    + command(configuration, member.id(), "update-address " + member.id() + " " + says));
+                    + command(configuration, member.id(), AdminHint.updateAddress(member.id(), says)));
         }
     }
 

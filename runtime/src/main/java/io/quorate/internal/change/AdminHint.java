@@ -3,6 +3,7 @@ package io.quorate.internal.change;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.spi.logging.ForeignText;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -14,11 +15,22 @@ public final class AdminHint {
      * Returns a command for the node at an address.
      *
      * @param address the address at which the node listens for other nodes
-     * @param command the command with its arguments
+     * @param command the command with its arguments, already quoted for a shell
      * @return the whole command line
      */
     public static String at(String address, String command) {
-        return "quorate admin --connect " + address + " " + command;
+        return "quorate admin --connect " + ForeignText.shellWord(address) + " " + command;
+    }
+
+    /**
+     * Returns the words that change the address of a member.
+     *
+     * @param node the member
+     * @param address its new address, which a peer may have chosen
+     * @return the command with its arguments, for {@link #at}
+     */
+    public static String updateAddress(NodeId node, String address) {
+        return "update-address " + node + " " + ForeignText.shellWord(address);
     }
 
     /**

@@ -16,6 +16,8 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Recovery;
+import io.quorate.spi.disk.FileErrors;
+import io.quorate.spi.logging.ForeignText;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -87,16 +89,41 @@ record RecoveredState(
      * @throws StartException if the storage belongs to another node or cannot be used
      */
     public static RecoveredState of(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
+        RecoveredState state = admitted(settings, storage, random);
+        state.writeStart(storage);
+        return state;
+    }
+
+    /**
+     * Recovers a storage for a start, which {@link #writeStart} must then record.
+     *
+     * @param random returns true random numbers, for this start and for the incarnation of a new storage
+     * @throws StartException if the storage belongs to another node, cannot be used, or was refused by other members
+     */
+    static RecoveredState admitted(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
         RecoveredState state = read(settings, storage, random);
         state.identity.refusal().ifPresent(reason -> {
-            throw new StartException(Subject.REFUSED, reason);
+            throw refusal(Subject.REFUSED, reason);
         });
+        return state;
+    }
+
+    /**
+     * Makes this start durable. The replica must send no frame before that.
+     *
+     * @throws StartException if the storage fails
+     */
+    void writeStart(LogStorage storage) {
         try {
-            storage.write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(state.identity)));
-            return state;
+            storage.write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(identity)));
         } catch (IOException e) {
-            throw new StartException(Subject.STORAGE, e.getMessage(), e);
+            throw new StartException(Subject.STORAGE, FileErrors.explain(e), e);
         }
+    }
+
+    /** Creates a refusal that quotes names from the storage. */
+    private static StartException refusal(Subject subject, String reason) {
+        return new StartException(subject, ForeignText.line(reason));
     }
 
     /**
@@ -130,7 +157,7 @@ record RecoveredState(
         } catch (MalformedException e) {
             throw StorageRecovery.unreadable(e);
         } catch (IOException e) {
-            throw new StartException(Subject.STORAGE, e.getMessage(), e);
+            throw new StartException(Subject.STORAGE, FileErrors.explain(e), e);
         }
     }
 
@@ -147,7 +174,7 @@ record RecoveredState(
     private static void checkOwner(ReplicaSettings settings, Identity found) {
         String cluster = settings.initialCluster().cluster();
         if (!found.cluster().equals(cluster) || !found.node().equals(settings.node())) {
-            throw new StartException(
+            throw refusal(
                     Subject.NODE,
                     "the storage belongs to node " + found.node() + " of cluster " + found.cluster()
                             + ", but the settings are those of node " + settings.node() + " of cluster " + cluster
@@ -189,10 +216,10 @@ record RecoveredState(
                     "the settings name protocol {}, but the cluster now uses {}, which takes precedence. Set"
                             + " protocol = {}",
                     wanted,
-                    found,
-                    found);
+                    ForeignText.line(found),
+                    ForeignText.line(found));
         } else if (!wanted.equals(found)) {
-            throw new StartException(
+            throw refusal(
                     Subject.PROTOCOL,
                     "the storage was written by protocol '" + found + "', but the settings name '"
                             + wanted + "'. Set protocol = " + found

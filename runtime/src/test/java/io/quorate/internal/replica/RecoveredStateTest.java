@@ -19,6 +19,7 @@ import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class RecoveredStateTest {
     private static final NodeId NODE = NodeId.of("n1");
 
-    private final FakeStorage storage = new FakeStorage();
+    private FakeStorage storage = new FakeStorage();
 
     private RecoveredState start(String protocol) {
         InitialCluster plan =
@@ -106,5 +107,27 @@ class RecoveredStateTest {
         assertThatThrownBy(() -> start("raft"))
                 .isInstanceOf(StartException.class)
                 .hasMessage("this directory is a copy");
+    }
+
+    @Test
+    void aFileThatMayNotBeOpenedIsRefusedWithTheReason() {
+        storage = new FakeStorage() {
+            @Override
+            public void write(LogWrite write) throws IOException {
+                throw new AccessDeniedException("missing/LOCK");
+            }
+        };
+        assertThatThrownBy(() -> start("raft"))
+                .isInstanceOf(StartException.class)
+                .hasMessageContainingAll("missing/LOCK: access is denied", "belongs to");
+    }
+
+    @Test
+    void theNamesInADirectoryCannotForgeALine() throws IOException {
+        start("raft");
+        runsNow("x\nERROR forged");
+        assertThatThrownBy(() -> start("omnipaxos"))
+                .hasMessageContaining("x?ERROR forged")
+                .hasMessageNotContaining("\n");
     }
 }
