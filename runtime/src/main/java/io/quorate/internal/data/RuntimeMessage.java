@@ -10,6 +10,7 @@ import io.quorate.spi.MalformedException;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Message;
 import io.quorate.spi.Snapshot;
+import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.wire.MessageCodec;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
@@ -104,7 +105,7 @@ public sealed interface RuntimeMessage extends Message {
                     93,
                     Refused.class,
                     (it, out) -> out.bits(it.start).flag(it.older).text(it.reason),
-                    in -> new Refused(in.bits(), in.flag(), in.text(MAX_REASON)))
+                    in -> new Refused(in.bits(), in.flag(), ForeignText.line(in.text(MAX_REASON))))
             .add(98, Entering.class, (it, out) -> {}, in -> new Entering())
             .add(
                     99,

@@ -210,7 +210,7 @@ final class HealthMonitor {
                 .map(known -> ". The other members dial " + self + " at " + known + ", but it listens at " + address
                         + ". If most members have moved, write all new addresses into the files of all nodes, and"
                         + " restart them. Otherwise run "
-                        + AdminHint.atAnother(configuration, self, "update-address " + self + " " + address))
+                        + AdminHint.atAnother(configuration, self, AdminHint.updateAddress(self, address)))
                 .orElse("");
     }
 }
