@@ -108,13 +108,14 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     public static <S> LocalReplica<S> start(ReplicaParts<S> parts) {
         try {
             Application<S> application = new Application<>(parts.machine());
-            RecoveredState recovered = RecoveredState.of(parts.settings(), parts.storage(), parts.random());
+            RecoveredState recovered = RecoveredState.admitted(parts.settings(), parts.storage(), parts.random());
             Hello me = hello(parts, recovered);
             LocalReplica<S> replica = new LocalReplica<>(parts, application, recovered, me);
             parts.transport()
                     .receive(new AdminServer(
                             replica::administer, parts.settings().insecureAdmin()));
             parts.transport().start(me, replica);
+            recovered.writeStart(parts.storage());
             replica.replicaLoop.loop.execute(replica.replicaLoop::begin);
             parts.lanes().loop().start(replica.replicaLoop::endTurn);
             return replica;
