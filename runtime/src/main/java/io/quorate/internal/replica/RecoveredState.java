@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 /**
  * The recovered state of a storage when a replica starts.
  *
- * @param identity the identity of the storage, including this start, which is already on disk
+ * @param identity the identity of the storage, including this start; see {@link #writeStart}
  * @param epoch the current epoch; empty while the cluster is not formed
  * @param recovery the log and the cells
  * @param changes the configurations in the log, by index
@@ -80,21 +80,6 @@ record RecoveredState(
     }
 
     /**
-     * Recovers a storage and counts the start.
-     *
-     * @param settings the settings of the node that should own the storage
-     * @param storage the storage, not yet recovered
-     * @param random returns true random numbers, for this start and for the incarnation of a new storage
-     * @return the recovered state
-     * @throws StartException if the storage belongs to another node or cannot be used
-     */
-    public static RecoveredState of(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
-        RecoveredState state = admitted(settings, storage, random);
-        state.writeStart(storage);
-        return state;
-    }
-
-    /**
      * Recovers a storage for a start, which {@link #writeStart} must then record.
      *
      * @param random returns true random numbers, for this start and for the incarnation of a new storage
@@ -127,8 +112,7 @@ record RecoveredState(
     }
 
     /**
-     * Recovers a storage as {@link #of} does, but does not write the new start to disk. Also reads a directory that other
-     * members have refused.
+     * Recovers a storage as {@link #admitted} does, but also a directory that other members have refused.
      */
     static RecoveredState read(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
         try {

@@ -45,7 +45,9 @@ class RecoveredStateTest {
                 false,
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE);
-        return RecoveredState.of(settings, storage, () -> 3);
+        RecoveredState state = RecoveredState.admitted(settings, storage, () -> 3);
+        state.writeStart(storage);
+        return state;
     }
 
     /** Simulates two later epochs. Then the directory no longer remembers the protocol in the settings. */
