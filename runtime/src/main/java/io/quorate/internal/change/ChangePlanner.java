@@ -168,16 +168,18 @@ final class ChangePlanner {
     }
 
     private void checkSilent(Member member) throws ChangeRefusedException {
-        if (member.id().equals(replica.self()) || replica.peerReports().reaches(member)) {
-            throw new ChangeRefusedException(
-                    member.id() + " still runs with its directory as a member; stop it first, if another node"
-                            + " must replace it");
+        String reason = member.id()
+                + " still runs with its directory as a member; stop it first, if another node must replace it";
+        if (member.id().equals(replica.self())) {
+            throw new ChangeRefusedException(reason);
+        } else if (replica.peerReports().reaches(member)) {
+            throw ChangeRefusedException.stillHeard(reason);
         }
     }
 
     private void checkReplaced(Member member, Configuration next) throws ChangeRefusedException {
         if (!replica.peerReports().reaches(next.member(member.id()).orElseThrow())) {
-            throw new ChangeRefusedException("the node that must replace " + member.id()
+            throw ChangeRefusedException.notHeard("the node that must replace " + member.id()
                     + " cannot be reached; start it, and ask again when the status shows that it waits");
         }
         if (current.isVoter(member.id()) && replica.policy().requireLearners()) {
@@ -237,9 +239,12 @@ final class ChangePlanner {
             }
             List<NodeId> there =
                     replica.peerReports().waiting().stream().map(Member::id).toList();
-            throw ChangeRefusedException.notStarted(
-                    "no node named " + node + " waits to join (waiting: " + (there.isEmpty() ? "none" : there)
-                            + "); start it with an empty directory, its own name and address, and the members of this cluster");
+            String reason = "no node named " + node + " waits to join (waiting: " + (there.isEmpty() ? "none" : there)
+                    + "); start it with an empty directory, its own name and address, and the members of this cluster";
+            // The name of a member is no typing error, so its replacement may still be starting.
+            throw namesake.isPresent()
+                    ? ChangeRefusedException.notHeard(reason)
+                    : ChangeRefusedException.notStarted(reason);
         }
         return waiting.get();
     }

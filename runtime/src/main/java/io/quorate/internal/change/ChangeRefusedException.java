@@ -45,6 +45,11 @@ final class ChangeRefusedException extends Exception {
         return new ChangeRefusedException(reason, false, HEARING_TICKS);
     }
 
+    /** Creates a refusal for a member that must not run. It may have stopped since its last message. */
+    static ChangeRefusedException stillHeard(String reason) {
+        return new ChangeRefusedException(reason, false, (int) PeerReports.REACHABLE_TICKS + 1);
+    }
+
     /**
      * Creates a refusal for an undecided configuration. After a restart, a node learns the decided index only from a
      * leader.

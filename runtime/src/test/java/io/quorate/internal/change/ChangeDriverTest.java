@@ -207,8 +207,31 @@ class ChangeDriverTest {
         replica.stands("n3", 5);
         replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
         reconfigure(replica.newest.withReplaced("n3"));
+        ticks(A_WHILE);
         assertThat(refusal()).contains("n3 still runs with its directory as a member; stop it");
+        assertThat(((Result.Refused) result()).retry()).isFalse();
         assertThat(replica.wishes).isEmpty();
+    }
+
+    @Test
+    void aReplacementThatIsStillStartingIsRefusedForNow() {
+        reconfigure(replica.newest.withReplaced("n3"));
+        ticks(A_WHILE);
+        assertThat(refusal()).contains("no node named n3 waits to join");
+        assertThat(((Result.Refused) result()).retry()).isTrue();
+    }
+
+    @Test
+    void aMemberThatHasJustStoppedIsReplaced() {
+        replica.stands("n3", 5);
+        reconfigure(replica.newest.withReplaced("n3"));
+        for (int i = 0; i < A_WHILE && replica.wishes.isEmpty(); i++) {
+            replica.peerReports.tick();
+            replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+            ticks(1);
+        }
+        assertThat(result()).isNull();
+        assertThat(replica.lastWish().next().voterIds()).doesNotContain(NodeId.of("n3"));
     }
 
     @Test
