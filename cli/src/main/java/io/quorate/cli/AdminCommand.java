@@ -11,6 +11,8 @@ import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.config.NodeDialer;
+import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.spi.support.HostPort;
@@ -59,6 +61,13 @@ final class AdminCommand extends CommandGroup {
             scope = ScopeType.INHERIT,
             description = "The address at which a node listens for the other nodes. Any node will do. Required.")
     private String address;
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            scope = ScopeType.INHERIT,
+            description = "The configuration file of any node, to connect with its transport. Not needed for tcp.")
+    private Path configuration;
 
     @Option(
             names = "--tls",
@@ -185,7 +194,7 @@ final class AdminCommand extends CommandGroup {
             } catch (UncheckedIOException e) {
                 return Answer.failed(
                         Outcome.REFUSED,
-                        "cannot write " + file + " (" + e.getCause().getMessage()
+                        "cannot write " + file + " (" + FileErrors.explain(e.getCause())
                                 + "); check that its directory exists and has enough space");
             }
         });
@@ -255,7 +264,8 @@ final class AdminCommand extends CommandGroup {
                     Outcome.UNREACHABLE,
                     "no node answers at " + address + ": " + e.getMessage()
                             + "; check that the node runs and that this is its address for other nodes (members in its"
-                            + " file)");
+                            + " file)"
+                            + (configuration == null ? ". For another transport than tcp, add --config FILE" : ""));
         }
     }
 
@@ -263,11 +273,14 @@ final class AdminCommand extends CommandGroup {
         return new AnswerPrinter(line(), json);
     }
 
-    private Dialer dialer() throws IOException {
-        Dialer dialer = ServiceLoader.load(Dialer.class)
-                .findFirst()
-                .orElseThrow(() ->
-                        new IOException("no transport on the class path can connect to nodes for administration"));
+    private Dialer dialer() {
+        Dialer dialer = configuration == null
+                ? new AnyDialer(ServiceLoader.load(Dialer.class).stream()
+                        .map(ServiceLoader.Provider::get)
+                        .toList())
+                : NodeDialer.of(configuration)
+                        .orElseThrow(() -> new UsageException("the transport in " + configuration
+                                + " has no dialer; use the methods of Replica in the process of a node instead"));
         try {
             return certificate == null ? dialer : dialer.certified(certificate);
         } catch (IOException e) {

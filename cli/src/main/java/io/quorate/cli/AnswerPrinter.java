@@ -2,9 +2,13 @@ package io.quorate.cli;
 
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
+import io.quorate.spi.logging.ForeignText;
 import java.io.PrintWriter;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine;
 
 /**
@@ -23,7 +27,7 @@ record AnswerPrinter(CommandLine line, boolean json) {
             printJson(values);
         } else {
             PrintWriter to = answer.isError() ? line.getErr() : line.getOut();
-            to.print(answer.text());
+            to.print(printable(answer.text()));
             to.flush();
         }
         return answer.outcome().exitCode;
@@ -34,13 +38,24 @@ record AnswerPrinter(CommandLine line, boolean json) {
         if (json) {
             printJson(Map.of("progress", step, "detail", detail));
         } else {
-            line.getOut().println("  " + step + ": " + detail);
+            line.getOut().println(printable("  " + step + ": " + detail));
             line.getOut().flush();
         }
     }
 
+    /** Keeps the lines of a text, but no character with which a file or a node could control the terminal. */
+    static String printable(String text) {
+        return Arrays.stream(text.split("\r?\n", -1)).map(ForeignText::line).collect(Collectors.joining("\n"));
+    }
+
+    /** Prints only ASCII, so that the default charset loses nothing. */
     private void printJson(Map<String, ?> values) {
-        line.getOut().println(ConfigValueFactory.fromMap(values).render(ConfigRenderOptions.concise()));
+        StringBuilder ascii = new StringBuilder();
+        ConfigValueFactory.fromMap(values)
+                .render(ConfigRenderOptions.concise())
+                .chars()
+                .forEach(c -> ascii.append(c < 127 ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04x", c)));
+        line.getOut().println(ascii);
         line.getOut().flush();
     }
 }

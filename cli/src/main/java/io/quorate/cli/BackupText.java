@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import io.quorate.internal.admin.BackupFile;
+import io.quorate.spi.logging.ForeignText;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +15,7 @@ final class BackupText {
 
     /** Returns the content of a backup in one line. */
     static String of(BackupFile backup) {
-        return "cluster " + backup.cluster() + " up to index "
+        return "cluster " + ForeignText.line(backup.cluster()) + " up to index "
                 + backup.snapshot().mark().index() + ", taken by " + backup.node() + " at " + time(backup) + ", "
                 + backup.snapshot().length() + " bytes";
     }

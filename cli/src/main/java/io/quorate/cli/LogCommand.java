@@ -2,13 +2,18 @@ package io.quorate.cli;
 
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.spi.ProposalId;
+import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.plugin.StorageInspector;
 import io.quorate.spi.plugin.StorageInspector.EntrySummary;
 import io.quorate.spi.plugin.StorageInspector.Inspection;
+import io.quorate.spi.plugin.StorageInspector.Ownership;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
@@ -48,7 +53,7 @@ final class LogCommand extends CommandGroup {
             name = "inspect",
             description = "Shows the content: segments, entries, cells, snapshots, and the first problem.")
     int inspect(@Mixin NodeDirectory node) {
-        Inspection found = read(inspector -> inspector.inspect(node.path));
+        Inspection found = read(node, inspector -> inspector.inspect(node.path));
         return print(found, found.report());
     }
 
@@ -56,7 +61,7 @@ final class LogCommand extends CommandGroup {
             name = "verify",
             description = "Checks everything against its checksums, and prints the result in one line.")
     int verify(@Mixin NodeDirectory node) {
-        Inspection found = read(inspector -> inspector.inspect(node.path));
+        Inspection found = read(node, inspector -> inspector.inspect(node.path));
         return print(
                 found, found.problem().map(problem -> "damaged: " + problem).orElse("good: " + node.path) + "\n");
     }
@@ -81,21 +86,22 @@ final class LogCommand extends CommandGroup {
                             defaultValue = "100",
                             description = "The largest number of entries. Default: 100.")
                     int count) {
-        List<EntrySummary> entries = read(inspector -> inspector.entries(node.path, from, count));
+        List<EntrySummary> entries = read(node, inspector -> inspector.entries(node.path, from, count));
         String text = entries.stream().map(LogCommand::line).collect(Collectors.joining());
         List<?> values = entries.stream().map(LogCommand::values).toList();
         return new AnswerPrinter(line(), json).print(new Answer(Outcome.DONE, false, text, Map.of("entries", values)));
     }
 
     private static String line(EntrySummary entry) {
-        return "%d %s round %d proposal %s %d bytes checksum %08x%n"
-                .formatted(
-                        entry.index(),
-                        Answer.word(entry.kind()),
-                        entry.round(),
-                        proposal(entry),
-                        entry.bytes(),
-                        entry.checksum());
+        return String.format(
+                Locale.ROOT,
+                "%d %s round %d proposal %s %d bytes checksum %08x%n",
+                entry.index(),
+                Answer.word(entry.kind()),
+                entry.round(),
+                proposal(entry),
+                entry.bytes(),
+                entry.checksum());
     }
 
     private static Map<String, ?> values(EntrySummary entry) {
@@ -105,21 +111,42 @@ final class LogCommand extends CommandGroup {
                 "round", entry.round(),
                 "proposal", proposal(entry),
                 "bytes", entry.bytes(),
-                "checksum", "%08x".formatted(entry.checksum()));
+                "checksum", String.format(Locale.ROOT, "%08x", entry.checksum()));
     }
 
     private static String proposal(EntrySummary entry) {
         return entry.proposal().map(ProposalId::toString).orElse("-");
     }
 
-    private static <T> T read(DirectoryReader<T> reader) {
-        StorageInspector inspector = ServiceLoader.load(StorageInspector.class)
-                .findFirst()
-                .orElseThrow(() -> new UsageException("no storage module on the class path can inspect a directory"));
+    private static <T> T read(NodeDirectory node, DirectoryReader<T> reader) {
+        UsageException.check(
+                !Files.notExists(node.path) && !Files.isRegularFile(node.path), node.path + " is not a directory");
         try {
-            return reader.read(inspector);
+            return reader.read(inspector(ServiceLoader.load(StorageInspector.class), node.path));
         } catch (IOException e) {
-            throw new UsageException(e.getMessage());
+            throw new UsageException(FileErrors.explain(e));
         }
+    }
+
+    /** Chooses the inspector of the storage that has made a directory. Any other one would find damage. */
+    static StorageInspector inspector(Iterable<StorageInspector> inspectors, Path directory) throws IOException {
+        List<StorageInspector> possible = new ArrayList<>();
+        for (StorageInspector inspector : inspectors) {
+            Ownership ownership = inspector.ownership(directory);
+            if (ownership == Ownership.OWN) {
+                return inspector;
+            } else if (ownership == Ownership.UNKNOWN) {
+                possible.add(inspector);
+            }
+        }
+        UsageException.check(
+                !possible.isEmpty(),
+                "no storage module on the class path recognizes " + directory + ", so it was not checked. Name the"
+                        + " directory of a node. If its storage is not file, add a jar with its StorageInspector");
+        UsageException.check(
+                possible.size() == 1,
+                "several storage modules on the class path may have made " + directory
+                        + ", so it was not checked. Keep only the jar of its storage");
+        return possible.get(0);
     }
 }

@@ -3,8 +3,10 @@ package io.quorate.cli;
 import io.quorate.api.ConfigurationException;
 import io.quorate.api.StartException;
 import io.quorate.cli.Answer.Outcome;
+import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.support.Nearest;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,6 +75,7 @@ public final class Main extends CommandGroup {
         CommandLine line = new CommandLine(main);
         line.getCommandSpec().version("quorate " + version());
         List.of(more).forEach(line::addSubcommand);
+        line.setExpandAtFiles(false);
         return line.setExecutionExceptionHandler((e, failed, parsed) -> e instanceof UsageException
                         ? refuse(failed, e.getMessage(), parsed.originalArgs())
                         : main.explain(e, failed, parsed.originalArgs()))
@@ -135,7 +138,7 @@ public final class Main extends CommandGroup {
             return new AnswerPrinter(command, true).print(Answer.failed(Outcome.UNUSABLE, reason));
         }
         PrintWriter err = command.getErr();
-        err.println("quorate: " + reason);
+        err.println("quorate: " + AnswerPrinter.printable(reason));
         err.println("         " + command.getCommandSpec().qualifiedName() + " --help lists all options");
         return ExitCode.UNUSABLE;
     }
@@ -165,8 +168,11 @@ public final class Main extends CommandGroup {
     }
 
     private static String reason(Exception e) {
-        return e instanceof FileSystemException place
-                ? "cannot use " + place.getFile() + "; check that you may write there, or choose another directory"
+        return e instanceof FileSystemException
+                ? "cannot use " + FileErrors.explain(e)
+                        + (e instanceof AccessDeniedException
+                                ? ""
+                                : "; check that you may write there, or choose another directory")
                 : e.getMessage();
     }
 
@@ -181,7 +187,7 @@ public final class Main extends CommandGroup {
         if (args.contains(JSON)) {
             return new AnswerPrinter(command, true).print(Answer.failed(outcome(e, expected), reason));
         }
-        err.println("quorate: " + reason);
+        err.println("quorate: " + AnswerPrinter.printable(reason));
         if (!expected && !debug) {
             err.println("         run the command again with " + DEBUG + " to see the stack trace");
         }

@@ -1,21 +1,19 @@
 package io.quorate.cli;
 
 import io.quorate.Quorate;
+import io.quorate.api.ConfigurationException;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.cli.Answer.Outcome;
-import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.change.AdminHint;
+import io.quorate.internal.config.NodeDialer;
 import io.quorate.internal.replica.SurvivingDirectory;
+import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.plugin.Dialer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.ConnectException;
-import java.net.NoRouteToHostException;
-import java.net.SocketTimeoutException;
-import java.net.UnknownHostException;
-import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +21,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -67,7 +64,7 @@ final class RecoverCommand implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Shows what would be kept, and changes nothing.")
     private boolean dryRun;
 
-    @Option(names = "--force", description = "Continues although another member still answers.")
+    @Option(names = "--force", description = "Continues although another member still answers, or cannot be asked.")
     private boolean force;
 
     @Option(names = "--json", description = "Prints one JSON object per line.")
@@ -103,7 +100,7 @@ final class RecoverCommand implements Callable<Integer> {
         values.put("position", newest.position());
         if (newest.isAlone()) {
             return Answer.done(
-                    newest.node() + " is the only member of cluster " + newest.cluster()
+                    newest.node() + " is the only member of cluster " + ForeignText.line(newest.cluster())
                             + " already, so there is nothing to recover. Start it",
                     values);
         }
@@ -121,7 +118,8 @@ final class RecoverCommand implements Callable<Integer> {
         String voters = newest.members().voterIds().stream().map(NodeId::text).collect(Collectors.joining(","));
         newest.recover();
         return Answer.done(
-                newest.node() + " is the only member of cluster " + newest.cluster() + " now. " + content
+                newest.node() + " is the only member of cluster " + ForeignText.line(newest.cluster()) + " now. "
+                        + content
                         + ".\nStart " + newest.node()
                         + ". Then start the other nodes with empty directories, and add them:\n  "
                         + AdminHint.at(newest.address(), "reconfigure --voters " + voters),
@@ -130,7 +128,8 @@ final class RecoverCommand implements Callable<Integer> {
 
     /** Describes the entries that a recovery keeps and loses. */
     private static String content(SurvivingDirectory newest, long decided) {
-        return newest.node() + " of cluster " + newest.cluster() + " holds everything up to index " + newest.last()
+        return newest.node() + " of cluster " + ForeignText.line(newest.cluster()) + " holds everything up to index "
+                + newest.last()
                 + ". The survivors last heard that " + decided + " was decided. Whatever came after " + newest.last()
                 + " is lost, and its indexes and fencing numbers are used again"
                 + newest.refusal()
@@ -145,40 +144,25 @@ final class RecoverCommand implements Callable<Integer> {
                         + " becomes the only member. All other directories of this cluster are refused for good.\nType yes to"
                         + " continue:");
         spec.commandLine().getOut().flush();
-        String answer = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset())).readLine();
+        String answer = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII)).readLine();
         return answer != null && answer.strip().equals("yes");
     }
 
-    /** Describes a member that still runs. It may have a newer directory, or belong to a majority. */
-    private static Optional<String> running(SurvivingDirectory newest, List<SurvivingDirectory> survivors)
-            throws IOException {
-        Dialer dialer = ServiceLoader.load(Dialer.class)
-                .findFirst()
-                .orElseThrow(() -> new IOException("no transport on the class path can connect to the other members"));
+    /** Describes a member that may still run. */
+    private Optional<String> running(SurvivingDirectory newest, List<SurvivingDirectory> survivors) {
         Set<NodeId> stopped = survivors.stream().map(SurvivingDirectory::node).collect(Collectors.toSet());
         List<Member> others = newest.members().members().stream()
                 .filter(member -> !stopped.contains(member.id()))
                 .toList();
-        return others.parallelStream()
-                .filter(member -> runsWithDirectory(new AdminClient(dialer, member.address(), PATIENCE)))
-                .findFirst()
-                .map(member -> member.id() + " still answers at " + member.address()
-                        + ". If a majority of the members can run, start them instead. Otherwise stop " + member.id()
-                        + " and repeat the command, with the file of " + member.id()
-                        + ", too. --force skips this check");
-    }
-
-    /**
-     * True if a node answers, also if it waits for a quorum or refuses a client without a certificate. A node with an
-     * empty directory does not count; only such a node names first members.
-     */
-    private static boolean runsWithDirectory(AdminClient other) {
+        if (others.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            return other.status().firstMembers().isEmpty();
-        } catch (ConnectException | NoRouteToHostException | SocketTimeoutException | UnknownHostException e) {
-            return false;
-        } catch (IOException e) {
-            return true;
+            Optional<Dialer> dialer = NodeDialer.of(configurations.get(survivors.indexOf(newest)));
+            return new RunningMemberCheck(dialer, PATIENCE).obstacle(others);
+        } catch (ConfigurationException e) {
+            return Optional.of("this command cannot ask the other members if they still run, because it cannot create"
+                    + " the transport. --force skips this check. " + e.getMessage());
         }
     }
 }

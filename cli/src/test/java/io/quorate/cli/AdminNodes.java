@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -111,21 +112,23 @@ final class AdminNodes implements AutoCloseable {
                 .map(entry -> entry.getKey() + " = \""
                         + (entry.getKey().equals(node) && own != null ? own : entry.getValue()) + "\"")
                 .collect(Collectors.joining(", "));
-        String text = """
+        String text = String.format(
+                Locale.ROOT,
+                """
                 quorate {
                   cluster = %s, node = %s, protocol = %s
                   members { %s }
                   %s
                   %s
                   storage-file.directory = "%s"
-                }""".formatted(
-                        cluster,
-                        node,
-                        protocol,
-                        members,
-                        more,
-                        tls.formatted(node),
-                        directory.resolve(lost.contains(node) ? node + "-new" : node));
+                }""",
+                cluster,
+                node,
+                protocol,
+                members,
+                more,
+                String.format(Locale.ROOT, tls, node),
+                directory.resolve(lost.contains(node) ? node + "-new" : node));
         try {
             return Files.writeString(directory.resolve(node + ".conf"), text);
         } catch (IOException e) {

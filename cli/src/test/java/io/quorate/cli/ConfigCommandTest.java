@@ -15,6 +15,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,7 +50,7 @@ class ConfigCommandTest {
     }
 
     private String file(String settings) throws IOException {
-        return Files.writeString(directory.resolve("n1.conf"), """
+        return Files.writeString(directory.resolve("n1.conf"), String.format(Locale.ROOT, """
                 quorate {
                   cluster = orders, node = n1, protocol = raft
                   members { n1 = "10.0.0.1:7400", n2 = "10.0.0.2:7400", n3 = "10.0.0.3:7400" }
@@ -56,7 +58,7 @@ class ConfigCommandTest {
                   %s
                 }
                 kv.redis = nonsense
-                """.formatted(settings))
+                """, settings))
                 .toString();
     }
 
@@ -117,6 +119,30 @@ class ConfigCommandTest {
         assertThat(json(ExitCode.UNUSABLE, "unusable", "admin", "--json", "statsu")
                         .getString("reason"))
                 .contains("did you mean 'status'?");
+    }
+
+    @Test
+    void anArgumentThatBeginsWithAnAtSignIsNotReadFromAFile() throws IOException {
+        Path words = Files.writeString(directory.resolve("words"), "secret");
+        assertThat(json(ExitCode.UNUSABLE, "unusable", "log", "verify", "--json", "@" + words)
+                        .getString("reason"))
+                .isEqualTo("@" + words + " is not a directory");
+    }
+
+    @Test
+    void textFromAFileCannotControlTheTerminal() {
+        Main.commandLine().setErr(new PrintWriter(out)).execute("log", "verify", "a\u001b[2Jb");
+        new AnswerPrinter(Main.commandLine().setOut(new PrintWriter(out)), false)
+                .print(Answer.done("cluster a\u001b[2Jc\nnext line", Map.of()));
+        assertThat(out.toString()).contains("a?[2Jb", "a?[2Jc\nnext line");
+    }
+
+    @Test
+    void jsonIsAsciiWhateverTheDefaultCharsetIs() {
+        assertThat(json(ExitCode.UNUSABLE, "unusable", "--json", "\u0142\u00f3d\u017a")
+                        .getString("reason"))
+                .contains("\u0142\u00f3d\u017a");
+        assertThat(out.toString()).isASCII();
     }
 
     @Test

@@ -113,6 +113,17 @@ final class PartsFactory {
     }
 
     /**
+     * Checks the configuration and creates the transport, without starting it.
+     *
+     * @throws ConfigurationException if there is any problem
+     */
+    Transport transport() {
+        Optional<Transport> transport = make(Role.TRANSPORT, Transport.class, check().transport);
+        problems.throwIfAny(plugins.leftOut());
+        return transport.orElseThrow();
+    }
+
+    /**
      * Checks that the largest message fits into a frame. Otherwise the first large command would be lost at every
      * attempt.
      */

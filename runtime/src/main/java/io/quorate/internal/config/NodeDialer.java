@@ -1,0 +1,41 @@
+package io.quorate.internal.config;
+
+import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+
+/** Finds the dialer of the transport that a node uses, for the commands of an operator. */
+public final class NodeDialer {
+    private NodeDialer() {}
+
+    /**
+     * Returns the dialer for the cluster of a node.
+     *
+     * @param file the configuration file of the node
+     * @return empty if the transport has none
+     * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
+     */
+    public static Optional<Dialer> of(Path file) {
+        ClassLoader loader = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), NodeDialer.class.getClassLoader());
+        PartsFactory factory = new PartsFactory(
+                ConfigurationFiles.resolved(ConfigurationFiles.read(file)),
+                Plugins.find(List.of(), loader),
+                ReferenceSettings.load(Set.of(loader)));
+        Transport transport = factory.transport();
+        return transport.dialer().or(() -> registeredBeside(transport, loader));
+    }
+
+    private static Optional<Dialer> registeredBeside(Transport transport, ClassLoader loader) {
+        String home = transport.getClass().getPackageName() + ".";
+        return ServiceLoader.load(Dialer.class, loader).stream()
+                .filter(provider -> provider.type().getName().startsWith(home))
+                .findFirst()
+                .map(ServiceLoader.Provider::get);
+    }
+}
