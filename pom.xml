@@ -57,6 +57,8 @@
     <tests.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:TieredStopAtLevel=1</tests.jvm>
     <!-- For tests that compute for minutes. With its usual thoroughness, the JIT compiler takes a third of their time. -->
     <tests.optimizing-jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.optimizing-jvm>
+    <!-- Unusual defaults, so that code that depends on them fails: Turkish letters, Arabic digits, Latin-1, UTC+12:45. -->
+    <tests.defaults>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab -Dfile.encoding=ISO-8859-1 -Duser.timezone=Pacific/Chatham</tests.defaults>
     <errorprone>-Xplugin:ErrorProne</errorprone>
     <errorprone.tests>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF</errorprone.tests>
 
@@ -210,7 +212,7 @@
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
               <tests.level>${tests.level}</tests.level>
             </systemPropertyVariables>
-            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} -Djava.awt.headless=true</argLine>
+            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
               <configurationParameters>junit.jupiter.execution.timeout.default = 10 m
@@ -268,6 +270,21 @@
         </executions>
       </plugin>
       <plugin>
+        <!-- Forbids calls that depend on the default locale, charset or time zone, such as String.formatted. -->
+        <groupId>de.thetaphi</groupId>
+        <artifactId>forbiddenapis</artifactId>
+        <version>3.10</version>
+        <configuration>
+          <bundledSignatures><bundledSignature>jdk-unsafe</bundledSignature></bundledSignatures>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals><goal>check</goal><goal>testCheck</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-checkstyle-plugin</artifactId>
         <version>3.6.0</version>
         <dependencies>
@@ -304,6 +321,7 @@
         <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
+        <forbiddenapis.skip>true</forbiddenapis.skip>
         <enforcer.skip>true</enforcer.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <errorprone>-g</errorprone>

@@ -11,6 +11,7 @@ import io.quorate.examples.counter.CounterExample;
 import io.quorate.examples.counter.CounterExample.Add;
 import io.quorate.testkit.FreePorts;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,21 +22,25 @@ class CustomModulesTest {
 
     private Replica<CounterExample> start(String node, String members) {
         return Quorate.start(
-                ConfigFactory.parseString("""
+                ConfigFactory.parseString(String.format(Locale.ROOT, """
                 quorate {
                   cluster = custom, node = %s, protocol = omnipaxos
                   storage = mvstore, leader-election = pulse, reconfiguration = floor
                   members { %s }
                   storage-mvstore.directory = "%s"
                   leader-election-pulse.term = 200ms
-                }""".formatted(node, members, directory.resolve(node))),
+                }""", node, members, directory.resolve(node))),
                 CounterExample.MACHINE);
     }
 
     @Test
     void theyRunAClusterAndKeepWhatItDecided() throws Exception {
         String members = String.format(
-                "n1 = \"%s\", n2 = \"%s\", n3 = \"%s\"", FreePorts.address(), FreePorts.address(), FreePorts.address());
+                Locale.ROOT,
+                "n1 = \"%s\", n2 = \"%s\", n3 = \"%s\"",
+                FreePorts.address(),
+                FreePorts.address(),
+                FreePorts.address());
         for (long life = 1; life <= 2; life++) {
             try (Replica<CounterExample> n1 = start("n1", members);
                     Replica<CounterExample> n2 = start("n2", members);

@@ -12,18 +12,19 @@ import io.quorate.examples.counter.CounterExample.Add;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReconfigurationTest {
     @Test
     void oneCallChangesVotersAndProtocol(@TempDir Path directory) throws IOException {
-        String config = """
+        String config = String.format(Locale.ROOT, """
                 quorate {
                   cluster = counter, node = n1, protocol = omnipaxos
                   members { n1 = "127.0.0.1:%d" }
                   storage-file.directory = "%s"
-                }""".formatted(FreePorts.next(), directory.resolve("n1"));
+                }""", FreePorts.next(), directory.resolve("n1"));
         try (Replica<CounterExample> replica =
                 Quorate.start(ConfigFactory.parseString(config), CounterExample.MACHINE)) {
             replica.propose(new Add(42)).join().orThrow();

@@ -118,7 +118,7 @@ public final class Simulator {
             simulation.faults().forEach((number, fault) -> out.println("  " + number + ": " + fault));
             out.println("last events:");
             simulation.trace().forEach(line -> out.println("  " + line));
-            out.printf("all well%n%n");
+            out.printf(Locale.ROOT, "all well%n%n");
             out.print(text(report));
         });
     }
@@ -136,7 +136,7 @@ public final class Simulator {
 
     /** Repeats a failed seed with fewer and fewer faults. */
     private void tellFewest(long seed) {
-        out.printf("%nsearches for the faults that are enough for a violation%n");
+        out.printf(Locale.ROOT, "%nsearches for the faults that are enough for a violation%n");
         out.flush();
         List<Integer> needed = new ArrayList<>(
                 new Simulation(SimSetup.swarm(factory, seed)).faults().keySet());

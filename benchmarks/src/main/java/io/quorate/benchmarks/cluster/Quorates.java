@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -95,19 +96,21 @@ public record Quorates(String name, Config settings) implements Candidate {
         String members = IntStream.rangeClosed(1, spec.nodes())
                 .mapToObj(number -> "n" + number + " = \"" + spec.address(number) + "\"")
                 .collect(Collectors.joining(", "));
-        String text = """
+        String text = String.format(
+                Locale.ROOT,
+                """
             quorate {
               cluster = bench, node = n%d, protocol = %s, transport = wrapped, storage = wrapped
               members { %s }
               storage-file.directory = "%s"
               snapshots { %s }
             }\
-            """.formatted(
-                        spec.number(),
-                        name,
-                        members,
-                        spec.directory().resolve("log"),
-                        spec.durable() ? "" : MemoryLog.SNAPSHOTS);
+            """,
+                spec.number(),
+                name,
+                members,
+                spec.directory().resolve("log"),
+                spec.durable() ? "" : MemoryLog.SNAPSHOTS);
         return ConfigFactory.parseString(text).withFallback(settings);
     }
 }

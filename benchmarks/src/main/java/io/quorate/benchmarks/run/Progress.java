@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.run;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /** Prints one line per trial to standard error: its name, its first results, and the estimated remaining time. */
@@ -14,7 +15,7 @@ final class Progress {
     }
 
     void begin(String trial) {
-        System.err.printf("[%d/%d] %s:", ++begun, all, trial);
+        System.err.printf(Locale.ROOT, "[%d/%d] %s:", ++begun, all, trial);
     }
 
     void load(String words) {
@@ -31,6 +32,6 @@ final class Progress {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos / done * (all - done));
         return done == all
                 ? "the last"
-                : String.format("%d:%02d:%02d left", seconds / 3600, seconds / 60 % 60, seconds % 60);
+                : String.format(Locale.ROOT, "%d:%02d:%02d left", seconds / 3600, seconds / 60 % 60, seconds % 60);
     }
 }

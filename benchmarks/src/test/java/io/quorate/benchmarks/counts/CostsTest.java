@@ -14,6 +14,7 @@ import io.quorate.spi.support.Ticks;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -108,12 +109,14 @@ class CostsTest {
     void theBytesThatReplicasHoldAreBounded(String protocol, @TempDir Path directory) throws Exception {
         Quorates small = new Quorates(
                 protocol,
-                ConfigFactory.parseString("""
+                ConfigFactory.parseString(String.format(Locale.ROOT, """
                 ahead { max-message-bytes = 256KiB, max-in-flight-bytes = 1MiB, max-undecided-bytes = 1MiB }
                 quorate {
                   limits { tail-bytes = 1MiB, message-bytes = 256KiB, command-bytes = 64KiB }
                   protocol-%s = ${ahead}
-                }""".formatted(protocol)).resolve().withoutPath("ahead"));
+                }""", protocol))
+                        .resolve()
+                        .withoutPath("ahead"));
         try (LocalCluster cluster = LocalCluster.start(small, 3, directory, true)) {
             Driver driver = new Driver(cluster.target(), 4096);
             long most = 0;

@@ -72,7 +72,7 @@ record Action(Kind kind, List<String> nodes) {
     }
 
     String inWords() {
-        return kind.words.formatted(nodes.toArray());
+        return String.format(Locale.ROOT, kind.words, nodes.toArray());
     }
 
     @Override

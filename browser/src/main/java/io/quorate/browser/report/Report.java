@@ -2,6 +2,7 @@ package io.quorate.browser.report;
 
 import com.google.common.html.HtmlEscapers;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** An HTML page that needs no other file and no network. Each method appends a part, and escapes its texts. */
@@ -44,7 +45,13 @@ public final class Report {
 
     /** Returns the whole page. */
     public String html() {
-        return Assets.file("report.html").formatted(element("title", title), Assets.style(), Assets.script(), body);
+        return String.format(
+                Locale.ROOT,
+                Assets.file("report.html"),
+                element("title", title),
+                Assets.style(),
+                Assets.script(),
+                body);
     }
 
     private Report append(String html) {

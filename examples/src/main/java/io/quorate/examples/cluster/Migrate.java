@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Changes the members and the protocol while clients write. One of three nodes dies, and a new node replaces it. Two more
@@ -41,6 +42,7 @@ public final class Migrate {
         String stays = followers.get(0);
         String dies = followers.get(1);
         out.printf(
+                Locale.ROOT,
                 "To add your own load, run:%n  redis-benchmark -p %d -t set,incr -n 1000000 -c 16 -q%n",
                 nodes.redis(followers).get(0));
         scenario.step("replace a dead node", () -> {

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.Set;
@@ -75,7 +76,11 @@ public final class NodeProcesses implements AutoCloseable {
         String members = FIRST.stream()
                 .map(first -> first + " = \"" + address(first) + "\"")
                 .collect(Collectors.joining(", "));
-        Path file = Files.writeString(home.resolve("node.conf"), """
+        Path file = Files.writeString(
+                home.resolve("node.conf"),
+                String.format(
+                        Locale.ROOT,
+                        """
                 quorate {
                   cluster = example, node = %s, protocol = %s, address = "%s"
                   members { %s }
@@ -83,7 +88,7 @@ public final class NodeProcesses implements AutoCloseable {
                   snapshots { entries = 10000000, bytes = 1TiB, max-log-bytes = 1TiB, margin-entries = 0 }
                 }
                 kv.redis = "127.0.0.1:%d"
-                """.formatted(
+                """,
                         name,
                         protocol,
                         address(name),

@@ -90,9 +90,12 @@ final class Scenario implements AutoCloseable {
     /** Starts three nodes, and clients that write until the end. Returns the name of the leader. */
     String start() throws IOException {
         out.printf(
+                Locale.ROOT,
                 "%nThree nodes of a key-value store run %s, each in its own process%s.%n"
                         + "%d clients write over the Redis protocol until the end.%n",
-                protocol, mib == 0 ? "" : ", with a state of " + mib + " MiB", CLIENTS);
+                protocol,
+                mib == 0 ? "" : ", with a state of " + mib + " MiB",
+                CLIENTS);
         for (String name : NodeProcesses.FIRST) {
             nodes.start(name);
         }
@@ -110,7 +113,7 @@ final class Scenario implements AutoCloseable {
     void step(String title, Action action) throws IOException {
         load.meter.window();
         Meter.Window before = measure();
-        out.printf("%n%d. %s%n", steps.size() + 1, title);
+        out.printf(Locale.ROOT, "%n%d. %s%n", steps.size() + 1, title);
         began = System.nanoTime();
         action.run();
         Meter.Window during = load.meter.window();

@@ -62,9 +62,12 @@ public record ChangeComparison(ComparisonWriter out, long seed) {
         out.begin(
                 "Changes",
                 String.format(
+                        Locale.ROOT,
                         "The same changes by joint consensus and by a stop-sign. Simulated, median of %d seeds from %d. n1"
                                 + " leads,%na client writes every %d ms, and new nodes start with empty directories.",
-                        seeds, seed, ChangeTrial.ASK_MILLIS));
+                        seeds,
+                        seed,
+                        ChangeTrial.ASK_MILLIS));
         TextTable table = new TextTable(
                 "change", "by", "entries", "messages", "KB of the leader", "gap, ms", "without, ms", "switch off, ms");
         Map<String, Map<String, Timeline>> timelines = new LinkedHashMap<>();
@@ -83,9 +86,11 @@ public record ChangeComparison(ComparisonWriter out, long seed) {
         });
         out.table(
                 table,
-                String.format("entries: log entries that are not commands. messages, KB: the additional traffic of the"
-                        + " change.%ngap: the longest time between two decided commands during the change. without: the same"
-                        + " without a change.%nswitch off: from the call until removed nodes may be stopped."));
+                String.format(
+                        Locale.ROOT,
+                        "entries: log entries that are not commands. messages, KB: the additional traffic of the"
+                                + " change.%ngap: the longest time between two decided commands during the change. without: the same"
+                                + " without a change.%nswitch off: from the call until removed nodes may be stopped."));
         timelines.forEach((change, lines) -> out.pictures("Change: " + change + " (seed " + seed + ")", WINDOW, lines));
     }
 

@@ -71,11 +71,13 @@ public record Comparison(ComparisonWriter out, long seed) {
         out.table(
                 table,
                 String.format(
+                        Locale.ROOT,
                         "writes: decided during the fault. first after: the time from the start of the fault until the first%n"
                                 + "new write was decided. Election timeouts: omnipaxos %d ms, raft %d ms.%n"
                                 + "quorum-loss: only the links of one follower work. constrained: the same, but this follower is lagging and%n"
                                 + "does not reach the leader. chained: the link between the leader and one follower is cut.",
-                        TIMEOUTS.get("omnipaxos"), TIMEOUTS.get("raft")));
+                        TIMEOUTS.get("omnipaxos"),
+                        TIMEOUTS.get("raft")));
         out.report()
                 .paragraph("A peak after a gap shows the writes that waited for a leader."
                         + " Clients stay with their node, so the throughput remains lower while a node is down or cut off."

@@ -8,6 +8,7 @@ import java.io.PrintStream;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -28,17 +29,17 @@ public record ComparisonWriter(PrintStream text, Report report) {
     }
 
     void begin(String heading, String introduction) {
-        text.printf("%s%n%n", introduction);
+        text.printf(Locale.ROOT, "%s%n%n", introduction);
         report.heading(heading).paragraph(introduction);
     }
 
     void progress(String trial) {
-        text.printf("  %s%n", trial);
+        text.printf(Locale.ROOT, "  %s%n", trial);
         text.flush();
     }
 
     void table(TextTable table, String legend) {
-        text.printf("%n%s%n%s%n", table, legend);
+        text.printf(Locale.ROOT, "%n%s%n%s%n", table, legend);
         List<List<String>> cells = table.cells();
         report.table(cells.get(0), cells.subList(1, cells.size())).paragraph(legend);
     }

@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -93,7 +94,11 @@ public final class KvNode implements AutoCloseable {
             node.close();
             throw new UncheckedIOException(e);
         }
-        out.printf("%s serves Redis clients at %s%n", node.replica.status().node(), config.getString(REDIS));
+        out.printf(
+                Locale.ROOT,
+                "%s serves Redis clients at %s%n",
+                node.replica.status().node(),
+                config.getString(REDIS));
         return node;
     }
 

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
@@ -56,13 +57,14 @@ class WriterTest {
 
     private Path settings(List<Integer> ports) throws IOException {
         return Files.writeString(
-                directory.resolve("n1.conf"), """
+                directory.resolve("n1.conf"),
+                String.format(Locale.ROOT, """
                 quorate {
                   cluster = one, node = n1, protocol = raft
                   members { n1 = "127.0.0.1:%d" }
                   storage-file.directory = "%s"
                 }
                 kv.redis = "127.0.0.1:%d"
-                """.formatted(ports.get(0), directory.resolve("log"), ports.get(1)));
+                """, ports.get(0), directory.resolve("log"), ports.get(1)));
     }
 }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,14 +23,15 @@ class KvNodeTest {
     private Path directory;
 
     private Path file(int port, int redis) throws IOException {
-        return Files.writeString(directory.resolve("n1.conf"), """
+        return Files.writeString(
+                directory.resolve("n1.conf"), String.format(Locale.ROOT, """
                 quorate {
                   cluster = one, node = n1, protocol = raft
                   members { n1 = "127.0.0.1:%d" }
                   storage-file.directory = "%s"
                 }
                 kv.redis = "127.0.0.1:%d"
-                """.formatted(port, directory.resolve("log"), redis));
+                """, port, directory.resolve("log"), redis));
     }
 
     private void assertRefused(int redis, String reason) throws IOException {

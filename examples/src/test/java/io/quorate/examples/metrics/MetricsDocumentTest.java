@@ -15,8 +15,13 @@ import org.junit.jupiter.api.Test;
 class MetricsDocumentTest {
     private static String row(Metric metric) {
         String label = metric.label().isEmpty() ? "" : "{" + metric.label() + "}";
-        return "| `%s%s` | %s | %s |"
-                .formatted(metric.fullName(), label, metric.kind().name().toLowerCase(Locale.ROOT), metric.help());
+        return String.format(
+                Locale.ROOT,
+                "| `%s%s` | %s | %s |",
+                metric.fullName(),
+                label,
+                metric.kind().name().toLowerCase(Locale.ROOT),
+                metric.help());
     }
 
     @Test

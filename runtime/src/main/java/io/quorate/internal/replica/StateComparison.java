@@ -8,6 +8,7 @@ import io.quorate.spi.Snapshot;
 import io.quorate.spi.support.Ticks;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -121,7 +122,7 @@ final class StateComparison {
                     member.id(),
                     Optional.ofNullable(reported.get(member.id()))
                             .filter(state -> state.mark().round() == 0)
-                            .map(state -> String.format("%08x", state.checksum()))
+                            .map(state -> String.format(Locale.ROOT, "%08x", state.checksum()))
                             .orElse(""));
         }
         return new StateCheck(index, digests);

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,7 +43,7 @@ class ProductionRisksTest {
         }
         Config given = ConfigFactory.parseString(settings).atKey(ReferenceSettings.ROOT);
         Config all = given.getConfig(ReferenceSettings.ROOT)
-                .withFallback(ConfigFactory.parseString(SOUND.formatted(certificates)));
+                .withFallback(ConfigFactory.parseString(String.format(Locale.ROOT, SOUND, certificates)));
         Quorums quorums = new Quorums(addresses.length + 1 - accept, accept);
         return new ProductionRisks(all, new Problems(given))
                 .of(new InitialCluster("orders", "omnipaxos", members, quorums)).stream()

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -28,12 +29,12 @@ class ModulesTest {
     private Path directory;
 
     private Path file(String... lines) throws IOException {
-        String text = """
+        String text = String.format(Locale.ROOT, """
                 quorate {
                   cluster = orders, node = n1
                   members { n1 = "127.0.0.1:1", n2 = "127.0.0.1:2", n3 = "127.0.0.1:3" }
                   storage-file.directory = "%s"
-                """.formatted(directory.resolve("log")) + String.join("\n", lines) + "\n}\n";
+                """, directory.resolve("log")) + String.join("\n", lines) + "\n}\n";
         return Files.writeString(directory.resolve("n1.conf"), text);
     }
 

@@ -81,6 +81,7 @@ final class FaultRound {
             round.keepDisks(directory);
         }
         System.out.printf(
+                Locale.ROOT,
                 "seed %d, %s: %d faults, %d calls, %s, %s%n",
                 seed,
                 protocol(seed),

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -56,7 +57,7 @@ class KillCyclesTest {
                 kills += victims.size();
                 startAll(cluster);
                 if (cycle % PROGRESS == 0) {
-                    System.out.printf("%s: %d cycles, %d writes%n", protocol, cycle, writers.count());
+                    System.out.printf(Locale.ROOT, "%s: %d cycles, %d writes%n", protocol, cycle, writers.count());
                 }
             }
             Set<String> acknowledged = writers.stop();
@@ -64,8 +65,12 @@ class KillCyclesTest {
                 assertThat(cluster.missing(node, acknowledged)).as(node).isEmpty();
             }
             System.out.printf(
+                    Locale.ROOT,
                     "%s: %d cycles of kill -9, %d processes killed: 0 of %d acknowledged writes lost, 0 failed restarts%n",
-                    protocol, CYCLES, kills, acknowledged.size());
+                    protocol,
+                    CYCLES,
+                    kills,
+                    acknowledged.size());
         }
     }
 

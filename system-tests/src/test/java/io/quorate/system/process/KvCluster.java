@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -83,7 +84,9 @@ final class KvCluster implements AutoCloseable {
         String members = names().stream()
                 .map(name -> name + " = \"" + (name.equals(node) ? host : host(name)).address() + "\"")
                 .collect(Collectors.joining(", "));
-        return """
+        return String.format(
+                Locale.ROOT,
+                """
             quorate {
               cluster = kv
               node = %s
@@ -93,7 +96,14 @@ final class KvCluster implements AutoCloseable {
               %s
             }
             kv.redis = "%s:%d"
-            """.formatted(node, protocol, members, host.disk().resolve(node), settings, host.ip(), host.redis());
+            """,
+                node,
+                protocol,
+                members,
+                host.disk().resolve(node),
+                settings,
+                host.ip(),
+                host.redis());
     }
 
     /** Starts an additional process with its own configuration, on the host of n1. */

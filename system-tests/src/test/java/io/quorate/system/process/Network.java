@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -77,8 +78,12 @@ final class Network {
      * messages in the other direction still arrive.
      */
     void cut(String from, String to) {
-        rules.add("ip saddr %s ip daddr %s tcp dport %d drop"
-                .formatted(hosts.get(from).ip(), hosts.get(to).ip(), TRANSPORT));
+        rules.add(String.format(
+                Locale.ROOT,
+                "ip saddr %s ip daddr %s tcp dport %d drop",
+                hosts.get(from).ip(),
+                hosts.get(to).ip(),
+                TRANSPORT));
         apply();
     }
 
@@ -95,7 +100,7 @@ final class Network {
 
     private void apply() {
         String chain = rules.stream().map(rule -> rule + "\n").collect(Collectors.joining());
-        run(List.of("nft", "-f", "-"), """
+        run(List.of("nft", "-f", "-"), String.format(Locale.ROOT, """
             table bridge faults
             delete table bridge faults
             table bridge faults {
@@ -104,7 +109,7 @@ final class Network {
                 %s
               }
             }
-            """.formatted(chain));
+            """, chain));
     }
 
     private static void run(String command) {

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
@@ -53,12 +54,13 @@ class StatefulSetTest {
         assertThat(options.find()).isTrue();
         Path file = Files.writeString(
                 root.resolve(pod + ".conf"),
-                Files.readString(FILES.resolve("node.conf")) + """
+                Files.readString(FILES.resolve("node.conf"))
+                        + String.format(Locale.ROOT, """
                 quorate.transport-tcp.bind = "%s:7400"
                 quorate.storage-file.directory = "%s"
                 kv.redis = "%s:%d"
                 kv.monitoring = "%s:9400"
-                """.formatted(ip, root.resolve(pod), ip, REDIS, ip));
+                """, ip, root.resolve(pod), ip, REDIS, ip));
         Map<String, String> environment =
                 Map.of("HOSTNAME", pod, "JAVA_TOOL_OPTIONS", options.group(1) + " -Djdk.net.hosts.file=" + hosts());
         pods.put(pod, new KvProcess(file, new KvHost(root, ip, 7400, REDIS, List.of(), environment)));

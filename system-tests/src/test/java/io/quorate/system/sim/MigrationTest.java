@@ -15,6 +15,7 @@ import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +48,8 @@ class MigrationTest {
 
         @Override
         public String toString() {
-            return "%d ms, %d KB, %.1f %% of them by the leader".formatted(millis, bytes / 1000, 100 * share());
+            return String.format(
+                    Locale.ROOT, "%d ms, %d KB, %.1f %% of them by the leader", millis, bytes / 1000, 100 * share());
         }
     }
 

@@ -10,6 +10,7 @@ import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,7 +81,7 @@ class SwitchGapTest {
         assertThat(cluster.runUntil(
                         () -> operations.stream().allMatch(one -> one.outcome().isPresent()), PATIENCE))
                 .isTrue();
-        System.out.printf("from %s, seed %d: usually %d us, gap %d us%n", before, seed, median, gap());
+        System.out.printf(Locale.ROOT, "from %s, seed %d: usually %d us, gap %d us%n", before, seed, median, gap());
         assertThat(operations).allMatch(Operation::isDecided);
         assertThat(gap()).isLessThan(Math.max(20 * median, LEAST_BOUND_MICROS));
         cluster.checkHistory();

@@ -21,6 +21,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -246,7 +247,13 @@ final class CoreNode {
     }
 
     private static String describe(Status status) {
-        return "%s in round %s, last index %d, durable %d, decided %d"
-                .formatted(status.role(), status.round(), status.last(), status.durable(), status.decided());
+        return String.format(
+                Locale.ROOT,
+                "%s in round %s, last index %d, durable %d, decided %d",
+                status.role(),
+                status.round(),
+                status.last(),
+                status.durable(),
+                status.decided());
     }
 }

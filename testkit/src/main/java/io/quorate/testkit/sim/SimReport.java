@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.testkit.sim.Fault.Kind;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -68,7 +69,8 @@ public record SimReport(
     @Override
     public String toString() {
         int all = faults.values().stream().mapToInt(Integer::intValue).sum();
-        return seeds + " seeds, " + String.format("%.1f", virtualMillis / 3_600_000.0) + " simulated hours, " + events
+        return seeds + " seeds, " + String.format(Locale.ROOT, "%.1f", virtualMillis / 3_600_000.0)
+                + " simulated hours, " + events
                 + " events: " + decided + " entries decided, " + leaderships + " leaderships, " + all + " faults "
                 + faults
                 + "; " + proposals + " proposals and " + reads + " reads, " + answered

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
@@ -26,7 +27,7 @@ final class SimTrace {
         mix(scheduler.now());
         mix(what);
         if (recording) {
-            lines.addLast(String.format("%10.3f ms  %s", scheduler.now() / 1000.0, text.get()));
+            lines.addLast(String.format(Locale.ROOT, "%10.3f ms  %s", scheduler.now() / 1000.0, text.get()));
             if (lines.size() > KEPT) {
                 lines.removeFirst();
             }

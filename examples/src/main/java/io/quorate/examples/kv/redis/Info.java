@@ -14,12 +14,14 @@ final class Info {
     private Info() {}
 
     static String text(ReplicaStatus status, Request request) {
-        String server = """
+        String server = String.format(Locale.ROOT, """
                 # Server
                 redis_version:%s
                 redis_mode:standalone
-                """.formatted(REDIS_VERSION);
-        String quorate = """
+                """, REDIS_VERSION);
+        String quorate = String.format(
+                Locale.ROOT,
+                """
                 # Quorate
                 node:%s
                 role:%s
@@ -28,14 +30,14 @@ final class Info {
                 epoch:%s
                 decided:%d
                 applied:%d
-                """.formatted(
-                        status.node(),
-                        role(status.role()),
-                        status.leader().map(NodeId::text).orElse(""),
-                        status.configuration().map(Configuration::protocol).orElse(""),
-                        status.configuration().map(Configuration::epoch).orElse(0L),
-                        status.decided(),
-                        status.applied());
+                """,
+                status.node(),
+                role(status.role()),
+                status.leader().map(NodeId::text).orElse(""),
+                status.configuration().map(Configuration::protocol).orElse(""),
+                status.configuration().map(Configuration::epoch).orElse(0L),
+                status.decided(),
+                status.applied());
         boolean only = request.size() > 1 && request.text(1).equalsIgnoreCase("quorate");
         return (only ? quorate : server + "\n" + quorate).replace("\n", "\r\n");
     }

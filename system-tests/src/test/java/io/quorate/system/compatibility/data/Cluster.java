@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /** The nodes n1, n2 and n3. Their settings and directories are in one directory that has the name of the cluster. */
 record Cluster(String name, String protocol, List<Node> nodes) {
@@ -30,7 +31,9 @@ record Cluster(String name, String protocol, List<Node> nodes) {
         List<Node> nodes = new ArrayList<>();
         for (String address : addresses) {
             String node = "n" + (nodes.size() + 1);
-            String settings = SETTINGS.formatted(
+            String settings = String.format(
+                    Locale.ROOT,
+                    SETTINGS,
                     name,
                     protocol,
                     node,

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -56,12 +57,13 @@ class DevelopmentBuildTest {
     }
 
     private Path settings(String cluster, Path storage) throws IOException {
-        return Files.writeString(parent.resolve(cluster + ".conf"), """
+        return Files.writeString(
+                parent.resolve(cluster + ".conf"), String.format(Locale.ROOT, """
                 quorate {
                   cluster = %s, node = n1, protocol = raft, members.n1 = "%s"
                   limits.deadline = 60s
                   storage-file.directory = "%s"
-                }""".formatted(cluster, address, storage));
+                }""", cluster, address, storage));
     }
 
     /** The identity of commit ad1636d, and the one of commit c6f1b6aa, which adds a refusal. */

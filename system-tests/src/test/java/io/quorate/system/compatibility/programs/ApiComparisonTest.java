@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
@@ -101,8 +102,8 @@ class ApiComparisonTest {
         String runtime = "<dependencies><dependency><groupId>io.quorate</groupId><artifactId>runtime</artifactId>"
                 + "<scope>%s</scope></dependency></dependencies>";
         Map<String, byte[]> services = Map.of("META-INF/services/S", new byte[] {'P'});
-        Artifact before = new Artifact(pom(runtime.formatted("compile")), "one", services);
-        Artifact now = new Artifact(pom(runtime.formatted("runtime")), "other", Map.of());
+        Artifact before = new Artifact(pom(String.format(Locale.ROOT, runtime, "compile")), "one", services);
+        Artifact now = new Artifact(pom(String.format(Locale.ROOT, runtime, "runtime")), "other", Map.of());
 
         try (Build release = new Build(List.of(before), List.of());
                 Build present = new Build(List.of(now), List.of())) {

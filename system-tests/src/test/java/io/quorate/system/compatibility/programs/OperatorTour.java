@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -125,21 +126,23 @@ final class OperatorTour implements AutoCloseable {
 
     /** Writes the file of a node. The setting {@code admin.insecure} gives {@code config check} a warning to print. */
     private Path configuration(String cluster, String node) throws IOException {
-        String text = """
+        String text = String.format(
+                Locale.ROOT,
+                """
                 quorate {
                   cluster = %s, node = %s, protocol = raft, %s
                   members { n1 = "%s", n2 = "%s" }
                   admin.insecure = true
                   storage-file.directory = \"""%s\"""
                   transport-tcp.tls.directory = \"""%s\"""
-                }""".formatted(
-                        cluster,
-                        node,
-                        node.equals("n3") ? "address = \"" + addresses.get(node) + "\"" : "",
-                        addresses.get("n1"),
-                        addresses.get("n2"),
-                        directory.resolve(cluster + "-" + node),
-                        cluster.equals("tour") ? directory.resolve("certs").resolve(node) : "");
+                }""",
+                cluster,
+                node,
+                node.equals("n3") ? "address = \"" + addresses.get(node) + "\"" : "",
+                addresses.get("n1"),
+                addresses.get("n2"),
+                directory.resolve(cluster + "-" + node),
+                cluster.equals("tour") ? directory.resolve("certs").resolve(node) : "");
         return Files.writeString(directory.resolve(cluster + "-" + node + ".conf"), text);
     }
 

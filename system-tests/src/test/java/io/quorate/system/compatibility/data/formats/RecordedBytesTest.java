@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -84,8 +85,12 @@ class RecordedBytesTest {
             if (!recorded.containsKey(sample.key())) {
                 missing.add(sample.key() + " " + written);
             } else if (!recorded.get(sample.key()).equals(written)) {
-                changed.add("%s%n  recorded %s%n  written  %s"
-                        .formatted(sample.key(), recorded.get(sample.key()), written));
+                changed.add(String.format(
+                        Locale.ROOT,
+                        "%s%n  recorded %s%n  written  %s",
+                        sample.key(),
+                        recorded.get(sample.key()),
+                        written));
             }
         }
         assertNone(
