@@ -32,7 +32,7 @@ public final class GuardedLogger {
      */
     public void debug(String format, Object... arguments) {
         if (logger.isDebugEnabled()) {
-            THREAD.write(() -> logger.debug(format, arguments));
+            THREAD.write(() -> logger.debug(format, printable(arguments)));
         }
     }
 
@@ -44,7 +44,7 @@ public final class GuardedLogger {
      */
     public void info(String format, Object... arguments) {
         if (logger.isInfoEnabled()) {
-            THREAD.write(() -> logger.info(format, arguments));
+            THREAD.write(() -> logger.info(format, printable(arguments)));
         }
     }
 
@@ -56,7 +56,7 @@ public final class GuardedLogger {
      */
     public void warn(String format, Object... arguments) {
         if (logger.isWarnEnabled()) {
-            THREAD.write(() -> logger.warn(format, arguments));
+            THREAD.write(() -> logger.warn(format, printable(arguments)));
         }
     }
 
@@ -68,7 +68,20 @@ public final class GuardedLogger {
      */
     public void error(String format, Object... arguments) {
         if (logger.isErrorEnabled()) {
-            THREAD.write(() -> logger.error(format, arguments));
+            THREAD.write(() -> logger.error(format, printable(arguments)));
         }
+    }
+
+    /**
+     * Returns the arguments as texts that cannot forge a line, because any of them may come from a peer or a file. An
+     * exception at the end stays, so that its stack trace is logged.
+     */
+    private static Object[] printable(Object[] arguments) {
+        Object[] printable = new Object[arguments.length];
+        for (int i = 0; i < arguments.length; i++) {
+            boolean isCause = i == arguments.length - 1 && arguments[i] instanceof Throwable;
+            printable[i] = isCause ? arguments[i] : ForeignText.line(String.valueOf(arguments[i]));
+        }
+        return printable;
     }
 }

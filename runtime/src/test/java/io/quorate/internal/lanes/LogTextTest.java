@@ -1,0 +1,37 @@
+package io.quorate.internal.lanes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.quorate.spi.logging.GuardedLogger;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+final class LogTextTest {
+    @Test
+    void noArgumentCanForgeALine() {
+        CompletableFuture<ILoggingEvent> line = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                line.complete(event);
+            }
+        };
+        appender.start();
+        Logger backend = (Logger) LoggerFactory.getLogger(LogTextTest.class);
+        backend.setLevel(Level.INFO);
+        backend.setAdditive(false);
+        backend.addAppender(appender);
+
+        new GuardedLogger(LogTextTest.class).info("{} {}", "a\nERROR b", List.of("\u001b[2J"), new IOException("full"));
+
+        assertThat(line.join().getFormattedMessage()).isEqualTo("a?ERROR b [?[2J]");
+        assertThat(line.join().getThrowableProxy().getMessage()).isEqualTo("full");
+    }
+}
