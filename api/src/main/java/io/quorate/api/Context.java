@@ -7,13 +7,27 @@ import java.time.Instant;
 public interface Context {
     /**
      * Returns the position of the command in the log. It rises from command to command, with gaps, and no other command
-     * ever has it. Use it for identifiers and fencing numbers.
+     * ever has it. Use it for identifiers.
      *
      * <p>After {@code quorate recover} or {@code quorate restore}, new commands get the indexes of lost ones.
      *
      * @return at least 1
      */
     long index();
+
+    /**
+     * Returns a number that rises from command to command, also across {@code quorate recover} and {@code quorate restore}.
+     * Use it for fencing tokens.
+     *
+     * <p>It is {@link #index} until the first recovery or restore. From then on, it is the index plus {@link #date} in
+     * nanoseconds, and has 19 digits. It therefore exceeds the numbers of all lost commands, even if the same backup is
+     * restored twice. For a repeated recovery or restore, the voters' clocks must be later than the last lost command.
+     *
+     * @return at least 1
+     */
+    default long fencingNumber() {
+        return index();
+    }
 
     /**
      * Returns the time during which the cluster had a leader with a quorum. Use it for leases and timeouts. It advances in

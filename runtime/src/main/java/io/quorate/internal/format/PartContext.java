@@ -29,6 +29,11 @@ record PartContext(Context whole, SortedMap<Integer, Integer> versions) implemen
     }
 
     @Override
+    public long fencingNumber() {
+        return whole.fencingNumber();
+    }
+
+    @Override
     public long time() {
         return whole.time();
     }

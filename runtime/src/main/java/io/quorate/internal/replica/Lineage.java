@@ -16,13 +16,34 @@ final class Lineage {
     /** The key in the metadata. Each recovery appends a space and {@code INDEX:UUID} to its value. */
     private static final String RECOVERIES = "quorate.recoveries";
 
+    /**
+     * The key for the index from which fencing numbers contain the date. It is no part of the fingerprint. A recovery by a
+     * release without this key keeps plain numbers, so that all nodes agree on them during a rolling upgrade.
+     */
+    private static final String DATED_FROM = "quorate.dated-from";
+
     private static final Pattern STOP_SIGN = Pattern.compile(" (\\d{1,18}):");
 
     private Lineage() {}
 
     /** Returns the genesis of a cluster after a recovery that has written its stop-sign at an index. */
     static Configuration recovered(Configuration genesis, long stopSign, UUID recovery) {
-        return genesis.withMetadata(Map.of(RECOVERIES, recoveries(genesis) + " " + stopSign + ":" + recovery));
+        return genesis.withMetadata(Map.of(
+                RECOVERIES,
+                recoveries(genesis) + " " + stopSign + ":" + recovery,
+                DATED_FROM,
+                Long.toString(Math.min(stopSign, datedFrom(genesis)))));
+    }
+
+    /** Returns the genesis of a cluster that begins with a backup, and with a stop-sign at an index. */
+    static Configuration restored(Configuration genesis, long stopSign) {
+        return genesis.withMetadata(Map.of(DATED_FROM, Long.toString(stopSign)));
+    }
+
+    /** Returns the index from which fencing numbers contain the date; the highest number if no entries were ever lost. */
+    static long datedFrom(Configuration genesis) {
+        String index = genesis.metadata().getOrDefault(DATED_FROM, "");
+        return index.matches("\\d{1,18}") ? Long.parseLong(index) : Long.MAX_VALUE;
     }
 
     /** Returns the index of the stop-sign of each recovery, the oldest recovery first. */

@@ -9,6 +9,10 @@ import java.time.Instant;
 
 /** The facts that a command sees while it is applied. They are a part of the replicated state. Runs on the applier's lane. */
 final class ApplyContext implements Context {
+    private static final long NANOS_PER_MILLI = 1_000_000;
+    /** A date in the year 2255. With a later one, a fencing number could overflow. */
+    private static final long LAST_DATE = 9_000_000_000_000L;
+
     final Timers timers = new Timers();
     /** The index of the last applied entry, or of the one that is being applied. */
     long index;
@@ -16,6 +20,8 @@ final class ApplyContext implements Context {
     LogTime time = LogTime.BEGIN;
     /** The version of the application that is in force. */
     int version = 1;
+    /** The index from which fencing numbers contain the date. */
+    long datedFrom = Long.MAX_VALUE;
 
     private final CommandFormat commands;
 
@@ -26,6 +32,11 @@ final class ApplyContext implements Context {
     @Override
     public long index() {
         return index;
+    }
+
+    @Override
+    public long fencingNumber() {
+        return index < datedFrom ? index : Math.min(time.time().calendar(), LAST_DATE) * NANOS_PER_MILLI + index;
     }
 
     @Override
