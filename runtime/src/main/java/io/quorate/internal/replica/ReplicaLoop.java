@@ -216,6 +216,7 @@ final class ReplicaLoop<S> {
         Configuration genesis = formation.genesis().orElseThrow();
         pipeline.applier.begin(Lineage.first(genesis));
         pipeline.applier.recoveredAt(Lineage.stopSigns(genesis));
+        pipeline.applier.datedFrom(Lineage.datedFrom(genesis));
         pipeline.begin(recovered, startSnapshot(begun));
         takePart(begun);
         changes.begin();

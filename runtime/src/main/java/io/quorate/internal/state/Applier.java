@@ -104,6 +104,11 @@ public final class Applier {
         sessions.recoveredAt(indexes);
     }
 
+    /** Notes the index from which fencing numbers contain the date. */
+    public void datedFrom(long index) {
+        context.datedFrom = index;
+    }
+
     /**
      * Sets the task that runs when an operator compares the states of all replicas.
      *
