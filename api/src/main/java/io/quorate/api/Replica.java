@@ -114,7 +114,7 @@ public interface Replica<S> extends AutoCloseable {
     /**
      * Returns a view of this replica for a state machine that shares its log.
      *
-     * @param part an object that was passed to {@link StateMachine#with}
+     * @param part an object that was passed to {@link StateMachine#with}, or the state machine of this replica itself
      * @param <P> the type of its state
      * @return the same replica with the commands, reads and sessions of the part; closing the view has no effect
      * @throws IllegalArgumentException if this replica does not contain the part

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The application on one replica: its state, and its formats. Only the applier's lane uses the state.
@@ -53,7 +54,7 @@ public final class Application<S> {
     }
 
     /**
-     * Finds a part.
+     * Finds a part, or the application itself.
      *
      * @param wanted the object that describes it
      * @param <P> the type of its state
@@ -62,7 +63,7 @@ public final class Application<S> {
      */
     @SuppressWarnings("unchecked") // The part was created from the same object.
     public <P> Application<P> part(StateMachine<P> wanted) {
-        return (Application<P>) parts.values().stream()
+        return (Application<P>) Stream.concat(parts.values().stream(), Stream.of(this))
                 .filter(part -> part.machine == wanted)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("this replica does not contain the state machine of "
