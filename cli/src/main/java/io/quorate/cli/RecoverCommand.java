@@ -131,7 +131,7 @@ final class RecoverCommand implements Callable<Integer> {
         return newest.node() + " of cluster " + ForeignText.line(newest.cluster()) + " holds everything up to index "
                 + newest.last()
                 + ". The survivors last heard that " + decided + " was decided. Whatever came after " + newest.last()
-                + " is lost, and its indexes and fencing numbers are used again"
+                + " is lost, and its indexes are used again"
                 + newest.refusal()
                         .map(reason -> ". The other members had refused this directory: " + reason)
                         .orElse("");
