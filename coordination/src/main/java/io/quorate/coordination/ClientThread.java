@@ -1,45 +1,22 @@
 package io.quorate.coordination;
 
-import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.ThreadPoolExecutor.DiscardPolicy;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 
-/** The thread that renews all leases of this node, and its clock. Tests replace them by virtual ones. */
+/** The thread that renews all leases of this node, its clock, and the threads for callbacks. Tests use virtual ones. */
 interface ClientThread {
     /** Returns the time since any moment. It is not the clock that administrators set. Any thread may call this. */
     long millis();
 
-    /** Runs a task after a delay. Never runs two tasks at the same time. */
-    void after(long millis, Runnable task);
+    /** Starts the thread. It repeats a task, also after a failure, and ends when the task returns false. */
+    void repeat(long pauseMillis, BooleanSupplier task);
 
-    /** Ends the thread. Drops the tasks that wait. */
-    void end();
+    /** Runs a task on the thread. Any thread may call this. */
+    void soon(Runnable task);
 
-    /** Starts a real thread. */
-    static ClientThread start() {
-        ScheduledThreadPoolExecutor executor = new ScheduledThreadPoolExecutor(
-                1,
-                task -> {
-                    Thread thread = new Thread(task, "quorate-coordination");
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new DiscardPolicy());
-        return new ClientThread() {
-            @Override
-            public long millis() {
-                return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-            }
+    /** Runs code of the application on another thread, without waiting for earlier callbacks. */
+    void callback(Runnable task);
 
-            @Override
-            public void after(long millis, Runnable task) {
-                var unused = executor.schedule(task, millis, TimeUnit.MILLISECONDS);
-            }
-
-            @Override
-            public void end() {
-                executor.shutdownNow();
-            }
-        };
-    }
+    /** Blocks the caller until a future is done or the time is over. Keeps the interrupt flag for the caller. */
+    void await(Future<?> done, long mostMillis);
 }

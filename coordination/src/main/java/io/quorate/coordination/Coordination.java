@@ -1,5 +1,6 @@
 package io.quorate.coordination;
 
+import com.typesafe.config.Config;
 import io.quorate.Quorate;
 import io.quorate.api.Codec;
 import io.quorate.api.Replica;
@@ -11,9 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -33,24 +32,30 @@ public final class Coordination implements AutoCloseable {
     public static final StateMachine<?> MACHINE = CoordinationState.MACHINE;
 
     private static final long SHORTEST_LEASE_MILLIS = 1_000;
-    private static final long MOST_CLOSE_MILLIS = 1_000;
 
     private final Replica<CoordinationState> replica;
     private final ClientThread thread;
+    private final Chores chores;
     private final GrantWatch grants;
     /** Tells the requests of this object from those of others, together with a counter. */
     private final long client;
 
     private final AtomicLong requests = new AtomicLong();
-    private final Set<RenewedLease> leases = ConcurrentHashMap.newKeySet();
     private final Set<Leadership> roles = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     Coordination(Replica<CoordinationState> replica, ClientThread thread, long client) {
         this.replica = replica;
         this.thread = thread;
-        this.grants = new GrantWatch(replica, thread);
+        this.chores = new Chores(thread);
+        this.grants = new GrantWatch(replica, chores);
         this.client = client;
+        chores.add(grants);
+        chores.start();
+    }
+
+    private static Coordination on(Replica<CoordinationState> replica) {
+        return new Coordination(replica, new RealClientThread(), new SecureRandom().nextLong());
     }
 
     /**
@@ -65,20 +70,44 @@ public final class Coordination implements AutoCloseable {
      * @throws io.quorate.api.StartException if the storage or the address cannot be used
      */
     public static Coordination start(String node, Map<String, String> members, Path directory) {
-        Replica<CoordinationState> own = Quorate.start(node, members, directory, CoordinationState.MACHINE);
-        return new Coordination(own, ClientThread.start(), new SecureRandom().nextLong());
+        return on(Quorate.start(node, members, directory, CoordinationState.MACHINE));
+    }
+
+    /**
+     * Starts a replica that holds only coordination state, with the settings in a file. It also opens a restored backup,
+     * and the directory of {@link #start(String, Map, Path)} if the file says {@code cluster = quorate} and {@code
+     * protocol = omnipaxos}. Blocks until the storage is recovered.
+     *
+     * @param file the configuration file; see {@link Quorate#read}
+     * @return the coordination; the caller closes it
+     * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
+     * @throws io.quorate.api.StartException if the storage or the address cannot be used
+     */
+    public static Coordination start(Path file) {
+        return on(Quorate.start(file, CoordinationState.MACHINE));
+    }
+
+    /**
+     * Starts a replica as {@link #start(Path)} does, with settings that the application has read or built.
+     *
+     * @param config the configuration; only its section {@code quorate} is read
+     * @return the coordination; the caller closes it
+     * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
+     * @throws io.quorate.api.StartException if the storage or the address cannot be used
+     */
+    public static Coordination start(Config config) {
+        return on(Quorate.start(config, CoordinationState.MACHINE));
     }
 
     /**
      * Uses a replica of the application.
      *
-     * @param replica its state machine includes {@link #MACHINE}. The caller closes it after the returned object
+     * @param replica its state machine is or includes {@link #MACHINE}. The caller closes it after the returned object
      * @return the coordination; the caller closes it
      * @throws IllegalArgumentException if the state machine does not include {@link #MACHINE}
      */
     public static Coordination of(Replica<?> replica) {
-        return new Coordination(
-                replica.part(CoordinationState.MACHINE), ClientThread.start(), new SecureRandom().nextLong());
+        return on(replica.part(CoordinationState.MACHINE));
     }
 
     /**
@@ -102,7 +131,10 @@ public final class Coordination implements AutoCloseable {
     public Leadership lead(String role, Task task) {
         Leadership candidacy = new Leadership(this, Objects.requireNonNull(role, "role"), task);
         roles.add(candidacy);
-        candidacy.compete();
+        candidacy.begin();
+        if (closed) {
+            candidacy.close();
+        }
         return candidacy;
     }
 
@@ -128,7 +160,7 @@ public final class Coordination implements AutoCloseable {
         return new VersionedMap<>(replica, Objects.requireNonNull(name, "name"), codec);
     }
 
-    CompletableFuture<Lease> compete(String lock, Duration lease) {
+    RenewedLease compete(String lock, Duration lease) {
         long millis = lease.toMillis();
         if (millis < SHORTEST_LEASE_MILLIS) {
             throw new IllegalArgumentException(
@@ -136,13 +168,13 @@ public final class Coordination implements AutoCloseable {
                             + " not exact enough for less than " + SHORTEST_LEASE_MILLIS + " ms");
         }
         RenewedLease made = new RenewedLease(this, lock, millis);
-        leases.add(made);
-        var unused = made.left().thenRun(() -> leases.remove(made));
-        CompletableFuture<Lease> request = made.begin();
+        made.begin();
         if (closed) {
             made.abandon();
+            made.completeRequest(); // The application cannot have added a callback yet.
+            grants.remove(made.request());
         }
-        return request;
+        return made;
     }
 
     /** Returns an identity that no other request in the cluster has. */
@@ -158,6 +190,10 @@ public final class Coordination implements AutoCloseable {
         return thread;
     }
 
+    Chores chores() {
+        return chores;
+    }
+
     GrantWatch grants() {
         return grants;
     }
@@ -168,20 +204,16 @@ public final class Coordination implements AutoCloseable {
 
     /**
      * Interrupts the tasks of this node, gives up its places in queues, and closes the replica if {@link #start} has started
-     * it. Close leases before: the others get the lock of an open lease only when it has run out. Waits for tasks like
-     * {@link Leadership#close}, and then a second at most for the cluster. Idempotent.
+     * it. Close leases before: the others get the lock of an open lease only when it has run out. Waits 10 seconds at most
+     * for all tasks together, and then a second at most for the cluster. Idempotent.
      */
     @Override
     public void close() {
         closed = true;
         roles.forEach(Leadership::stop);
-        roles.forEach(Leadership::close);
-        leases.forEach(RenewedLease::abandon);
-        CompletableFuture<?>[] left = leases.stream().map(RenewedLease::left).toArray(CompletableFuture[]::new);
-        CompletableFuture.allOf(left)
-                .completeOnTimeout(null, MOST_CLOSE_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
-        thread.end();
+        long end = thread.millis() + Leadership.MOST_CLOSE_MILLIS;
+        roles.forEach(role -> role.close(end - thread.millis()));
+        chores.close();
         replica.close(); // Has no effect on a replica of the application.
     }
 }

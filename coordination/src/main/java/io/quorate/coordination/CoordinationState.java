@@ -3,6 +3,7 @@ package io.quorate.coordination;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.StateMachine;
+import io.quorate.coordination.RecentGrants.Grant;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * The replicated state of all locks, counters and maps. The records refuse names that are null: in the log, such a command
@@ -35,6 +37,7 @@ final class CoordinationState {
 
     private final TreeMap<String, Long> counters = new TreeMap<>();
     private final TreeMap<Key, Item> items = new TreeMap<>();
+    private final transient RecentGrants recent = new RecentGrants();
 
     /**
      * A place in the queue for a lock. The first place holds the lock.
@@ -58,7 +61,7 @@ final class CoordinationState {
      * A candidate for a lock.
      *
      * @param request the identity of its request
-     * @param number the fencing number, or 0 while it waits
+     * @param number the index of its grant, or 0 while it waits
      * @param timer removes the candidate unless it renews its lease
      */
     record Candidate(UUID request, long number, long timer) {}
@@ -126,20 +129,21 @@ final class CoordinationState {
     }
 
     /**
-     * Gives up a request. Its client does not know if it has a place.
+     * Gives up a request. Its client does not know if it has a place. The result is the date of the cluster, in
+     * milliseconds.
      *
      * @param lock the name of the lock
      * @param request the identity of the request
      */
-    record Withdraw(String lock, UUID request) implements Command<CoordinationState, Void> {
+    record Withdraw(String lock, UUID request) implements Command<CoordinationState, Long> {
         Withdraw {
             Objects.requireNonNull(lock, "lock");
         }
 
         @Override
-        public Void apply(CoordinationState state, Context context) {
+        public Long apply(CoordinationState state, Context context) {
             state.find(lock, request).ifPresent(place -> state.leave(place, context));
-            return null;
+            return context.date().toEpochMilli();
         }
     }
 
@@ -216,7 +220,7 @@ final class CoordinationState {
     }
 
     /** Returns the first place of a lock. */
-    private Optional<Place> first(String lock) {
+    Optional<Place> first(String lock) {
         return Optional.ofNullable(candidates.ceilingKey(new Place(lock, 0))).filter(place -> place.lock.equals(lock));
     }
 
@@ -236,7 +240,7 @@ final class CoordinationState {
         long timer = context.after(Duration.ofMillis(leaseMillis), new Leave(place));
         candidates.put(place, new Candidate(candidate.request, candidate.number, timer));
         grant(place.lock, context);
-        return standing(place);
+        return Optional.of(new Standing(place, recent.number(candidates.get(place).number)));
     }
 
     private void leave(Place place, Context context) {
@@ -247,17 +251,31 @@ final class CoordinationState {
         }
     }
 
-    /** Gives a free lock to its first candidate. The index of the present command is the fencing number. */
+    /** Gives a free lock to its first candidate. */
     private void grant(String lock, Context context) {
-        first(lock)
-                .ifPresent(place -> candidates.computeIfPresent(
-                        place,
-                        (same, one) -> one.number > 0 ? one : new Candidate(one.request, context.index(), one.timer)));
+        recent.applying(context);
+        first(lock).filter(place -> candidates.get(place).number == 0).ifPresent(place -> {
+            Candidate one = candidates.get(place);
+            candidates.put(place, new Candidate(one.request, context.index(), one.timer));
+            recent.add(new Grant(one.request, place.index, recent.number(context.index())));
+        });
     }
 
-    /** Returns the standing of a candidate; empty if it has lost its place. */
-    Optional<Standing> standing(Place place) {
-        return Optional.ofNullable(candidates.get(place)).map(one -> new Standing(place, one.number));
+    /** Returns the candidate at a place; empty if it has lost the place. */
+    Optional<Candidate> candidate(Place place) {
+        return Optional.ofNullable(candidates.get(place));
+    }
+
+    RecentGrants recentGrants() {
+        return recent;
+    }
+
+    void forEachHolder(Consumer<Grant> action) {
+        candidates.forEach((place, one) -> {
+            if (one.number > 0) {
+                action.accept(new Grant(one.request, place.index, recent.number(one.number)));
+            }
+        });
     }
 
     long counter(String name) {

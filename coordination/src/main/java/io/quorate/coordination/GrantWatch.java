@@ -1,80 +1,94 @@
 package io.quorate.coordination;
 
-import io.quorate.api.Consistency;
-import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
-import io.quorate.coordination.CoordinationState.Place;
-import io.quorate.coordination.CoordinationState.Standing;
-import java.util.HashMap;
-import java.util.List;
+import io.quorate.coordination.RecentGrants.Grant;
 import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
- * Tells the requests of this node when they have got their locks. Asks the local replica for all of them together, after the
- * state has changed. This costs no message and no entry in the log. Only the client's thread uses it.
+ * Tells the requests of this node when they have got their locks. One question waits on the local replica for all of them,
+ * and sees the new grants after each batch. This costs no message and no entry in the log.
  */
-final class GrantWatch {
-    private static final long LOOK_MILLIS = 20;
-    private static final long NOTHING = -1;
+final class GrantWatch implements Chore {
+    /** The time for which the question stays without requests. A new question must search all queues once. */
+    private static final long LINGER_MILLIS = 1_000;
 
     private final Replica<CoordinationState> replica;
-    private final ClientThread thread;
-    private Map<Place, Consumer<Standing>> waiting = new HashMap<>();
-    /** The last applied index at which the replica was asked. */
-    private long seen = NOTHING;
+    private final Chores chores;
+    private final Map<UUID, Consumer<Grant>> requests = new ConcurrentHashMap<>();
+    private volatile CompletableFuture<Void> question = CompletableFuture.completedFuture(null);
+    private volatile boolean abandoned;
+    private long needed;
 
-    private boolean looks;
-
-    GrantWatch(Replica<CoordinationState> replica, ClientThread thread) {
+    GrantWatch(Replica<CoordinationState> replica, Chores chores) {
         this.replica = replica;
-        this.thread = thread;
+        this.chores = chores;
     }
 
-    /** Adds a request that waits. It is forgotten when it has the lock or has lost its place. */
-    void add(Place place, Consumer<Standing> granted) {
-        waiting.put(place, granted);
-        seen = NOTHING;
-        if (!looks) {
-            looks = true;
-            look();
+    /** Adds a request before it is proposed, so that no grant is missed. The applier calls the listener. */
+    void add(UUID request, Consumer<Grant> listener) {
+        requests.put(request, listener);
+        if (question.isDone()) {
+            chores.wake(this);
         }
     }
 
-    private void look() {
-        long applied = replica.status().applied();
-        if (applied == seen) {
-            thread.after(LOOK_MILLIS, this::look);
-            return;
-        }
-        seen = applied;
-        Map<Place, Consumer<Standing>> asked = waiting;
-        waiting = new HashMap<>();
-        var unused = replica.read(
-                        state -> asked.keySet().stream()
-                                .flatMap(place -> state.standing(place).stream())
-                                .toList(),
-                        Consistency.LOCAL)
-                .whenComplete((outcome, failure) -> thread.after(0, () -> looked(asked, outcome)));
+    void remove(UUID request) {
+        requests.remove(request);
     }
 
-    private void looked(Map<Place, Consumer<Standing>> asked, Outcome<List<Standing>> outcome) {
-        if (outcome instanceof Outcome.Decided<List<Standing>> decided) {
-            decided.result().forEach(standing -> {
-                Consumer<Standing> request = asked.get(standing.place());
-                if (standing.number() == 0) {
-                    waiting.put(standing.place(), request);
-                } else {
-                    request.accept(standing);
-                }
-            });
-        } else {
-            seen = NOTHING;
-            waiting.putAll(asked);
+    @Override
+    public void step(long now) {
+        if (abandoned || (requests.isEmpty() && now - needed >= LINGER_MILLIS)) {
+            question.cancel(false);
+        } else if (!requests.isEmpty()) {
+            needed = now;
+            if (question.isDone()) {
+                question = replica.await(new Question());
+            }
         }
-        looks = !waiting.isEmpty();
-        if (looks) {
-            thread.after(LOOK_MILLIS, this::look);
+    }
+
+    @Override
+    public boolean isDone() {
+        return abandoned && question.isDone();
+    }
+
+    @Override
+    public void abandon() {
+        abandoned = true;
+    }
+
+    private void tell(Grant grant) {
+        Consumer<Grant> listener = requests.get(grant.request());
+        if (listener != null) {
+            listener.accept(grant);
+        }
+    }
+
+    /** Passes on the grants since its last call, and never has an answer. Runs on the applier. */
+    private final class Question implements Function<CoordinationState, Optional<Void>> {
+        /** Another object after the replica has loaded a snapshot. */
+        private Optional<RecentGrants> followed = Optional.empty();
+
+        private long seen;
+
+        @Override
+        public Optional<Void> apply(CoordinationState state) {
+            RecentGrants recent = state.recentGrants();
+            if (followed.equals(Optional.of(recent)) && recent.keepsAllAfter(seen)) {
+                recent.forEachAfter(seen, GrantWatch.this::tell);
+            } else {
+                state.forEachHolder(GrantWatch.this::tell);
+                followed = Optional.of(recent);
+            }
+            seen = recent.count();
+            return Optional.empty();
         }
     }
 }

@@ -20,74 +20,131 @@ public final class Leadership implements AutoCloseable {
     /** Limits the entries in the log if a task returns immediately. */
     private static final long PAUSE_MILLIS = 1_000;
 
-    private static final long MOST_CLOSE_MILLIS = 10_000;
+    static final long MOST_CLOSE_MILLIS = 10_000;
+    private static final int MOST_LOGGED_CHARACTERS = 100;
 
     private final Coordination coordination;
     private final String role;
     private final Task task;
-    private CompletableFuture<Lease> request = new CompletableFuture<>();
-    private Optional<Thread> worker = Optional.empty();
+    /** Guards the fields. The application could block the monitor of this object. */
+    private final Object guard = new Object();
+
+    private final Chore chore = new Candidacy();
+    private Optional<RenewedLease> lease = Optional.empty();
+    private Optional<Worker> worker = Optional.empty();
+    /** The time of the next request. */
+    private long next;
+
+    private Optional<String> loggedRefusal = Optional.empty();
     private boolean closed;
     private boolean interrupted;
-    private volatile Optional<Lease> lease = Optional.empty();
+
+    /** The thread of the task, and its interrupt after the loss of the lease. */
+    private record Worker(Thread thread, CompletableFuture<Void> interrupt, Notice notice) {}
 
     Leadership(Coordination coordination, String role, Task task) {
         this.coordination = coordination;
         this.role = role;
         this.task = task;
+        this.next = coordination.thread().millis();
     }
 
-    synchronized void compete() {
-        if (!closed) {
-            request = coordination.compete("role/" + role, LEASE);
-            var unused = request.whenComplete((granted, failure) -> {
-                if (failure == null) {
-                    begin(granted);
-                } else {
-                    competeLater(); // This replica may serve again, for instance after it was removed and added.
+    void begin() {
+        coordination.chores().add(chore);
+    }
+
+    /** Requests the role, runs the task, and requests the role again. */
+    private final class Candidacy implements Chore {
+        @Override
+        public void step(long now) {
+            synchronized (guard) {
+                if (lease.isPresent()) {
+                    attend(lease.get(), now);
+                } else if (!closed && now - next >= 0) {
+                    lease = Optional.of(coordination.compete("role/" + role, LEASE));
+                    coordination.chores().wakeAfter(lease.get().granted(), this);
                 }
-            });
+            }
+        }
+
+        @Override
+        public boolean isDone() {
+            synchronized (guard) {
+                return closed && worker.map(one -> one.interrupt.isDone()).orElse(lease.isEmpty());
+            }
+        }
+
+        @Override
+        public void abandon() {
+            synchronized (guard) {
+                closed = true;
+            }
         }
     }
 
-    private void competeLater() {
-        coordination.thread().after(PAUSE_MILLIS, this::compete);
+    private void attend(RenewedLease present, long now) {
+        if (worker.isPresent()) {
+            if (!worker.get().thread.isAlive()) {
+                giveUp(present, now); // Also if the thread could not be started.
+            } else if (present.isLost()) {
+                worker.get().notice.deliver(now);
+            }
+        } else if (closed || present.isLost()) {
+            giveUp(present, now);
+        } else if (present.refusal().isPresent()) {
+            logRefusal(present.refusal());
+            giveUp(present, now); // This replica may serve again, for instance after it was removed and added.
+        } else if (present.held()) {
+            startWorker(present);
+        }
     }
 
-    private synchronized void begin(Lease granted) {
-        if (closed) {
-            granted.close();
-            return;
+    private void logRefusal(Optional<String> reason) {
+        if (!reason.equals(loggedRefusal)) {
+            loggedRefusal = reason;
+            BackgroundLog.write(() -> LOG.warn(
+                    "this node cannot compete for role {}, and retries every second: {}", shortName(), reason.get()));
         }
-        Thread thread = new Thread(() -> work(granted), "quorate-role-" + role);
-        worker = Optional.of(thread);
-        lease = Optional.of(granted);
-        var unused = granted.lost().thenRun(thread::interrupt);
-        try {
-            thread.start();
-        } catch (OutOfMemoryError e) {
-            LOG.warn("the task of role {} gets no thread; this node gives the role up and competes again", role, e);
-            giveUp(granted);
-        }
+    }
+
+    private String shortName() {
+        return role.length() > MOST_LOGGED_CHARACTERS ? role.substring(0, MOST_LOGGED_CHARACTERS) + "..." : role;
+    }
+
+    /** A callback thread interrupts the task, because an interrupt closes the channel that the task uses, and may block. */
+    private void startWorker(Lease granted) {
+        Thread thread = RealClientThread.daemon(() -> work(granted), "quorate-role-" + role);
+        CompletableFuture<Void> interrupt = new CompletableFuture<>();
+        Notice notice = new Notice(coordination.thread(), interrupt, () -> {
+            if (interrupt.complete(null)) {
+                thread.interrupt();
+            }
+        });
+        worker = Optional.of(new Worker(thread, interrupt, notice));
+        loggedRefusal = Optional.empty();
+        thread.start();
     }
 
     private void work(Lease granted) {
         try {
             task.run(granted);
-            LOG.info("the task of role {} has ended; this node gives the role up and competes again", role);
+            BackgroundLog.write(() ->
+                    LOG.info("the task of role {} has ended; this node gives the role up and competes again", role));
         } catch (InterruptedException e) {
-            LOG.info("the task of role {} was interrupted", role);
+            BackgroundLog.write(() -> LOG.info("the task of role {} was interrupted", role));
         } catch (Throwable e) {
-            LOG.warn("the task of role {} failed; this node gives the role up and competes again", role, e);
+            BackgroundLog.write(() ->
+                    LOG.warn("the task of role {} failed; this node gives the role up and competes again", role, e));
         } finally {
-            giveUp(granted);
+            granted.close();
         }
     }
 
-    private void giveUp(Lease granted) {
+    private void giveUp(Lease present, long now) {
+        present.close();
+        next = now + PAUSE_MILLIS;
+        worker = Optional.empty();
         lease = Optional.empty();
-        granted.close();
-        competeLater();
     }
 
     /**
@@ -96,17 +153,26 @@ public final class Leadership implements AutoCloseable {
      * @return empty if this node does not have the role now
      */
     public Optional<Lease> current() {
-        return lease.filter(Lease::held);
+        synchronized (guard) {
+            return lease.filter(Lease::held).map(Lease.class::cast);
+        }
     }
 
     /** Interrupts the task once, without waiting for its end. Returns its thread, unless that is the caller. */
-    synchronized Optional<Thread> stop() {
-        closed = true;
-        request.cancel(false);
-        Optional<Thread> running = worker.filter(thread -> thread != Thread.currentThread());
-        if (!interrupted) {
+    Optional<Thread> stop() {
+        Optional<Thread> running;
+        boolean isFirst;
+        synchronized (guard) {
+            closed = true;
+            if (worker.isEmpty()) {
+                lease.ifPresent(Lease::close);
+            }
+            running = worker.map(Worker::thread).filter(thread -> thread != Thread.currentThread());
+            isFirst = !interrupted;
+            interrupted |= running.isPresent();
+        }
+        if (isFirst) {
             running.ifPresent(Thread::interrupt);
-            interrupted = running.isPresent();
         }
         return running;
     }
@@ -117,9 +183,13 @@ public final class Leadership implements AutoCloseable {
      */
     @Override
     public void close() {
+        close(MOST_CLOSE_MILLIS);
+    }
+
+    void close(long mostMillis) {
         stop().ifPresent(thread -> {
             try {
-                thread.join(MOST_CLOSE_MILLIS);
+                thread.join(Math.max(1, mostMillis));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -14,21 +14,23 @@ public interface Lease extends AutoCloseable {
     /**
      * Returns the fencing number. Each later holder of the lock gets a higher one.
      *
-     * @return the log index at which the cluster granted the lock
+     * @return the log index at which the cluster granted the lock. After a recovery or a restore, a much higher number; see
+     *     {@link io.quorate.api.Context#fencingNumber}
      */
     long number();
 
     /**
      * Tells if this node still holds the lease, by its own clock. The answer may be outdated before the caller uses it.
      *
-     * @return false from 90 % of the lease on, counted from the moment when the node sent its last confirmed renewal
+     * @return false from 90 % of the lease on, counted from the moment when the node sent its last confirmed renewal.
+     *     Once it is false, it stays false
      */
     boolean held();
 
     /**
      * Reports the loss of the lease, so that the application can stop its work. Another node gets the lock a tenth of the
-     * lease later at the earliest. The future completes on the thread that renews all leases: continue with short work,
-     * or use its {@code Async} methods.
+     * lease later at the earliest. The stage completes on a callback thread. A callback may block or close the
+     * {@link Coordination}: it delays the other callbacks of this stage, but no other lease.
      *
      * @return a stage that completes when {@link #held} becomes false, unless the lease is closed before
      */

@@ -30,7 +30,8 @@ public final class LeaseLock {
      * @param lease the time after which another node may get the lock if this one is silent; at least a second
      * @return the lease; the caller closes it
      * @throws InterruptedException if the thread is interrupted; it has then given up its place
-     * @throws IllegalStateException if the replica or this object is closed, or if the replica has halted
+     * @throws IllegalStateException if the replica or this object is closed, if the replica has halted, if the name does
+     *     not fit into a command, or if this node does not lead and has the setting {@code forwarding = false}
      */
     public Lease acquire(Duration lease) throws InterruptedException {
         CompletableFuture<Lease> request = request(lease);
@@ -53,9 +54,9 @@ public final class LeaseLock {
      * @param lease as for {@link #acquire}
      * @return the lease, once this node holds the lock. To give up the place, cancel this future, or let it time out with
      *     {@link CompletableFuture#orTimeout}. It fails with an {@link IllegalStateException} as {@link #acquire} does.
-     *     It completes on the thread that renews all leases: continue with short work, or use its {@code Async} methods
+     *     It completes on a callback thread. A callback may block: it occupies that thread, and delays no other lease
      */
     public CompletableFuture<Lease> request(Duration lease) {
-        return coordination.compete(name, lease);
+        return coordination.compete(name, lease).granted();
     }
 }

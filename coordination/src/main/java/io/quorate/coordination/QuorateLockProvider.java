@@ -1,18 +1,14 @@
 package io.quorate.coordination;
 
-import io.quorate.api.Outcome;
-import io.quorate.coordination.CoordinationState.Enter;
-import io.quorate.coordination.CoordinationState.Leave;
-import io.quorate.coordination.CoordinationState.Place;
-import io.quorate.coordination.CoordinationState.Renew;
-import io.quorate.coordination.CoordinationState.Standing;
-import io.quorate.coordination.CoordinationState.Withdraw;
+import io.quorate.coordination.CalendarLock.Claim;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Supplier;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.LockException;
 
 /**
  * Lets ShedLock keep its locks in the cluster, without a database. Needs the library
@@ -25,10 +21,10 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  * }
  * </pre>
  *
- * <p>The durations are measured by the time of the cluster, not by the clocks of the nodes. It stands still without a
- * leader, so a lock may last longer than {@code lockAtMostFor} after a failure. As with all providers, a task that takes
- * longer than {@code lockAtMostFor} may run on two nodes at the same time. A {@link LeaseLock} is renewed and has a fencing
- * number instead.
+ * <p>The durations follow the {@linkplain io.quorate.api.Context#date calendar of the cluster}, so they also pass while the
+ * cluster is down, and one node with a wrong clock cannot shorten them. As with all providers, a task that takes longer
+ * than {@code lockAtMostFor} may run on two nodes at the same time. A {@link LeaseLock} is renewed and has a fencing number
+ * instead.
  */
 public final class QuorateLockProvider implements ExtensibleLockProvider {
     private final Coordination coordination;
@@ -46,31 +42,37 @@ public final class QuorateLockProvider implements ExtensibleLockProvider {
      * Takes a lock if it is free. Blocks until the cluster answers.
      *
      * @return the lock; empty if another task has it
-     * @throws IllegalStateException if the cluster does not answer; the lock may then be taken until {@code lockAtMostFor}
+     * @throws LockException if the cluster does not answer; its cause is an {@link IllegalStateException}. This node then
+     *     retries in the background to give the lock back. The methods of the lock fail in the same way
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        String name = "shedlock/" + configuration.getName();
-        UUID request = coordination.newRequest();
-        long mostMillis = configuration.getLockAtMostFor().toMillis();
-        Outcome<Optional<Standing>> outcome = coordination
-                .replica()
-                .propose(new Enter(name, request, mostMillis, false, false))
-                .join();
-        if (outcome instanceof Outcome.Unknown) {
-            var unused = coordination.replica().propose(new Withdraw(name, request));
+        CalendarLock lock = new CalendarLock(
+                coordination,
+                "shedlock/" + configuration.getName(),
+                () -> ClockProvider.now().toEpochMilli());
+        return call("take", () -> lock.take(configuration.getLockAtMostFor().toMillis()))
+                .map(claim -> new Held(configuration, lock, claim));
+    }
+
+    private static <R> R call(String action, Supplier<R> work) {
+        try {
+            return work.get();
+        } catch (IllegalStateException e) {
+            throw new LockException("cannot " + action + " the lock of a scheduled task: " + e.getMessage(), e);
         }
-        return outcome.orThrow().map(standing -> new Held(configuration, standing.place()));
     }
 
     /** A lock that this node has taken. */
     private final class Held extends AbstractSimpleLock {
-        private final Place place;
+        private final CalendarLock lock;
+        private final Claim claim;
         private final long begin = coordination.thread().millis();
 
-        Held(LockConfiguration configuration, Place place) {
+        Held(LockConfiguration configuration, CalendarLock lock, Claim claim) {
             super(configuration);
-            this.place = place;
+            this.lock = lock;
+            this.claim = claim;
         }
 
         /** Keeps the lock until {@code lockAtLeastFor} has passed. */
@@ -78,20 +80,18 @@ public final class QuorateLockProvider implements ExtensibleLockProvider {
         protected void doUnlock() {
             long rest = lockConfiguration.getLockAtLeastFor().toMillis()
                     - (coordination.thread().millis() - begin);
-            if (rest > 0) {
-                coordination.replica().propose(new Renew(place, rest)).join().orThrow();
-            } else {
-                coordination.replica().propose(new Leave(place)).join().orThrow();
-            }
+            call("release", () -> {
+                lock.release(claim, rest);
+                return claim;
+            });
         }
 
         @Override
         protected Optional<SimpleLock> doExtend(LockConfiguration next) {
-            Outcome<Optional<Standing>> outcome = coordination
-                    .replica()
-                    .propose(new Renew(place, next.getLockAtMostFor().toMillis()))
-                    .join();
-            return outcome.orThrow().map(standing -> new Held(next, place));
+            return call(
+                            "extend",
+                            () -> lock.replace(claim, next.getLockAtMostFor().toMillis()))
+                    .map(longer -> new Held(next, lock, longer));
         }
     }
 }

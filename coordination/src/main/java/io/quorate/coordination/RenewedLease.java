@@ -2,14 +2,14 @@ package io.quorate.coordination;
 
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.Replica;
-import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.coordination.CoordinationState.Enter;
 import io.quorate.coordination.CoordinationState.Leave;
 import io.quorate.coordination.CoordinationState.Place;
 import io.quorate.coordination.CoordinationState.Renew;
 import io.quorate.coordination.CoordinationState.Standing;
 import io.quorate.coordination.CoordinationState.Withdraw;
+import io.quorate.coordination.RecentGrants.Grant;
+import io.quorate.coordination.Tenure.Phase;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,203 +17,243 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * A request for a lock, and later its lease. Renews the place in the queue from the beginning, so that the cluster can
- * forget candidates without a living process. Only the client's thread changes it.
+ * forget candidates without a living process. Fields that are not volatile belong to the client's thread.
  */
-final class RenewedLease implements Lease {
-    private static final long RETRY_MILLIS = 100;
-    /** The time between two turns of a request without a place. */
-    private static final long SHORT_TURN_MILLIS = 20;
-    /** The longest time between two turns. The next one keeps a closed lease in memory. */
-    private static final long LONG_TURN_MILLIS = 1_000;
+final class RenewedLease implements Lease, Chore {
+    /**
+     * A command that is under way.
+     *
+     * @param sent the moment from which the lease counts if the command is decided
+     * @param wasUncertain the value of {@link #isUncertain} before the command
+     */
+    private record Attempt(long sent, boolean wasUncertain, CompletableFuture<Outcome<Optional<Standing>>> answer) {}
 
-    private final Replica<CoordinationState> replica;
-    private final ClientThread thread;
-    private final GrantWatch grants;
+    private final Coordination coordination;
     private final String lock;
     private final UUID request;
     private final long leaseMillis;
+    private final Tenure tenure;
     private final CompletableFuture<Lease> granted = new CompletableFuture<>();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     /** One stage for all callers, because a task may ask very often during a long lease. They cannot complete it. */
     private final CompletionStage<Void> loss = lost.minimalCompletionStage();
 
-    private final CompletableFuture<Void> left = new CompletableFuture<>();
+    private final Notice grantNotice;
+    private final Notice lossNotice;
 
     private Optional<Place> place = Optional.empty();
     /** True if the log may contain the request, although no answer has arrived. */
     private boolean isUncertain;
-    /** True while a command is under way. */
-    private boolean asks;
-    /** The times of the last and of the next command. */
-    private long asked;
 
+    private Optional<Attempt> attempt = Optional.empty();
+    private Optional<Withdrawal> withdrawal = Optional.empty();
+    /** The time of the next command. */
     private long next;
+    /** The last offer that has caused an early renewal. */
+    private Optional<Grant> handled = Optional.empty();
 
-    private volatile long number;
-    private volatile long heldUntil;
-    private volatile boolean ended;
-    private boolean leaves;
+    private volatile Optional<Grant> offer = Optional.empty();
+    private volatile Optional<String> refusal = Optional.empty();
+    private volatile boolean closed;
 
     RenewedLease(Coordination coordination, String lock, long leaseMillis) {
-        this.replica = coordination.replica();
-        this.thread = coordination.thread();
-        this.grants = coordination.grants();
+        ClientThread thread = coordination.thread();
+        this.coordination = coordination;
         this.lock = lock;
         this.request = coordination.newRequest();
         this.leaseMillis = leaseMillis;
+        this.tenure = new Tenure(thread);
+        this.grantNotice = new Notice(thread, granted, this::completeRequest);
+        this.lossNotice = new Notice(thread, lost, () -> lost.complete(null));
+        this.next = thread.millis();
     }
 
-    /** Enters the queue. Returns a future that completes with this lease, and that the application may cancel. */
-    CompletableFuture<Lease> begin() {
-        var unused = granted.whenComplete((lease, failure) -> {
+    /** Enters the queue. */
+    void begin() {
+        CompletableFuture<Lease> unused = granted.whenComplete((lease, failure) -> {
             if (failure != null) {
-                close();
+                coordination.chores().wake(this);
             }
         });
-        thread.after(0, () -> {
-            next = thread.millis();
-            turn();
-        });
+        coordination.grants().add(request, this::offer);
+        coordination.chores().add(this);
+    }
+
+    /** Returns a future that completes with this lease, and that the application may cancel. */
+    CompletableFuture<Lease> granted() {
         return granted;
     }
 
-    /** Sends the next command if it is due, and notices the end of the lease. */
-    private void turn() {
-        if (ended) {
-            return;
+    /** Completes the future of the request, and so runs code of the application. */
+    void completeRequest() {
+        refusal.ifPresentOrElse(
+                reason -> granted.completeExceptionally(new IllegalStateException(reason)),
+                () -> granted.complete(this));
+    }
+
+    private void offer(Grant grant) {
+        offer = Optional.of(grant);
+        coordination.chores().wake(this);
+    }
+
+    /** Reports a loss first, so that no failure of the other work can prevent it. */
+    @Override
+    public void step(long now) {
+        if (isLost()) {
+            lossNotice.deliver(now);
         }
-        long now = thread.millis();
-        if (number > 0 && now - heldUntil >= 0) {
-            lose();
-            return;
+        if (attempt.isPresent() && attempt.get().answer.isDone()) {
+            answered(attempt.get(), now);
+            attempt = Optional.empty();
         }
-        if (!asks && now - next >= 0) {
+        takeOffer(now);
+        if (owesAnswer()) {
+            grantNotice.deliver(now);
+        }
+        send(now);
+    }
+
+    private void send(long now) {
+        if (isUnwanted()) {
+            leave(now);
+        } else if (attempt.isEmpty() && now - next >= 0 && tenure.isOpen()) {
             ask(now);
         }
-        thread.after(place.isEmpty() ? SHORT_TURN_MILLIS : Math.min(leaseMillis / 50, LONG_TURN_MILLIS), this::turn);
+    }
+
+    /** True if the lease is closed, or if the request has ended without it. */
+    private boolean isUnwanted() {
+        return closed || granted.isCompletedExceptionally() || (granted.isDone() && !equals(granted.join()));
+    }
+
+    private boolean owesAnswer() {
+        return !granted.isDone() && (refusal.isPresent() || tenure.number() > 0);
     }
 
     private void ask(long now) {
-        asks = true;
-        asked = now;
+        boolean wasUncertain = isUncertain;
+        isUncertain = place.isEmpty();
+        next = now + Refusals.RETRY_MILLIS;
         Command<CoordinationState, Optional<Standing>> command = place.isPresent()
                 ? new Renew(place.get(), leaseMillis)
-                : new Enter(lock, request, leaseMillis, true, isUncertain);
-        var unused = replica.propose(command)
-                .whenComplete((outcome, failure) -> thread.after(0, () -> answered(now, outcome)));
+                : new Enter(lock, request, leaseMillis, true, wasUncertain);
+        attempt = Optional.of(new Attempt(now, wasUncertain, Refusals.propose(coordination.replica(), command)));
+        coordination.chores().wakeAfter(attempt.get().answer, this);
     }
 
-    /** Handles the outcome of a command. The lease counts from the moment when the command was sent. */
-    private void answered(long sent, Outcome<Optional<Standing>> outcome) {
-        asks = false;
+    /** Handles the outcome of a command. Idempotent. */
+    private void answered(Attempt last, long now) {
+        Outcome<Optional<Standing>> outcome = Refusals.outcome(last.answer);
         if (!(outcome instanceof Outcome.Decided<Optional<Standing>> decided)) {
-            isUncertain = place.isEmpty();
-            next = thread.millis() + RETRY_MILLIS;
-            stopIfReplicaEnded();
-        } else if (decided.result().isPresent()) {
-            next = sent + leaseMillis / 3;
-            heldUntil = sent + leaseMillis / 10 * 9;
-            learn(decided.result().get());
+            isUncertain = place.isEmpty() && (last.wasUncertain || outcome instanceof Outcome.Unknown);
+            next = now + Refusals.RETRY_MILLIS;
+            if (tenure.phase() == Phase.WAITING) {
+                Refusals.ofRequest(outcome, coordination.replica().status().health())
+                        .ifPresent(this::refuse);
+            }
+            return;
+        }
+        place = decided.result().map(Standing::place);
+        isUncertain = false;
+        if (place.isEmpty()) {
+            next = now;
+            tenure.lose();
         } else {
-            place = Optional.empty();
-            isUncertain = false;
-            next = thread.millis();
-            if (number > 0 && !ended) {
-                lose();
-            }
-        }
-        if (leaves) {
-            leave();
+            next = last.sent + leaseMillis / 3;
+            tenure.extend(last.sent + leaseMillis / 10 * 9);
+            take(decided.result().get().number());
         }
     }
 
-    /** Notes the standing. The lock may be granted to this node so late that the lease must be renewed first. */
-    private void learn(Standing standing) {
-        place = Optional.of(standing.place());
-        if (ended || number > 0) {
-            return;
-        } else if (standing.number() == 0) {
-            grants.add(standing.place(), this::seeGrant);
-        } else if (thread.millis() - heldUntil < 0) {
-            number = standing.number();
-            if (!granted.complete(this)) {
-                close();
-            }
+    /** Takes a grant that the replica has applied. It may arrive before the answer that tells the place. */
+    private void takeOffer(long now) {
+        Optional<Grant> seen = offer;
+        take(numberOf(seen));
+        if (!seen.equals(handled) && attempt.isEmpty() && tenure.phase() == Phase.WAITING) {
+            next = now; // Only a renewal can confirm this grant.
+            handled = seen;
         }
     }
 
-    private void seeGrant(Standing standing) {
-        if (place.equals(Optional.of(standing.place()))) {
-            learn(standing);
+    private long numberOf(Optional<Grant> seen) {
+        return seen.isPresent()
+                        && place.isPresent()
+                        && seen.get().place() == place.get().index()
+                ? seen.get().number()
+                : 0;
+    }
+
+    private void take(long number) {
+        if (number > 0 && tenure.number() == 0) {
+            tenure.grant(number);
         }
     }
 
-    private void lose() {
-        ended = true;
-        lost.complete(null);
-        left.complete(null);
+    private void refuse(String reason) {
+        if (refusal.isEmpty()) {
+            refusal = Optional.of(reason);
+        }
+        tenure.abandon();
     }
 
-    private void stopIfReplicaEnded() {
-        Health health = replica.status().health();
-        switch (health.state()) {
-            case CLOSED, HALTED, REMOVED, DEGRADED ->
-                granted.completeExceptionally(
-                        new IllegalStateException("this replica does not serve clients any more: " + health));
-            default -> {}
+    /** Gives up the place. A command that is under way is applied before this one, or not at all. */
+    private void leave(long now) {
+        tenure.close();
+        if (withdrawal.isEmpty() && mayHavePlace()) {
+            Command<CoordinationState, ?> command =
+                    place.isPresent() ? new Leave(place.get()) : new Withdraw(lock, request);
+            withdrawal = Optional.of(new Withdrawal(coordination, command, now, leaseMillis));
         }
+        withdrawal.ifPresent(present -> present.step(now));
     }
 
-    /**
-     * Gives up the place in the queue. Repeats this for twice the lease, because the cluster may count from a later moment
-     * than this node.
-     */
-    private void leave() {
-        leaves = true;
-        ended = true;
-        if (asks) {
-            return; // The answer tells the place.
-        }
-        boolean isGone = place.isEmpty() && !isUncertain;
-        if (isGone || (thread.millis() - asked) / 2 > leaseMillis) {
-            left.complete(null);
-            return;
-        }
-        asks = true;
-        Command<CoordinationState, Void> command =
-                place.isPresent() ? new Leave(place.get()) : new Withdraw(lock, request);
-        var unused = replica.propose(command)
-                .whenComplete((outcome, failure) ->
-                        thread.after(outcome instanceof Outcome.Decided ? 0 : RETRY_MILLIS, () -> {
-                            asks = false;
-                            if (outcome instanceof Outcome.Decided) {
-                                place = Optional.empty();
-                                isUncertain = false;
-                            }
-                            leave();
-                        }));
+    private boolean mayHavePlace() {
+        return place.isPresent() || isUncertain;
     }
 
-    /** Ends the lease because this node stops. If the application uses it, the cluster waits until it has run out. */
-    void abandon() {
-        if (!granted.completeExceptionally(new IllegalStateException("the coordination was closed")) && !ended) {
-            thread.after(0, this::lose);
+    /** True when the application knows of the end, and the cluster has the lock back or will get it without this node. */
+    @Override
+    public boolean isDone() {
+        if (tenure.phase() != Phase.WAITING) {
+            coordination.grants().remove(request);
         }
+        if (tenure.isOpen() || owesAnswer() || owesLoss()) {
+            return false;
+        }
+        return !isUnwanted() || withdrawal.map(Withdrawal::isDone).orElse(!mayHavePlace());
     }
 
-    /** Completes when the cluster has the lock back, or when it will have it without this node. */
-    CompletableFuture<Void> left() {
-        return left;
+    private boolean owesLoss() {
+        return isLost() && !(lost.isDone() && loss.toCompletableFuture().isDone());
+    }
+
+    /** Fails the request. If the application uses the lease already, the cluster waits until it has run out. */
+    @Override
+    public void abandon() {
+        refuse("the coordination was closed");
+    }
+
+    UUID request() {
+        return request;
+    }
+
+    /** Returns the reason why the request has failed. */
+    Optional<String> refusal() {
+        return refusal;
+    }
+
+    boolean isLost() {
+        return tenure.phase() == Phase.LOST;
     }
 
     @Override
     public long number() {
-        return number;
+        return tenure.number();
     }
 
     @Override
     public boolean held() {
-        return !ended && thread.millis() - heldUntil < 0;
+        return tenure.phase() == Phase.HELD;
     }
 
     @Override
@@ -223,7 +263,10 @@ final class RenewedLease implements Lease {
 
     @Override
     public void close() {
-        ended = true;
-        thread.after(0, this::leave);
+        tenure.close();
+        if (!closed) {
+            closed = true;
+            coordination.chores().add(this); // A lost lease has no more steps.
+        }
     }
 }

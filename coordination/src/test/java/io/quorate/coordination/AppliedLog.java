@@ -24,6 +24,10 @@ final class AppliedLog implements Context {
     private long index;
     private long time;
     private long nextTimer = 1;
+    /** The date at time 0. It is later than the clock of the machine, so that only this one counts. */
+    long date = 4_000_000_000_000L;
+    /** The difference between fencing numbers and indexes. */
+    long offset;
 
     @SuppressWarnings("unchecked") // The result is that of the command.
     <R> R apply(Command<CoordinationState, R> command) {
@@ -92,13 +96,18 @@ final class AppliedLog implements Context {
     }
 
     @Override
+    public long fencingNumber() {
+        return index + offset;
+    }
+
+    @Override
     public long time() {
         return time;
     }
 
     @Override
     public Instant date() {
-        return Instant.EPOCH;
+        return Instant.ofEpochMilli(date + time);
     }
 
     @Override

@@ -38,7 +38,10 @@ class CoordinationStateTest {
     }
 
     private long number(Place place) {
-        return log.state().standing(place).map(Standing::number).orElse(-1L);
+        return log.state()
+                .candidate(place)
+                .map(CoordinationState.Candidate::number)
+                .orElse(-1L);
     }
 
     @Test

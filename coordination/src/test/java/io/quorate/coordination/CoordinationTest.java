@@ -122,11 +122,14 @@ class CoordinationTest {
     }
 
     @Test
-    void anInterruptedThreadAndAClosedNodeDoNotWait() throws InterruptedException {
+    void anInterruptedThreadAnOversizeNameAndAClosedNodeDoNotWait() throws InterruptedException {
         Coordination node = single();
         Lease held = node.lock("a").acquire(LEASE);
         Thread.currentThread().interrupt();
         assertThatThrownBy(() -> node.lock("a").acquire(LEASE)).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> node.lock("x".repeat(1 << 20)).acquire(LEASE))
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("the name of the lock does not fit", "limits.command-bytes");
         CompletableFuture<Lease> waiting = node.lock("a").request(LEASE);
         node.close();
         assertThat(waiting).isCompletedExceptionally();

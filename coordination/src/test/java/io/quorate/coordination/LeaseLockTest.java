@@ -3,10 +3,13 @@ package io.quorate.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
 import io.quorate.spi.support.Randomness;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -58,6 +61,33 @@ class LeaseLockTest {
                 .isEqualTo(1);
         node.advance(800);
         assertThat(node.log.timers()).isZero();
+    }
+
+    /** The answer to a renewal arrives at each moment around the end of the lease. */
+    @Test
+    void aLeaseThatWasNotHeldIsNeverHeldAgain() {
+        int losses = 0;
+        for (long late = 5_500; late < 5_800; late += 7) {
+            VirtualNode slow = new VirtualNode();
+            slow.answerMillis = 3;
+            CompletableFuture<Lease> request = slow.coordination.lock("a").request(LEASE);
+            slow.advance(1_000);
+            Lease lease = request.join();
+            slow.answerMillis = late;
+            slow.advance(7_900);
+            boolean held = true;
+            for (int millis = 0; millis < 400; millis++) {
+                slow.advance(1);
+                assertThat(lease.held() && !held)
+                        .as("held again, with answers after %d ms", late)
+                        .isFalse();
+                held = lease.held();
+            }
+            slow.advance(Chores.SWEEP_MILLIS);
+            assertThat(lease.lost().toCompletableFuture().isDone()).isEqualTo(!held);
+            losses += held ? 0 : 1;
+        }
+        assertThat(losses).as("some answers were in time, and some were not").isBetween(5, 38);
     }
 
     @Test
@@ -142,9 +172,91 @@ class LeaseLockTest {
     /** A client may release many locks with long leases in a short time. */
     @Test
     void aClosedLeaseIsForgottenSoon() {
-        granted(lock.request(Duration.ofDays(30))).close();
+        Lease lease = granted(lock.request(Duration.ofDays(30)));
+        lease.close();
         node.advance(2_000);
-        assertThat(node.tasks()).isZero();
+        assertThat(((Chore) lease).isDone()).isTrue();
+        assertThat(node.questions())
+                .as("the replica has no work for an idle client")
+                .isZero();
+    }
+
+    @Test
+    void aQueueIsEmptiedWithoutWaitingAndWithOneCommandForEachHolder() {
+        Lease first = granted(lock.request(LEASE));
+        List<Long> numbers = new ArrayList<>();
+        for (int i = 0; i < 500; i++) {
+            lock.request(LEASE).thenAccept(lease -> {
+                numbers.add(lease.number());
+                lease.close();
+            });
+        }
+        node.advance(1);
+        int before = node.proposals;
+        first.close();
+        node.advance(0);
+        assertThat(numbers).hasSize(500).isSorted();
+        assertThat(node.proposals - before).isEqualTo(501);
+        assertThat(node.questions()).as("one question for all waiters").isEqualTo(1);
+    }
+
+    @Test
+    void aGrantAmongVeryManyInOneBatchIsNoticed() {
+        Lease first = granted(lock.request(LEASE));
+        CompletableFuture<Lease> second = lock.request(LEASE);
+        node.advance(1);
+        node.isInBatch = true;
+        first.close();
+        for (int i = 0; i < 1_100; i++) {
+            node.coordination.lock("other " + i).request(LEASE);
+        }
+        node.advance(0);
+        node.isInBatch = false;
+        granted(second);
+    }
+
+    @Test
+    void aGrantWithinASnapshotIsNoticedAndHasItsFencingNumber() {
+        node.log.offset = 1_000_000;
+        Lease first = granted(lock.request(LEASE));
+        CompletableFuture<Lease> second = lock.request(LEASE);
+        CompletableFuture<Lease> third = lock.request(LEASE);
+        node.advance(1);
+        node.isInBatch = true;
+        first.close();
+        node.advance(0);
+        node.log.restart();
+        node.isInBatch = false;
+        granted(second).close();
+        assertThat(List.of(
+                        1_000_000L,
+                        first.number(),
+                        second.join().number(),
+                        granted(third).number()))
+                .isSorted()
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aNodeThatDoesNotForwardFailsARequestAtOnce() {
+        node.refuses(new Outcome.NotLeader<>(Optional.of(NodeId.of("n2"))));
+        CompletableFuture<Lease> request = lock.request(LEASE);
+        node.advance(0);
+        assertThat(request).isDone();
+        assertThatThrownBy(request::join).hasMessageContainingAll("forwarding = false", "n2");
+        node.advance(5_000);
+        assertThat(node.proposals).isEqualTo(1);
+    }
+
+    @Test
+    void aRequestOutlastsAnOverloadAndAnElection() {
+        node.refuses(new Outcome.Overloaded<>(10, 10));
+        CompletableFuture<Lease> request = lock.request(LEASE);
+        node.advance(500);
+        node.refuses(new Outcome.Dropped<>("no leader is known"));
+        node.advance(500);
+        node.heals();
+        assertThat(granted(request).held()).isTrue();
     }
 
     @Test

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /**
  * Clients on all nodes of a simulated cluster compete for one lock. Checks that the numbers rise, that no lease ends before
@@ -30,10 +31,15 @@ final class LockTrial {
     private final Map<String, NodeClients> processes = new TreeMap<>();
     private final Map<String, Long> pausedUntil = new TreeMap<>();
     private final Map<String, Integer> grants = new TreeMap<>();
+    /** A future keeps the errors of its callbacks to itself. */
+    private final List<AssertionError> violations = new ArrayList<>();
+
     private long highest;
     int losses;
     /** True after the faults. Then all holders are quick, so that each client soon gets the lock. */
     private boolean isCalm;
+    /** The share of the calls of the coordination that throw. */
+    private double errorRate;
 
     LockTrial(SimSetup setup) {
         cluster = new SimCluster(setup.withPart(CoordinationState.MACHINE));
@@ -42,7 +48,7 @@ final class LockTrial {
     }
 
     /** The clients in one process of a node. They stop when the process dies. */
-    private final class NodeClients implements ClientThread {
+    private final class NodeClients implements VirtualClientThread {
         final String node;
         final Replica<Ledger> replica;
         final Coordination coordination;
@@ -53,7 +59,8 @@ final class LockTrial {
         NodeClients(String node, Replica<Ledger> replica) {
             this.node = node;
             this.replica = replica;
-            this.coordination = new Coordination(replica.part(CoordinationState.MACHINE), this, random.nextLong());
+            this.coordination = new FailingHost(this, () -> errorRate > 0 && !isCalm && random.chance(errorRate))
+                    .coordination(replica.part(CoordinationState.MACHINE), random.nextLong());
             for (int i = 0; i < CLIENTS_PER_NODE; i++) {
                 compete(node + "/" + i);
             }
@@ -81,11 +88,18 @@ final class LockTrial {
         }
 
         @Override
-        public void end() {}
+        public void await(Future<?> done, long mostMillis) {
+            throw new UnsupportedOperationException("these clients only end with their process");
+        }
 
         private void compete(String client) {
             CompletableFuture<Lease> request = coordination.lock("a").request(duration);
-            request.thenAccept(lease -> granted(client, lease));
+            request.thenAccept(lease -> granted(client, lease)).exceptionally(failure -> {
+                if (failure.getCause() instanceof AssertionError violation) {
+                    violations.add(violation);
+                }
+                return null;
+            });
             if (random.chance(0.1)) {
                 after(random.below(5_000), () -> {
                     if (request.cancel(false)) {
@@ -96,10 +110,10 @@ final class LockTrial {
         }
 
         private void granted(String client, Lease lease) {
-            if (lease.number() <= highest) {
+            if (lease.held() && lease.number() <= highest) {
                 throw new AssertionError(client + " got number " + lease.number() + " after " + highest);
             }
-            highest = lease.number();
+            highest = Math.max(highest, lease.number());
             grants.merge(client, 1, Integer::sum);
             leases.add(lease);
             lease.lost().thenRun(() -> losses++);
@@ -112,6 +126,9 @@ final class LockTrial {
     }
 
     private void watch() {
+        if (!violations.isEmpty()) {
+            throw violations.get(0);
+        }
         for (String node : cluster.names()) {
             Optional<Replica<Ledger>> replica = cluster.replica(node);
             if (replica.isPresent()
@@ -173,6 +190,7 @@ final class LockTrial {
 
     /** Runs with faults, and then waits until each client has the lock again. */
     void runWithFaults(long seed) {
+        errorRate = random.any(List.of(0.0, 0.01, 0.2));
         if (random.chance(0.5)) {
             cluster.at(2_000, this::disturbHolder);
         } else {

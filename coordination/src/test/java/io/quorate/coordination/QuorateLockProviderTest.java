@@ -3,15 +3,20 @@ package io.quorate.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.coordination.CoordinationState.Enter;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import net.javacrumbs.shedlock.core.DefaultLockingTaskExecutor;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
+import net.javacrumbs.shedlock.support.LockException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The behaviour that ShedLock's documentation promises to tasks. */
 class QuorateLockProviderTest {
@@ -64,12 +69,77 @@ class QuorateLockProviderTest {
     }
 
     /** Otherwise, no node would run the task until {@code lockAtMostFor}, which may be hours. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOutageAtAnyCommandLeavesNoLockBehind(boolean commandsAreLost) {
+        int failures = 0;
+        for (int commands = 0; commands < 12; commands++) {
+            node.breaks(commandsAreLost);
+            node.commandsBeforeFailure = commands;
+            try {
+                runLongTask();
+            } catch (LockException e) {
+                assertThat(e).hasCauseInstanceOf(IllegalStateException.class);
+                failures++;
+            }
+            node.breaks(true);
+            node.commandsBeforeFailure = 0;
+            node.advance(12_000);
+            node.heals();
+            node.advance(200);
+            assertThat(node.log.timers())
+                    .as("places after an outage at command %d", commands)
+                    .isZero();
+        }
+        assertThat(failures).as("the outage began at each command of the task").isBetween(5, 11);
+    }
+
+    private void runLongTask() {
+        SimpleLock lock = provider.lock(task("report", 3_600_000, 0)).orElseThrow();
+        try {
+            lock = lock.extend(Duration.ofHours(2), Duration.ofSeconds(1)).orElseThrow();
+        } finally {
+            lock.unlock();
+        }
+    }
+
     @Test
-    void aLockWithoutAnAnswerIsGivenBack() {
-        node.breaks(false);
-        assertThatThrownBy(() -> lock("report")).isInstanceOf(IllegalStateException.class);
-        node.heals();
+    void bothDurationsPassWhileTheClusterIsDown() {
+        provider.lock(task("dead", 60_000, 0)).orElseThrow();
+        provider.lock(task("short", 60_000, 10_000)).orElseThrow().unlock();
+        provider.lock(task("long", 1_000, 0)).orElseThrow().extend(Duration.ofSeconds(61), Duration.ZERO);
+        node.log.restart();
+        node.log.date += 9_999;
+        assertThat(lock("short")).isEmpty();
+        node.log.date += 1;
+        assertThat(lock("short")).isPresent();
+        assertThat(lock("dead")).isEmpty();
+        node.log.date += 50_000;
+        assertThat(lock("dead")).isPresent();
+        assertThat(lock("long")).isEmpty();
+    }
+
+    @Test
+    void aNodeWithAWrongClockShortensNoLock() {
+        CalendarLock slow = new CalendarLock(node.coordination, "a", () -> 0);
+        CalendarLock fast = new CalendarLock(node.coordination, "a", () -> node.log.date + 3_600_000);
+        assertThat(slow.take(60_000)).isPresent();
+        assertThat(fast.take(60_000)).isEmpty();
+        node.advance(60_000);
+        assertThat(fast.take(60_000)).isPresent();
+        node.advance(60_000);
+        assertThat(slow.take(60_000)).isPresent();
+    }
+
+    /** During a rolling upgrade, nodes of the first release take locks with such a command. */
+    @Test
+    void aLockWithoutADateExcludesOthersUntilItsTimerFires() {
+        Enter undated = new Enter("shedlock/report", new UUID(-5, 1), 60_000, false, false);
+        assertThat(node.log.apply(undated)).isPresent();
+        assertThat(lock("report")).isEmpty();
+        node.advance(60_000);
         assertThat(lock("report")).isPresent();
+        assertThat(node.log.apply(undated)).isEmpty();
     }
 
     @Test

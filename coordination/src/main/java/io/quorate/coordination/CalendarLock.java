@@ -1,0 +1,125 @@
+package io.quorate.coordination;
+
+import io.quorate.api.Command;
+import io.quorate.api.Consistency;
+import io.quorate.api.Outcome;
+import io.quorate.coordination.CoordinationState.Enter;
+import io.quorate.coordination.CoordinationState.Leave;
+import io.quorate.coordination.CoordinationState.Place;
+import io.quorate.coordination.CoordinationState.Standing;
+import io.quorate.coordination.CoordinationState.Withdraw;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+
+/**
+ * A lock that ends at a date. The timer of a place stands still while the cluster is down. Therefore, the identity of a
+ * request also contains the date of its end, and the next candidate removes a holder whose date has passed. The date of a
+ * place never changes, so this removal cannot race with an extension: the holder queues a second place and leaves the
+ * first. This needs no other commands than a {@link LeaseLock}, so replicas of all releases keep equal states.
+ *
+ * <p>All methods block, and throw {@link IllegalStateException} if the cluster does not answer.
+ */
+final class CalendarLock {
+    /** Marks the lower half of an identity as a date. In other requests, it is a positive counter. */
+    private static final long DATED = Long.MIN_VALUE;
+
+    /** A place of this node, with the lease that it was given. */
+    record Claim(Place place, long leaseMillis) {}
+
+    private final Coordination coordination;
+    private final String name;
+    private final LongSupplier ownCalendar;
+
+    CalendarLock(Coordination coordination, String name, LongSupplier ownCalendar) {
+        this.coordination = coordination;
+        this.name = name;
+        this.ownCalendar = ownCalendar;
+    }
+
+    /** Takes the lock if it is free, or if its date has passed. */
+    Optional<Claim> take(long leaseMillis) {
+        long date = clusterDate();
+        for (Optional<Place> over = expiredHolder(date); over.isPresent(); over = expiredHolder(date)) {
+            propose(new Leave(over.get())).orThrow();
+        }
+        return enter(date, leaseMillis, false);
+    }
+
+    /** Lets the lock end after another duration. Returns nothing if it has ended already. */
+    Optional<Claim> replace(Claim old, long leaseMillis) {
+        Claim next = enter(clusterDate(), leaseMillis, true).orElseThrow();
+        boolean isHeld = false;
+        try {
+            isHeld = read(state -> state.candidate(old.place).isPresent());
+        } finally {
+            leave(isHeld ? old : next);
+        }
+        return isHeld ? Optional.of(next) : Optional.empty();
+    }
+
+    /** Lets the lock end after a delay, or at once if the delay is not above 0. */
+    void release(Claim claim, long delayMillis) {
+        long end = coordination.thread().millis() + delayMillis;
+        try {
+            if (delayMillis > 0) {
+                replace(claim, delayMillis);
+            } else {
+                propose(new Leave(claim.place)).orThrow();
+            }
+        } catch (IllegalStateException e) {
+            coordination.chores().add(new Withdrawal(coordination, new Leave(claim.place), end, claim.leaseMillis));
+            throw e;
+        }
+    }
+
+    /** Asks for the date with a command that changes nothing. The local state is up to date afterwards. */
+    private long clusterDate() {
+        return propose(new Withdraw(name, coordination.newRequest())).orThrow();
+    }
+
+    private Optional<Place> expiredHolder(long date) {
+        return read(state -> state.first(name).filter(place -> {
+            long end = state.candidate(place).orElseThrow().request().getLeastSignificantBits();
+            return end < 0 && (end & ~DATED) <= date;
+        }));
+    }
+
+    /** Takes a place. The later calendar counts, because that of a new leader may lag until it knows the voters' clocks. */
+    private Optional<Claim> enter(long date, long leaseMillis, boolean waits) {
+        long begin = Math.max(date, ownCalendar.getAsLong());
+        long end = begin + Math.min(leaseMillis, Long.MAX_VALUE - begin);
+        UUID unique = coordination.newRequest();
+        UUID request = new UUID(unique.getMostSignificantBits() + unique.getLeastSignificantBits(), DATED | end);
+        Outcome<Optional<Standing>> outcome = propose(new Enter(name, request, leaseMillis, waits, false));
+        if (outcome instanceof Outcome.Unknown) {
+            retry(new Withdraw(name, request), leaseMillis);
+        }
+        return outcome.orThrow().map(standing -> new Claim(standing.place(), leaseMillis));
+    }
+
+    private void leave(Claim claim) {
+        if (!(propose(new Leave(claim.place)) instanceof Outcome.Decided)) {
+            retry(new Leave(claim.place), claim.leaseMillis);
+        }
+    }
+
+    private void retry(Command<CoordinationState, ?> command, long leaseMillis) {
+        coordination
+                .chores()
+                .add(new Withdrawal(coordination, command, coordination.thread().millis(), leaseMillis));
+    }
+
+    private <R> Outcome<R> propose(Command<CoordinationState, R> command) {
+        return Refusals.propose(coordination.replica(), command).join();
+    }
+
+    private <A> A read(Function<CoordinationState, A> question) {
+        return coordination
+                .replica()
+                .<A>read(question, Consistency.LOCAL)
+                .join()
+                .orThrow();
+    }
+}

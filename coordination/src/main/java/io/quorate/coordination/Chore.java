@@ -1,0 +1,18 @@
+package io.quorate.coordination;
+
+/** Work that {@link Chores} repeats on the client's thread until it is done. */
+interface Chore {
+    /**
+     * Does what is due. A step may fail at any point, so it derives its work from fields and futures, and never from the
+     * reason of the call. It must not block or run code of the application.
+     *
+     * @param now a recent reading of {@link ClientThread#millis}
+     */
+    void step(long now);
+
+    /** True if no further step is needed. */
+    boolean isDone();
+
+    /** Begins to end this work, because the coordination is closed. Any thread may call this. */
+    default void abandon() {}
+}

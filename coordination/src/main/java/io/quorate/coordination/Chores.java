@@ -1,0 +1,85 @@
+package io.quorate.coordination;
+
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * All unfinished work of one {@link Coordination}. Each chore gets a step every 20 ms, whatever has failed before. An event
+ * only asks for an earlier step, so a lost event or a failed step causes a delay and nothing else. Thread-safe.
+ */
+final class Chores {
+    static final long SWEEP_MILLIS = 20;
+    private static final long MOST_CLOSE_MILLIS = 1_000;
+
+    private final ClientThread thread;
+    private final Queue<Chore> all = new ConcurrentLinkedQueue<>();
+    private final CompletableFuture<Void> drained = new CompletableFuture<>();
+    private volatile boolean closing;
+    private volatile boolean closed;
+
+    Chores(ClientThread thread) {
+        this.thread = thread;
+    }
+
+    void start() {
+        BackgroundLog.prepare();
+        thread.repeat(SWEEP_MILLIS, this::sweep);
+    }
+
+    /** Adds a chore. It may be present already. */
+    void add(Chore chore) {
+        if (!drained.isDone()) {
+            all.add(chore);
+            wake(chore);
+        }
+    }
+
+    /** Asks for an early step. Never throws. */
+    void wake(Chore chore) {
+        try {
+            thread.soon(() -> chore.step(thread.millis()));
+        } catch (Throwable e) {
+            BackgroundLog.failure(e);
+        }
+    }
+
+    /** Asks for an early step when a future completes. */
+    void wakeAfter(CompletableFuture<?> future, Chore chore) {
+        CompletableFuture<?> unused = future.whenComplete((result, failure) -> wake(chore));
+    }
+
+    /** Gives each chore a step. Returns false when the thread has no more work. */
+    private boolean sweep() {
+        long now = thread.millis();
+        boolean isLast = closing;
+        all.removeIf(chore -> isDoneAfterStep(chore, now));
+        if (isLast && all.isEmpty()) {
+            drained.complete(null);
+        }
+        return !drained.isDone();
+    }
+
+    private static boolean isDoneAfterStep(Chore chore, long now) {
+        try {
+            chore.step(now);
+            return chore.isDone();
+        } catch (Throwable e) {
+            BackgroundLog.failure(e);
+            return false;
+        }
+    }
+
+    /** Abandons all chores, and waits a second at most. The thread continues until all futures are complete. */
+    void close() {
+        all.forEach(Chore::abandon);
+        closing = true;
+        thread.await(drained, MOST_CLOSE_MILLIS);
+        closed = true;
+    }
+
+    /** True after {@link #close}. No more commands are sent then. */
+    boolean isClosed() {
+        return closed;
+    }
+}

@@ -1,0 +1,58 @@
+package io.quorate.coordination;
+
+import io.quorate.api.Command;
+import io.quorate.api.Outcome;
+import io.quorate.api.ReplicaStatus.Health;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Repeats a command that gives up a place until it is decided, or until the place has probably expired. */
+final class Withdrawal implements Chore {
+    private final Coordination coordination;
+    private final Command<CoordinationState, ?> command;
+    private final long leaseMillis;
+    private final long begin;
+    private long next;
+    private Optional<CompletableFuture<? extends Outcome<?>>> answer = Optional.empty();
+    private boolean isOver;
+
+    /**
+     * Creates a withdrawal.
+     *
+     * @param begin the moment of the first attempt
+     * @param leaseMillis the lease of the place. The attempts last twice as long, because the cluster may count from a later
+     *     moment than this node
+     */
+    Withdrawal(Coordination coordination, Command<CoordinationState, ?> command, long begin, long leaseMillis) {
+        this.coordination = coordination;
+        this.command = command;
+        this.leaseMillis = leaseMillis;
+        this.begin = begin;
+        this.next = begin;
+    }
+
+    @Override
+    public void step(long now) {
+        if (answer.isPresent() && answer.get().isDone()) {
+            isOver = (!answer.get().isCompletedExceptionally()
+                            && isFinal(answer.get().join()))
+                    || (now - begin) / 2 > leaseMillis;
+            answer = Optional.empty();
+        }
+        if (!isDone() && answer.isEmpty() && now - next >= 0) {
+            next = now + Refusals.RETRY_MILLIS;
+            answer = Optional.of(Refusals.propose(coordination.replica(), command));
+        }
+    }
+
+    private boolean isFinal(Outcome<?> outcome) {
+        return outcome instanceof Outcome.Decided
+                || Refusals.isUnfit(outcome)
+                || coordination.replica().status().health().state() == Health.State.CLOSED;
+    }
+
+    @Override
+    public boolean isDone() {
+        return isOver || coordination.chores().isClosed();
+    }
+}
