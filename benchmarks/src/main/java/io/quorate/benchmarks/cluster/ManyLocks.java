@@ -1,9 +1,11 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.api.Replica;
+import io.quorate.api.Role;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
+import io.quorate.coordination.SharedCounter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,8 +31,10 @@ public final class ManyLocks implements Closeable {
      * @param alone cycles in a second if one thread uses one lock
      * @param together cycles in a second if many threads use a lock each
      * @param contended cycles in a second if a thread on each node uses the same lock
+     * @param queued cycles in a second if all threads use the same lock
+     * @param commands commands in a second if one thread on the leader waits for each
      */
-    public record Result(double alone, double together, double contended) {}
+    public record Result(double alone, double together, double contended, double queued, double commands) {}
 
     /**
      * Starts three replicas.
@@ -57,7 +61,24 @@ public final class ManyLocks implements Closeable {
         return new Result(
                 cycles(1, millis, thread -> "one"),
                 cycles(threads, millis, thread -> "many/" + thread),
-                cycles(nodes.size(), millis, thread -> "one"));
+                cycles(nodes.size(), millis, thread -> "one"),
+                cycles(threads, millis, thread -> "one"),
+                commands(millis));
+    }
+
+    private double commands(long millis) {
+        int leader = IntStream.range(0, replicas.size())
+                .filter(node -> replicas.get(node).status().role() == Role.LEADER)
+                .findFirst()
+                .orElse(0);
+        SharedCounter counter = nodes.get(leader).counter("commands");
+        long begin = System.nanoTime();
+        long end = begin + TimeUnit.MILLISECONDS.toNanos(millis);
+        int count = 0;
+        for (; System.nanoTime() < end; count++) {
+            counter.add(1).join().orThrow();
+        }
+        return count * (double) TimeUnit.SECONDS.toNanos(1) / (System.nanoTime() - begin);
     }
 
     /** Names the lock of a thread. */

@@ -33,11 +33,18 @@ final class LocksCommand implements Callable<Integer> {
                     Locale.ROOT,
                     "times per second that a lock is taken and released:%n"
                             + "%,10.0f by one thread%n%,10.0f by %d threads with a lock each%n"
-                            + "%,10.0f by three nodes that compete for one lock%n",
+                            + "%,10.0f by three nodes that compete for one lock (%.2f of the rate of single commands)%n"
+                            + "%,10.0f by %d threads that compete for one lock (%.2f)%n"
+                            + "single commands per second on the leader:%n%,10.0f%n",
                     result.alone(),
                     result.together(),
                     threads,
-                    result.contended());
+                    result.contended(),
+                    result.contended() / result.commands(),
+                    result.queued(),
+                    threads,
+                    result.queued() / result.commands(),
+                    result.commands());
         });
     }
 }
