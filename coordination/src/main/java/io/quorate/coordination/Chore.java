@@ -10,6 +10,11 @@ interface Chore {
      */
     void step(long now);
 
+    /** False if a step would only find work after an event. Very many idle chores then cost little time. */
+    default boolean isDue(long now) {
+        return true;
+    }
+
     /** True if no further step is needed. */
     boolean isDone();
 

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * All unfinished work of one {@link Coordination}. Each chore gets a step every 20 ms, whatever has failed before. An event
+ * All unfinished work of one {@link Coordination}. Each due chore gets a step every 20 ms, whatever has failed before. An event
  * only asks for an earlier step, so a lost event or a failed step causes a delay and nothing else. Thread-safe.
  */
 final class Chores {
@@ -49,11 +49,11 @@ final class Chores {
         CompletableFuture<?> unused = future.whenComplete((result, failure) -> wake(chore));
     }
 
-    /** Gives each chore a step. Returns false when the thread has no more work. */
+    /** Gives each due chore a step. Returns false when the thread has no more work. */
     private boolean sweep() {
         long now = thread.millis();
         boolean isLast = closing;
-        all.removeIf(chore -> isDoneAfterStep(chore, now));
+        all.removeIf(chore -> (isLast || chore.isDue(now)) && isDoneAfterStep(chore, now));
         if (isLast && all.isEmpty()) {
             drained.complete(null);
         }

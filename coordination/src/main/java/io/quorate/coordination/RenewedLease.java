@@ -20,6 +20,9 @@ import java.util.concurrent.CompletionStage;
  * forget candidates without a living process. Fields that are not volatile belong to the client's thread.
  */
 final class RenewedLease implements Lease, Chore {
+    /** Limits the delay if an event is lost. */
+    private static final long MOST_IDLE_MILLIS = 1_000;
+
     /**
      * A command that is under way.
      *
@@ -49,6 +52,8 @@ final class RenewedLease implements Lease, Chore {
     private Optional<Withdrawal> withdrawal = Optional.empty();
     /** The time of the next command. */
     private long next;
+    /** The time of the next step, unless an event asks for an earlier one. */
+    private long idleUntil;
     /** The last offer that has caused an early renewal. */
     private Optional<Grant> handled = Optional.empty();
 
@@ -66,6 +71,7 @@ final class RenewedLease implements Lease, Chore {
         this.grantNotice = new Notice(thread, granted, this::completeRequest);
         this.lossNotice = new Notice(thread, lost, () -> lost.complete(null));
         this.next = thread.millis();
+        this.idleUntil = next;
     }
 
     /** Enters the queue. */
@@ -99,6 +105,7 @@ final class RenewedLease implements Lease, Chore {
     /** Reports a loss first, so that no failure of the other work can prevent it. */
     @Override
     public void step(long now) {
+        idleUntil = now;
         if (isLost()) {
             lossNotice.deliver(now);
         }
@@ -111,6 +118,18 @@ final class RenewedLease implements Lease, Chore {
             grantNotice.deliver(now);
         }
         send(now);
+        if (tenure.phase() != Phase.WAITING) {
+            coordination.grants().remove(request);
+        }
+        if (attempt.isEmpty() && tenure.isOpen() && !owesAnswer()) {
+            // Not idle between retries, because the lease may end there.
+            idleUntil = now + Math.min(next - now - Refusals.RETRY_MILLIS, MOST_IDLE_MILLIS);
+        }
+    }
+
+    @Override
+    public boolean isDue(long now) {
+        return now - idleUntil >= 0;
     }
 
     private void send(long now) {
@@ -214,12 +233,10 @@ final class RenewedLease implements Lease, Chore {
     /** True when the application knows of the end, and the cluster has the lock back or will get it without this node. */
     @Override
     public boolean isDone() {
-        if (tenure.phase() != Phase.WAITING) {
-            coordination.grants().remove(request);
-        }
         if (tenure.isOpen() || owesAnswer() || owesLoss()) {
             return false;
         }
+        coordination.grants().remove(request);
         return !isUnwanted() || withdrawal.map(Withdrawal::isDone).orElse(!mayHavePlace());
     }
 

@@ -11,9 +11,6 @@ import java.util.function.BooleanSupplier;
  * calls of the clock, the threads or the replica may throw before or after its effect. Callbacks may fail before they begin.
  */
 final class FailingHost implements ClientThread {
-    private static final RuntimeException EXCEPTION = new UnsupportedOperationException("the test says so");
-    private static final Error ERROR = new OutOfMemoryError("the test says so");
-
     private final ClientThread thread;
     private final BooleanSupplier fails;
     private final Thread owner = Thread.currentThread();
@@ -42,9 +39,9 @@ final class FailingHost implements ClientThread {
     private void mayFail() {
         if (owner.equals(Thread.currentThread()) && isInTask && fails.getAsBoolean()) {
             if (errors++ % 2 == 0) {
-                throw ERROR;
+                throw new OutOfMemoryError("the test says so");
             }
-            throw EXCEPTION;
+            throw new UnsupportedOperationException("the test says so");
         }
     }
 

@@ -71,10 +71,11 @@ class QuorateLockProviderTest {
     /** Otherwise, no node would run the task until {@code lockAtMostFor}, which may be hours. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void anOutageAtAnyCommandLeavesNoLockBehind(boolean commandsAreLost) {
+    void anOutageAtAnyCommandLeavesNoLockBehind(boolean firstCommandIsLost) {
         int failures = 0;
+        node.losesLaterCommands = true;
         for (int commands = 0; commands < 12; commands++) {
-            node.breaks(commandsAreLost);
+            node.breaks(firstCommandIsLost);
             node.commandsBeforeFailure = commands;
             try {
                 runLongTask();
@@ -105,7 +106,7 @@ class QuorateLockProviderTest {
 
     @Test
     void bothDurationsPassWhileTheClusterIsDown() {
-        provider.lock(task("dead", 60_000, 0)).orElseThrow();
+        assertThat(provider.lock(task("dead", 60_000, 0))).isPresent();
         provider.lock(task("short", 60_000, 10_000)).orElseThrow().unlock();
         provider.lock(task("long", 1_000, 0)).orElseThrow().extend(Duration.ofSeconds(61), Duration.ZERO);
         node.log.restart();

@@ -36,6 +36,8 @@ final class VirtualNode implements VirtualClientThread {
 
     /** The number of commands that still succeed after {@link #breaks}. */
     int commandsBeforeFailure;
+    /** True if only the first command that fails can be applied. */
+    boolean losesLaterCommands;
     /** True while the questions of clients are not asked, as within one batch. */
     boolean isInBatch;
     /** True while a task of the client's thread runs. */
@@ -87,6 +89,7 @@ final class VirtualNode implements VirtualClientThread {
             return failure.get();
         }
         Object result = log.apply(command);
+        loses |= fails && losesLaterCommands;
         askAll();
         return fails ? failure.get() : new Outcome.Decided<>(log.index(), result);
     }
