@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -28,16 +29,20 @@ final class Lineage {
 
     /** Returns the genesis of a cluster after a recovery that has written its stop-sign at an index. */
     static Configuration recovered(Configuration genesis, long stopSign, UUID recovery) {
-        return genesis.withMetadata(Map.of(
-                RECOVERIES,
-                recoveries(genesis) + " " + stopSign + ":" + recovery,
-                DATED_FROM,
-                Long.toString(Math.min(stopSign, datedFrom(genesis)))));
+        return genesis.withMetadata(Map.of(RECOVERIES, recoveries(genesis) + " " + stopSign + ":" + recovery));
     }
 
-    /** Returns the genesis of a cluster that begins with a backup, and with a stop-sign at an index. */
-    static Configuration restored(Configuration genesis, long stopSign) {
-        return genesis.withMetadata(Map.of(DATED_FROM, Long.toString(stopSign)));
+    /**
+     * Returns a genesis whose fencing numbers contain the date after a recovery or a restore.
+     *
+     * @param next the genesis from now on
+     * @param before the genesis so far; its numbers may contain the date already
+     * @param stopSign the index of the first entry that replaces a lost one
+     */
+    static Configuration dated(Configuration next, Configuration before, long stopSign) {
+        Map<String, String> metadata = new TreeMap<>(next.metadata());
+        metadata.put(DATED_FROM, Long.toString(Math.min(stopSign, datedFrom(before))));
+        return next.withMetadata(metadata);
     }
 
     /** Returns the index from which fencing numbers contain the date; the highest number if no entries were ever lost. */

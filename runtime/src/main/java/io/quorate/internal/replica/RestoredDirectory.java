@@ -48,8 +48,9 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         checkSettings(plan, node);
         Map<NodeId, UUID> incarnations = new TreeMap<>();
         plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
-        Configuration genesis = Lineage.restored(
-                plan.genesis(incarnations), backup.snapshot().mark().index() + 1);
+        Configuration first = plan.genesis(incarnations);
+        Configuration genesis =
+                Lineage.dated(first, first, backup.snapshot().mark().index() + 1);
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);
         Optional<Identity> found =
                 StorageRecovery.recover(directory.storage()).cell(Cell.IDENTITY).map(IdentityFormat::identity);

@@ -211,7 +211,8 @@ public final class SurvivingDirectory implements AutoCloseable {
     public void recover() throws IOException {
         UUID incarnation =
                 new UUID(directory.random().getAsLong(), directory.random().getAsLong());
-        Configuration genesis = Lineage.recovered(genesis(), last() + 1, incarnation);
+        long stopSign = last() + 1;
+        Configuration genesis = Lineage.dated(Lineage.recovered(genesis(), stopSign, incarnation), genesis(), stopSign);
         directory.begin(
                 end(),
                 directory.alone(log.newest(), incarnation),

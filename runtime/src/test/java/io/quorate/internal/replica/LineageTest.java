@@ -6,7 +6,6 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -36,24 +35,21 @@ class LineageTest {
     /** A replica that applies old entries again must compute the same numbers as the first time. */
     @Test
     void fencingNumbersContainTheDateFromTheFirstLossOfEntries() {
-        assertThat(Lineage.datedFrom(GENESIS)).isEqualTo(Long.MAX_VALUE);
-        assertThat(Lineage.datedFrom(TWICE)).isEqualTo(40);
-        assertThat(Lineage.datedFrom(Lineage.recovered(ONCE, 30, new UUID(4, 4))))
+        Configuration once = Lineage.dated(ONCE, GENESIS, 40);
+        assertThat(Lineage.datedFrom(once)).isEqualTo(40);
+        assertThat(Lineage.datedFrom(Lineage.dated(TWICE, once, 70))).isEqualTo(40);
+        assertThat(Lineage.datedFrom(Lineage.dated(TWICE, once, 30)))
                 .as("the survivor lacks the first recovery in its log")
                 .isEqualTo(30);
-        Configuration restored = Lineage.restored(GENESIS, 20);
-        assertThat(Lineage.datedFrom(Lineage.recovered(restored, 50, new UUID(4, 4))))
-                .isEqualTo(20);
-        assertThat(Lineage.fingerprint("c", restored)).isEqualTo(Lineage.fingerprint("c", GENESIS));
-        assertThat(Lineage.first(restored)).isEqualTo(GENESIS);
+        assertThat(Lineage.fingerprint("c", once)).isEqualTo(Lineage.fingerprint("c", ONCE));
+        assertThat(Lineage.first(once)).isEqualTo(GENESIS);
     }
 
     /** Its nodes may be in a rolling upgrade, and must agree on the numbers. */
     @Test
     void aRecoveryByTheFirstReleaseKeepsPlainNumbers() {
-        Configuration recovered = GENESIS.withMetadata(Map.of("quorate.recoveries", " 40:" + new UUID(2, 2)));
-        assertThat(Lineage.fingerprint("c", recovered)).isEqualTo(Lineage.fingerprint("c", ONCE));
-        assertThat(Lineage.datedFrom(recovered)).isEqualTo(Long.MAX_VALUE);
+        assertThat(Lineage.datedFrom(GENESIS)).isEqualTo(Long.MAX_VALUE);
+        assertThat(Lineage.datedFrom(ONCE)).isEqualTo(Long.MAX_VALUE);
     }
 
     @Test

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts in the simulator how often a lock changes hands, so that no wait for a tick or a poll goes unnoticed. */
-class HandOverTest {
+class LockHandOverTest {
     private static final long MILLIS = 400;
 
     private int commands;
