@@ -110,6 +110,8 @@ final class RecordSamples {
         return List.of(
                 configuration("configuration/joint", CONFIGURATION),
                 configuration("configuration/recovered-genesis", recovered),
+                configuration("configuration/dated-genesis", (Configuration)
+                        Internals.call(lineage, "dated", recovered, GENESIS, 200)),
                 Sample.of("backup/description", backup, RecordSamples::write, RecordSamples::readBackup, Format.BACKUP),
                 number("number/settings-fingerprint", plan.fingerprint()),
                 number("number/cluster-fingerprint", (long)
