@@ -1,7 +1,9 @@
 package io.quorate.testkit;
 
 import io.quorate.api.Change;
+import io.quorate.api.Replica;
 import io.quorate.api.Session;
+import io.quorate.api.StateMachine;
 import io.quorate.testkit.sim.SimCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -79,9 +81,17 @@ final class SimulatedCalls {
     /** Returns an object that passes all calls to the present target, and whose futures run the cluster. */
     <T> T through(Class<T> type, Supplier<? extends T> target) {
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (proxy, method, arguments) -> running(call(target.get(), method, arguments))));
+                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    Object result = call(target.get(), method, arguments);
+                    // A part is asked for again in each call, so that it stays valid when its node is restarted.
+                    return result instanceof Replica<?>
+                            ? through(Replica.class, () -> part((Replica<?>) target.get(), arguments[0]))
+                            : running(result);
+                }));
+    }
+
+    private static Replica<?> part(Replica<?> whole, Object machine) {
+        return whole.part((StateMachine<?>) machine);
     }
 
     private static Object call(Object target, Method method, Object... arguments) throws Throwable {
