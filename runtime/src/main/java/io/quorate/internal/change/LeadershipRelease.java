@@ -33,6 +33,8 @@ public final class LeadershipRelease {
     private final List<CompletableFuture<Void>> leaving = new ArrayList<>();
     private final Set<NodeId> disconnected = new TreeSet<>();
     private Optional<Reason> reason = Optional.empty();
+    /** True if the reason lasts until the process ends. */
+    private boolean lasts;
 
     private long now;
     private long closeAt = Long.MAX_VALUE;
@@ -60,6 +62,27 @@ public final class LeadershipRelease {
      */
     public void because(String text, long needed) {
         reason = Optional.of(new Reason(text, needed));
+        lasts = true;
+    }
+
+    /**
+     * Notes that the state machine does not return. This is a reason until it {@linkplain #responds responds}.
+     *
+     * @param index the first index that it has not applied; a better leader has applied it
+     */
+    public void hangsBefore(long index) {
+        if (!lasts) {
+            reason = Optional.of(new Reason("waits for its state machine", index));
+        }
+    }
+
+    /** Notes that the state machine does not hang. */
+    public void responds() {
+        if (!lasts && reason.isPresent()) {
+            reason = Optional.empty();
+            begun = 0;
+            askAt = now;
+        }
     }
 
     /**

@@ -10,12 +10,18 @@ import io.quorate.internal.data.TimeStamp;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * Creates the stamps that tell all replicas the time of the commands after them. Time passes only while a leader has a
  * quorum. Owned by the loop.
+ *
+ * <p>The process may pause at any moment. So each step reads the running clock once, and uses that reading for all that it
+ * writes or remembers. A lease then ends at most {@value #RESOLUTION_MILLIS} ms early: that is the age of the oldest
+ * stamp that its command can get.
  */
 public final class ClusterClock {
     /** The shortest time between two stamps. */
@@ -80,8 +86,10 @@ public final class ClusterClock {
 
     private long seen;
     private boolean leads;
-    /** The moment of the last stamp. */
+    /** The moment of the last stamp: the reading of the clock that went into it. */
     private long stamped;
+    /** The time of this round that the last stamp contains; empty before its first stamp. */
+    private OptionalLong written = OptionalLong.empty();
 
     /**
      * Creates a clock that does not run.
@@ -120,7 +128,8 @@ public final class ClusterClock {
     void lead(LeaderRound in, long last) {
         long now = source.running();
         if (!in.equals(round)) {
-            rest();
+            rest(now);
+            written = OptionalLong.empty();
             round = in;
             before = newest;
             since = last;
@@ -140,13 +149,27 @@ public final class ClusterClock {
     /** Stops the clock, because this replica does not lead, or has no quorum. */
     void rest() {
         if (leads) {
-            remember();
+            rest(source.running());
+        }
+    }
+
+    private void rest(long now) {
+        if (leads) {
+            remember(now);
+            passed += step(now); // If the round continues, its stamps must not be behind its reports.
         }
         leads = false;
     }
 
-    private void remember() {
-        now().ifPresent(time -> newest = newest.newer(new LeaderTime(round, time.running())));
+    /**
+     * Notes the time of this leader for the next one, once a stamp of its round is decided. Until then, the next leader may
+     * still adopt commands of an earlier round that began later, and its time would leap past their leases.
+     */
+    private void remember(long now) {
+        if (leads && log.begin().round().equals(round)) {
+            newest = newest.newer(
+                    new LeaderTime(round, log.then(stamp(now)).time().running()));
+        }
     }
 
     /** Returns the round in which this replica leads or last led. */
@@ -170,13 +193,43 @@ public final class ClusterClock {
 
     /** Returns the stamp for this moment. */
     TimeStamp stamp() {
-        long now = source.running();
+        return stamp(source.running());
+    }
+
+    private TimeStamp stamp(long now) {
         return new TimeStamp(round, before, passed + step(now), calendar(now));
     }
 
-    /** Notes that a stamp is in the log of this leader. */
-    void stamped() {
-        stamped = source.running();
+    /**
+     * Writes the stamp for this moment.
+     *
+     * @param append adds it to the log of this leader; false if the protocol refuses it
+     * @return true if it is in the log
+     */
+    boolean write(Predicate<TimeStamp> append) {
+        long now = source.running();
+        TimeStamp stamp = stamp(now);
+        boolean accepted = append.test(stamp);
+        if (accepted) {
+            stamped = now;
+            written = OptionalLong.of(stamp.passed());
+        }
+        return accepted;
+    }
+
+    /** True if this replica leads, and earlier commands have seen a time that it continues. */
+    public boolean continuesTime() {
+        return leads && !log.begin().round().equals(LeaderRound.NONE);
+    }
+
+    /** True if the log of this leader has a stamp of its round. */
+    public boolean hasWritten() {
+        return written.isPresent();
+    }
+
+    /** Returns the milliseconds of this round that no stamp contains, as of the last turn. */
+    public long unwritten() {
+        return passed - written.orElse(0);
     }
 
     /**
@@ -195,7 +248,7 @@ public final class ClusterClock {
 
     /** Returns the report for the other members. */
     Clocks report() {
-        remember();
+        remember(source.running());
         return new Clocks(newest, Math.max(0, source.calendar()));
     }
 

@@ -103,17 +103,12 @@ public final class LeaderIntake {
      * @return true if all is in the log
      */
     boolean appendStamp(List<Long> timers) {
-        EntryBlock.Builder all = new EntryBlock.Builder()
-                .addOfSession(
-                        self,
-                        SessionEntry.OF_LEADER,
-                        SessionEntry.stamp(clock.stamp().encode()));
-        timers.forEach(timer -> all.addOfSession(self, SessionEntry.OF_LEADER, SessionEntry.due(timer)));
-        boolean accepted = propose.apply(EntryRange.of(0, all.build())) == Admission.ACCEPTED;
-        if (accepted) {
-            clock.stamped();
-        }
-        return accepted;
+        return clock.write(stamp -> {
+            EntryBlock.Builder all = new EntryBlock.Builder()
+                    .addOfSession(self, SessionEntry.OF_LEADER, SessionEntry.stamp(stamp.encode()));
+            timers.forEach(timer -> all.addOfSession(self, SessionEntry.OF_LEADER, SessionEntry.due(timer)));
+            return propose.apply(EntryRange.of(0, all.build())) == Admission.ACCEPTED;
+        });
     }
 
     /**

@@ -40,9 +40,14 @@ final class ApplierWatch {
         entry = current;
     }
 
+    /** True if the state machine has not returned for a long time. */
+    boolean isBusy() {
+        return ticks >= PATIENCE_TICKS;
+    }
+
     /** Describes the problem for an operator; empty if there is none. */
     Optional<String> problem() {
-        return ticks < PATIENCE_TICKS
+        return !isBusy()
                 ? Optional.empty()
                 : Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with "
                         + (entry == 0 ? "a read or a snapshot" : "the command at log index " + entry)

@@ -1,5 +1,6 @@
 package io.quorate.internal.replica;
 
+import io.quorate.api.Role;
 import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
@@ -34,6 +35,7 @@ final class ApplyPipeline<S> {
     final SnapshotScheduler scheduler;
     final ApplierTasks tasks;
     final DueTimers timers;
+    final IdleStamps stamps;
     final Subscriptions subscriptions;
     final StateReports reports;
 
@@ -54,6 +56,7 @@ final class ApplyPipeline<S> {
                 new SnapshotScheduler(parts.settings().snapshots(), catalog, applier, parts.lanes(), replica.loop);
         this.tasks = new ApplierTasks(replica, applier, scheduler);
         this.timers = new DueTimers(replica, applier);
+        this.stamps = new IdleStamps(replica.epoch, replica.requests.clock());
         this.subscriptions = new Subscriptions(replica);
         this.feeder = new Feeder(
                 parts.settings().limits().messageBytes(),
@@ -64,11 +67,15 @@ final class ApplyPipeline<S> {
         this.reports = new StateReports(replica, applier, scheduler);
     }
 
-    /** Begins the first epoch with a snapshot or an empty state, before any entry is applied. */
+    /**
+     * Begins the first epoch with a snapshot or an empty state, before any entry is applied. The snapshot is the first task
+     * of the applier's lane that uses the state, so no client sees an older one.
+     */
     void begin(RecoveredState recovered, Optional<Snapshot> from) {
         scheduler.base(recovered.recovery().base().index());
         catalog.begin(recovered.snapshots().all(), from);
         from.ifPresent(this::loadNext);
+        feeder.turn(0, false);
     }
 
     /**
@@ -108,7 +115,30 @@ final class ApplyPipeline<S> {
         reports.tick(feeder.applied(), fetched, peers);
         feeder.tick();
         timers.tick();
+        stamps.tick(timers.awaitTime());
         subscriptions.tick();
+        giveWayWhileBusy();
+    }
+
+    /**
+     * Lets another voter lead while the state machine does not return, because only the leader's state machine finds due
+     * timers. A better voter has applied the entry at which this one stands still. If there is no such entry, a stamp
+     * becomes one. So leadership stays where it is if all state machines hang.
+     */
+    private void giveWayWhileBusy() {
+        if (!reports.isBusy()) {
+            replica.changes.release.responds();
+            return;
+        }
+        long next = Math.max(applier.current(), feeder.applied() + 1);
+        replica.changes.release.hangsBefore(next);
+        if (replica.epoch
+                .active()
+                .map(EpochRun::status)
+                .filter(now -> now.role() == Role.LEADER && now.last() < next)
+                .isPresent()) {
+            stamps.write();
+        }
     }
 
     /**
@@ -154,6 +184,7 @@ final class ApplyPipeline<S> {
         feeder.stop();
         scheduler.end(reason);
         reports.end(reason);
+        stamps.end();
         subscriptions.end();
     }
 }

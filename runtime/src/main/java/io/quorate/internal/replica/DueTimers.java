@@ -67,6 +67,11 @@ final class DueTimers {
         return last.isPresent();
     }
 
+    /** True if a timer waits for the time with a leader. Timers for a date lose no time in an outage. */
+    boolean awaitTime() {
+        return next.running() != ClusterTime.NEVER.running();
+    }
+
     private boolean isDue(ClusterTime now) {
         return next.running() <= now.running() || next.calendar() <= now.calendar();
     }

@@ -31,6 +31,8 @@ final class HealthMonitor {
     private Optional<NodeId> leader = Optional.empty();
     private long leaderSince;
     private boolean cutOff;
+    /** True while the decided log of this replica contradicts that of its leader. */
+    private boolean contradicts;
     /** The voters for which all decisions wait, as text for the operator. */
     private Optional<String> missingSnapshots = Optional.empty();
 
@@ -129,10 +131,21 @@ final class HealthMonitor {
 
     /**
      * True if this replica cannot use its leader. The leader has resigned, does not hear this node, or has been silent
-     * for 3 seconds. True also if this replica leads and has not reached a quorum for 3 seconds.
+     * for 3 seconds, or their decided logs contradict each other. True also if this replica leads and has not reached a
+     * quorum for 3 seconds.
      */
     boolean isCutOff() {
-        return cutOff;
+        return cutOff || contradicts;
+    }
+
+    /** Notes if the decided logs of this replica and its leader contradict each other. Their answers would differ. */
+    void contradictsLeader(boolean differs) {
+        contradicts = differs;
+    }
+
+    /** Returns the leader, if this replica is in contact with it. */
+    Optional<NodeId> reachedLeader() {
+        return cutOff ? Optional.empty() : leader;
     }
 
     /** Judges the health at the end of a turn. */
@@ -163,7 +176,9 @@ final class HealthMonitor {
 
     /** Judges the connection to the other nodes. */
     private State connected(EpochRun epoch, Facts facts) {
-        if (cutOff || !facts.hasLeader) {
+        if (contradicts) {
+            return State.NO_QUORUM;
+        } else if (cutOff || !facts.hasLeader) {
             return hasQuorum(epoch) ? State.NO_LEADER : State.NO_QUORUM;
         } else if (missingSnapshots.isPresent()) {
             return State.NO_QUORUM;
@@ -183,16 +198,22 @@ final class HealthMonitor {
             case STATE_MACHINE_BUSY -> facts.busy.orElse("");
             case FETCHING_SNAPSHOT -> facts.fetching;
             case NO_LEADER -> "the voters have not elected a leader yet";
-            case NO_QUORUM ->
-                reports.missingQuorum(epoch.configuration(), self, leader.equals(Optional.of(self)))
-                                .or(() -> missingSnapshots)
-                                .orElseGet(() -> leader.flatMap(epoch.configuration()::member)
-                                        .map(reports::brokenLink)
-                                        .orElse("no leader is known"))
-                        + movedHere(epoch.configuration());
+            case NO_QUORUM -> withoutQuorum(epoch.configuration(), facts);
             case CATCHING_UP -> epoch.learning().isEmpty() ? lag(facts.applied) : epoch.learning();
             default -> facts.alarm;
         };
+    }
+
+    private String withoutQuorum(Configuration configuration, Facts facts) {
+        if (contradicts) {
+            return "does not use its leader, because " + facts.alarm;
+        }
+        return reports.missingQuorum(configuration, self, leader.equals(Optional.of(self)))
+                        .or(() -> missingSnapshots)
+                        .orElseGet(() -> leader.flatMap(configuration::member)
+                                .map(reports::brokenLink)
+                                .orElse("no leader is known"))
+                + movedHere(configuration);
     }
 
     private String lag(long applied) {

@@ -97,6 +97,9 @@ final class MessageRouter {
     void disconnected(NodeId peer) {
         replica.directories.disconnected(peer);
         replica.changes.release.disconnected(peer);
+        if (replica.hears()) {
+            replica.pipeline.stamps.disconnected(peer);
+        }
     }
 
     void received(Hello from, Frame.Reader frame) {

@@ -38,6 +38,7 @@ import io.quorate.spi.support.Ticks;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -76,7 +77,7 @@ final class ReplicaLoop<S> {
     final VersionSwitch versions;
     final DirectoryCheck directories;
     final MessageRouter router;
-    private final HealthMonitor monitor;
+    final HealthMonitor monitor;
     final CurrentEpoch epoch = new CurrentEpoch();
     private final StatusPublisher.Progress progress = new StatusPublisher.Progress();
 
@@ -287,13 +288,20 @@ final class ReplicaLoop<S> {
         }
     }
 
-    /** Prepares the end: sends deferred decisions, because there may be no next leader, and hands over leadership. */
+    /**
+     * Prepares the end: sends deferred decisions and saves the time, because there may be no next leader, and hands over
+     * leadership.
+     */
     void leave(CompletableFuture<Void> left) {
         requests.proposals().endGathering();
+        CompletionStage<Void> saved = CompletableFuture.completedFuture(null);
         if (hears()) {
+            saved = pipeline.stamps.leave();
             outbox.flush();
         }
-        changes.leave(left);
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        saved.runAfterBoth(released, () -> left.complete(null));
+        changes.leave(released);
     }
 
     /** Closes the replica. This is the last task of the loop. */
@@ -429,6 +437,7 @@ final class ReplicaLoop<S> {
         if (!shouldGather(afterInputs)) {
             requests.proposals().endGathering();
         }
+        monitor.contradictsLeader(pipeline.reports.contradicts(afterInputs.leader()));
         now.route(afterInputs, monitor.isCutOff());
         pipeline.timers.turn();
         Ready ready = now.turn();

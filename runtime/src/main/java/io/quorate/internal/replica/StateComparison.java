@@ -158,6 +158,11 @@ final class StateComparison {
         return result.isLasting() && result.order <= 0;
     }
 
+    /** True from the first report of a replica whose decided log differs, until a later report matches. */
+    boolean differsFrom(NodeId other) {
+        return logs.getOrDefault(other, Result.NONE).isBad();
+    }
+
     /**
      * True if another replica has an entry of a later round where the logs differ. The present quorum decided that
      * entry, so this replica is outside it.

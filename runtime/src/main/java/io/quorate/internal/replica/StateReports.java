@@ -211,10 +211,20 @@ final class StateReports {
     private boolean isContradicted(EpochRun current) {
         return comparison.isContradicted(current.configuration())
                 || comparison.isOutdated()
-                || current.followed()
-                        .leader()
+                || replica.monitor
+                        .reachedLeader()
                         .filter(comparison::isContradictedBy)
                         .isPresent();
+    }
+
+    /** True if the decided log of this replica contradicts that of a leader. One of the two will halt. */
+    boolean contradicts(Optional<NodeId> ofCore) {
+        return ofCore.isPresent() && comparison.differsFrom(ofCore.get());
+    }
+
+    /** True if the state machine has not returned for a long time. */
+    boolean isBusy() {
+        return watch.isBusy();
     }
 
     /** Describes what the state machine does, if it has not returned for a long time. */

@@ -54,6 +54,27 @@ class LeadershipReleaseTest {
     }
 
     @Test
+    void aBusyLeaderAsksOnlyVotersThatGotFurtherAndOnlyWhileItIsBusy() {
+        release.hangsBefore(101);
+        ticks(40);
+        assertThat(asked).isEmpty();
+        release.hangsBefore(95);
+        ticks(1);
+        release.responds();
+        ticks(100);
+        assertThat(asked).containsExactly("n2");
+    }
+
+    @Test
+    void aDegradedLeaderGivesWayAlthoughItsStateMachineResponds() {
+        release.because("cannot serve clients", 95);
+        release.hangsBefore(101);
+        release.responds();
+        ticks(1);
+        assertThat(asked).containsExactly("n2");
+    }
+
+    @Test
     void aLeaderThatIsClosedWaitsForItsSuccessorButNotForEver() {
         CompletableFuture<Void> left = new CompletableFuture<>();
         release.leave(left);

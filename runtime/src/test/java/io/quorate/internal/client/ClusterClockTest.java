@@ -40,9 +40,16 @@ class ClusterClockTest {
 
     /** Writes a stamp to the log, and returns the time of the next command. */
     private long stamp() {
-        log = log.then(clock.stamp());
-        clock.stamped();
+        clock.write(stamp -> {
+            log = log.then(stamp);
+            return true;
+        });
         return log.time().running();
+    }
+
+    private void decideAStamp() {
+        stamp();
+        clock.applied(0, log);
     }
 
     /** Notes that a log ends with a stamp of another leader. */
@@ -73,6 +80,7 @@ class ClusterClockTest {
         assertThat(hear(0, 2, 100)).as("the first report").isTrue();
         assertThat(hear(0, 2, 200)).isFalse();
         lead(3, 10);
+        decideAStamp();
         clock.report();
         assertThat(hear(0, 2, 200)).as("it does not know the new leader").isTrue();
         assertThat(hear(0, 3, 5)).isFalse();
@@ -115,9 +123,52 @@ class ClusterClockTest {
     /** In a cluster without clients, the log does not contain this time. */
     @Test
     void aLeaderContinuesFromItsOwnTimeInALaterRound() {
+        lead(1, 0);
+        decideAStamp();
         lead(1, 3_000);
         lead(3, 10);
         assertThat(stamp()).isEqualTo(3_010);
+    }
+
+    /** The next leader may adopt newer commands of an earlier round. */
+    @Test
+    void aLeaderReportsItsTimeOnlyAfterAStampOfItsRoundIsDecided() {
+        lead(1, 3_000);
+        stamp();
+        assertThat(clock.report().newest()).isEqualTo(LeaderTime.NONE);
+        clock.applied(0, log);
+        assertThat(clock.report().newest()).isEqualTo(new LeaderTime(round(0, 1), 3_000));
+    }
+
+    @Test
+    void aStampIsAsOldAsItsReadingOfTheClock() {
+        lead(1, 10);
+        clock.write(stamp -> {
+            clocks.pass(900);
+            return true;
+        });
+        assertThat(clock.isDue()).isTrue();
+    }
+
+    /** The next leader would continue from the report, and leap past the leases that began after it. */
+    @Test
+    void theStampsOfARoundAreNeverBehindItsReports() {
+        lead(1, 0);
+        decideAStamp();
+        clocks.pass(900);
+        clock.rest();
+        long reported = clock.report().newest().running();
+        lead(1, 0);
+        assertThat(stamp()).isEqualTo(reported).isEqualTo(900);
+    }
+
+    @Test
+    void aPauseAtTheBeginningOfARoundCountsOnce() {
+        lead(1, 0);
+        decideAStamp();
+        clocks.pauseAfterNextRead = 900;
+        lead(3, 0);
+        assertThat(stamp()).isEqualTo(900);
     }
 
     /** An earlier leader may not know yet that it was replaced, and continues to count. */

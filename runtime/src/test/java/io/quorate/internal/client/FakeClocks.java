@@ -6,10 +6,15 @@ import java.util.concurrent.TimeUnit;
 final class FakeClocks implements ClusterClock.Source {
     long running;
     long calendar;
+    /** The milliseconds that pass directly after the next read of the running clock. */
+    long pauseAfterNextRead;
 
     @Override
     public long running() {
-        return running;
+        long reading = running;
+        pass(pauseAfterNextRead);
+        pauseAfterNextRead = 0;
+        return reading;
     }
 
     @Override
