@@ -11,7 +11,7 @@ import java.util.Set;
  * @param kind the kind of the fault
  * @param forMillis the duration; a crashed node restarts afterwards
  * @param targets the names of the affected nodes; {@link #LEADER} stands for the leader at the beginning of the fault
- * @param strength percent, milliseconds or a factor, depending on the kind; 0 if it has no meaning
+ * @param strength percent, milliseconds, a factor or a count, depending on the kind; 0 if it has no meaning
  */
 public record Fault(long atMillis, Kind kind, long forMillis, List<String> targets, int strength) {
     /** A target: the leader at the beginning of the fault, or the first node if there is no leader. */
@@ -68,7 +68,12 @@ public record Fault(long atMillis, Kind kind, long forMillis, List<String> targe
          * A bit flips in a file that the node no longer writes. The node stays down after its storage finds the
          * damage. Affects only a minority.
          */
-        BIT_ROT;
+        BIT_ROT,
+        /**
+         * The process pauses in the middle of a task, as in a garbage collection, until the end of the fault. The strength
+         * tells after how many reads of its clocks this happens.
+         */
+        PAUSE_AT_CLOCK;
 
         /** Faults that need a real storage on a simulated disk, and HANG_DISK, which has tests of its own. */
         static final Set<Kind> OF_FILES = EnumSet.of(HANG_DISK, SYNC_FAILS, FULL_DISK, READ_FAILS, BIT_ROT);

@@ -16,6 +16,10 @@ public final class FaultPlan {
     private static final int MOST_IN_CALM = 16;
     private static final int MOST_IN_STORM = 60;
     private static final int SIEGE = 8;
+    private static final int MOST_PAUSES = 12;
+    /** A leader reads its clocks less often for a command, from its arrival to its result. */
+    private static final int MOST_READS = 12;
+
     private static final long SHORTEST_MILLIS = 30;
     private static final long LONGEST_IN_CALM_MILLIS = 8_000;
     private static final long LONGEST_IN_STORM_MILLIS = 2_500;
@@ -64,14 +68,27 @@ public final class FaultPlan {
         if (random.chance(0.1)) {
             faults.add(fault(Kind.HANG_STATE_MACHINE));
         }
+        addFaultsOfTheHost(faults);
         faults.sort(Comparator.comparingLong(Fault::atMillis));
         return List.copyOf(faults);
+    }
+
+    /** Adds pauses in the middle of tasks, and a state machine that hangs for so long that its leader must give way. */
+    private void addFaultsOfTheHost(List<Fault> faults) {
+        for (long left = random.chance(0.4) ? random.between(1, MOST_PAUSES) : 0; left > 0; left--) {
+            faults.add(fault(Kind.PAUSE_AT_CLOCK));
+        }
+        if (random.chance(0.15)) {
+            long at = random.between(300, horizonMillis - 500);
+            long lasts = Math.min(random.between(3_000, LONGEST_IN_CALM_MILLIS), horizonMillis - at);
+            faults.add(new Fault(at, Kind.HANG_STATE_MACHINE, lasts, List.of(Fault.LEADER), 0));
+        }
     }
 
     /** Selects crashes, one other kind, and a random part of the remaining kinds. */
     private List<Kind> selection() {
         List<Kind> others = new ArrayList<>(List.of(Kind.values()));
-        others.removeAll(List.of(Kind.CRASH, Kind.HANG_STATE_MACHINE));
+        others.removeAll(List.of(Kind.CRASH, Kind.HANG_STATE_MACHINE, Kind.PAUSE_AT_CLOCK));
         List<Kind> certain = new ArrayList<>(Kind.OF_FILES);
         if (!files) {
             others.removeAll(certain);
@@ -131,7 +148,7 @@ public final class FaultPlan {
         return switch (kind) {
             case CRASH, CRASH_AT_PROMISE, PAUSE, ISOLATE, DEAF, MUTE, SLOW_DISK, HANG_DISK, HANG_STATE_MACHINE ->
                 List.of(anyone());
-            case SYNC_FAILS, FULL_DISK, READ_FAILS, BIT_ROT -> List.of(anyone());
+            case PAUSE_AT_CLOCK, SYNC_FAILS, FULL_DISK, READ_FAILS, BIT_ROT -> List.of(anyone());
             case CUT_LINK, CUT_ONE_WAY, RESET -> pair();
             case SPLIT -> random.some(nodes, nodes.size()).subList(0, (int) random.between(1, nodes.size() - 1));
             case POWER_CUT, LOSS, DUPLICATION, REORDERING, DELAY -> List.of();
@@ -143,6 +160,7 @@ public final class FaultPlan {
             case LOSS, DUPLICATION, REORDERING -> (int) random.between(1, 40);
             case DELAY -> (int) random.between(2, 400);
             case CRASH_AT_PROMISE -> (int) random.between(5, 500);
+            case PAUSE_AT_CLOCK -> (int) random.between(1, MOST_READS);
             case SLOW_DISK -> (int) random.between(5, 200);
             default -> 0;
         };

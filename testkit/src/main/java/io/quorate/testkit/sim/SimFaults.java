@@ -42,12 +42,15 @@ final class SimFaults {
             case CRASH -> crash(targets, fault);
             case CRASH_AT_PROMISE -> crashAtPromise(targets.get(0), fault);
             case POWER_CUT -> crash(cluster.names(), fault);
-            case PAUSE -> {
-                storm(fault);
-                cluster.node(targets.get(0)).pause(fault.forMillis() * MICROS);
-            }
-            case HANG_STATE_MACHINE, SLOW_DISK, HANG_DISK, SYNC_FAILS, FULL_DISK, READ_FAILS, BIT_ROT ->
-                hinder(cluster.node(targets.get(0)), fault);
+            case PAUSE,
+                    PAUSE_AT_CLOCK,
+                    HANG_STATE_MACHINE,
+                    SLOW_DISK,
+                    HANG_DISK,
+                    SYNC_FAILS,
+                    FULL_DISK,
+                    READ_FAILS,
+                    BIT_ROT -> hinder(cluster.node(targets.get(0)), fault);
             case RESET -> reset(targets);
             case LOSS, DUPLICATION, REORDERING, DELAY -> weather(fault);
             case ISOLATE, SPLIT, DEAF, MUTE, CUT_LINK, CUT_ONE_WAY -> block(links(fault.kind(), targets), fault);
@@ -88,6 +91,8 @@ final class SimFaults {
     private void hinder(SimNode node, Fault fault) {
         storm(fault);
         switch (fault.kind()) {
+            case PAUSE -> node.pause(fault.forMillis() * MICROS);
+            case PAUSE_AT_CLOCK -> node.pauseAtClock(fault.strength(), fault.forMillis() * MICROS);
             case HANG_STATE_MACHINE -> node.hang(lanes -> List.of(lanes.applier()), fault.forMillis() * MICROS);
             case HANG_DISK -> node.hang(SimLanes::disk, fault.forMillis() * MICROS);
             case SLOW_DISK -> {

@@ -42,11 +42,11 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
     }
 
     /** Kills the process. The current write may still reach the disk, but the process does not learn it. */
-    void kill(Randomness random) {
+    void kill(Randomness random, boolean mayWrite) {
         loop.kill();
         applier.kill(false);
         subscribers.kill(false);
         snapshots.kill(random.chance(0.5));
-        writer.kill(random.chance(0.5));
+        writer.kill(random.chance(0.5) && mayWrite);
     }
 }

@@ -51,6 +51,8 @@ final class SimNetwork {
     private final Map<NodeId, SimTransport> up = new TreeMap<>();
     /** The times until which processes are paused. */
     private final Map<NodeId, Long> paused = new TreeMap<>();
+    /** The times before which no frame leaves a place. */
+    private final Map<NodeId, Long> held = new TreeMap<>();
     /** The number of faults that block each link. */
     private final Map<Link, Integer> blocked = new TreeMap<>();
     /** The arrival time of the newest frame on each link, for frames in order. */
@@ -87,10 +89,21 @@ final class SimNetwork {
         paused.put(place, scheduler.now() + micros);
     }
 
+    /** Lets the next frames from a place leave only after some time. */
+    void holdFrames(NodeId place, long micros) {
+        held.put(place, scheduler.now() + micros);
+    }
+
+    /** Returns the microseconds until frames may leave a place. */
+    private long heldFor(NodeId place) {
+        return Math.max(0, held.getOrDefault(place, 0L) - scheduler.now());
+    }
+
     // Processes and connections
 
     void came(SimTransport transport) {
         up.put(transport.place, transport);
+        held.remove(transport.place);
     }
 
     void dialled(SimTransport transport) {
@@ -257,7 +270,7 @@ final class SimNetwork {
         if (random.chance(worst(Kind.DUPLICATION) / 100.0)) {
             // The copy needs its own bytes, because a leader writes its round into the proposals of a frame.
             ByteBuffer again = joined(List.of(frame));
-            scheduler.after(late(), () -> arrive(link, sender, again));
+            scheduler.after(heldFor(link.from) + late(), () -> arrive(link, sender, again));
         }
     }
 
@@ -266,7 +279,7 @@ final class SimNetwork {
         ByteBuffer frame = joined(parts);
         trace.add(SimTrace.of(frame), () -> texts.text(from.place, to.node(), frame) + "  REPLY");
         scheduler.after(
-                WAY_MICROS / 3 + random.below(WAY_MICROS),
+                heldFor(from.place) + WAY_MICROS / 3 + random.below(WAY_MICROS),
                 () -> up.values().stream()
                         .filter(one -> one.hello().isSameStart(to))
                         .filter(one -> connections.containsKey(pair(from.place, one.place)))
@@ -276,7 +289,7 @@ final class SimNetwork {
     }
 
     private void carry(Link link, Hello sender, ByteBuffer frame) {
-        long leaves = traffic.leaves(link.from, frame.remaining());
+        long leaves = traffic.leaves(link.from, frame.remaining()) + heldFor(link.from);
         long way = WAY_MICROS / 3 + random.below(WAY_MICROS);
         int delay = Math.max(worst(Kind.DELAY), worst(Kind.REORDERING) > 0 ? REORDERED_MILLIS : 0);
         if (delay > 0) {

@@ -76,6 +76,7 @@ final class SimNode {
         final SimLanes lanes;
         final Transport transport;
         final Ledger ledger;
+        final ProcessClocks clocks;
         /** Observes the process. Empty for a copy, because its effects must appear on other nodes. */
         final Optional<SafetyOracle.View> view;
 
@@ -89,6 +90,10 @@ final class SimNode {
             lanes = SimLanes.of(world.scheduler, random, disk, lane -> world.speeds.slowness(id, lane));
             transport = release.around(world.network.transport(place));
             ledger = new Ledger(id, release, world);
+            clocks = new ProcessClocks(world.scheduler, world.clocks.of(place), micros -> {
+                pause(micros);
+                world.network.holdFrames(place, micros);
+            });
             if (otherwise) {
                 ledger.saveOtherwise();
             }
@@ -103,7 +108,7 @@ final class SimNode {
                     lanes,
                     application.orElseGet(ledger::machine),
                     new BuiltInPolicy(world.setup.later().voters(), 1_000, world.setup.donors(), false, 10_000),
-                    world.clocks.of(place),
+                    clocks,
                     random::nextLong,
                     this));
         }
@@ -158,6 +163,9 @@ final class SimNode {
                 Runnable trap = atPromise;
                 atPromise = () -> {};
                 world.scheduler.after(AFTER_PROMISE_MICROS, trap);
+            }
+            if (world.isLosingData()) {
+                world.checked(() -> world.service.turned(place, replica.status(), ledger.view()));
             }
             view.ifPresent(seen -> world.judged(() -> {
                 seen.turned(now, lanes.diskIsIdle());
@@ -274,6 +282,7 @@ final class SimNode {
                 life = Optional.of(new Life(random));
                 if (application.isEmpty()) {
                     replica().ifPresent(subscriber::begin);
+                    world.atStart.accept(this);
                 }
             } catch (StartException | Invariant.Violation e) {
                 notStarted(random, e);
@@ -330,7 +339,7 @@ final class SimNode {
             world.trace.add(4, () -> id + " crashes");
             world.claims.disturbed();
             files.ifPresent(real -> real.die(now.random));
-            now.lanes.kill(now.random);
+            now.lanes.kill(now.random, !now.clocks.isAhead());
             disk.crash(now.random);
             files.ifPresent(real -> real.dead(now.random));
             now.transport.close();
@@ -363,6 +372,11 @@ final class SimNode {
             hang(SimLanes::all, micros);
             world.network.pause(place, micros);
         }
+    }
+
+    /** Lets the process pause after a number of reads of its clocks, until some microseconds from now. */
+    void pauseAtClock(int reads, long micros) {
+        life.ifPresent(now -> now.clocks.pauseAfter(reads, world.scheduler.now() + micros));
     }
 
     /** Stops some threads of the replica for a while. */

@@ -7,6 +7,7 @@ import io.quorate.testkit.model.WatchedFactory;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** The shared parts of a simulation: time, network and oracles. Stores the first failure. */
 final class SimWorld {
@@ -25,6 +26,10 @@ final class SimWorld {
     final Directories directories = new Directories();
     final SafetyOracle safety;
     final StatusOracle claims;
+    final ServiceOracle service;
+    /** Gets each node directly after the start of a process with the {@link Ledger}. */
+    Consumer<SimNode> atStart = node -> {};
+
     private Optional<SimFailure> failure = Optional.empty();
     private boolean losesData;
 
@@ -37,6 +42,7 @@ final class SimWorld {
         times = new TimeOracle(clocks);
         trace = new SimTrace(scheduler, setup.recording());
         claims = new StatusOracle(scheduler, setup.hasShortLogs());
+        service = new ServiceOracle(scheduler);
         network = new SimNetwork(scheduler, trace, new SimFrames(protocols.values()), setup.seed());
         speeds = new LaneSpeeds(scheduler, claims, setup.seed());
         safety = new SafetyOracle(
@@ -82,9 +88,13 @@ final class SimWorld {
 
     /** Runs a check and stores its failure. A replica would ignore an exception from its observer. */
     void judged(Runnable check) {
-        if (losesData) {
-            return;
+        if (!losesData) {
+            checked(check);
         }
+    }
+
+    /** Runs a check that holds even after lost data, and stores its failure. */
+    void checked(Runnable check) {
         try {
             check.run();
         } catch (RuntimeException e) {

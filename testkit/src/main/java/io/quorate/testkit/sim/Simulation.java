@@ -27,6 +27,11 @@ public final class Simulation extends RandomScenario {
     /** The last timers fire within this time after the last command, without faults. */
     private static final long TIMERS_MILLIS = 5_000;
 
+    /** A leader whose state machine hangs is replaced within this time. */
+    private static final long GIVE_WAY_MILLIS = 4_000;
+    /** Some of so many commands set a timer. */
+    private static final int TIMER_COMMANDS = 15;
+
     private static final int PROPOSALS = 220;
     private static final long HORIZON_MILLIS = TIMEOUTS * ELECTION_TIMEOUT_MILLIS;
 
@@ -81,6 +86,7 @@ public final class Simulation extends RandomScenario {
             for (Step step : Workload.of(setup().seed(), cluster.names(), plan, HORIZON_MILLIS, PROPOSALS)) {
                 cluster.at(step.atMillis(), () -> ask(step));
             }
+            cluster.world.atStart = new LocalReads(cluster.world)::started;
             scheduleSnapshots();
             scheduleUpgrades();
             DirectoryTrouble trouble = new DirectoryTrouble(cluster, HORIZON_MILLIS);
@@ -88,16 +94,39 @@ public final class Simulation extends RandomScenario {
             cluster.runFor(HORIZON_MILLIS);
             cluster.world.speeds.uneven(false);
             long recovery = recover();
-            cluster.await(
-                    () -> "all timers to fire: " + cluster.world.times,
-                    () -> cluster.world.times.isQuiet(cluster.names().stream().allMatch(cluster::isUp)),
-                    TIMERS_MILLIS);
+            awaitTimers(TIMERS_MILLIS);
+            if (cluster.world.times.hasTimers() && random.chance(0.5)) {
+                setTimersWhileAStateMachineHangs();
+            }
             trouble.run(cluster.names());
             sessions.check();
             SimReport report = report(recovery);
             cluster.checkAtRest();
             return report;
         });
+    }
+
+    private void awaitTimers(long millis) {
+        cluster.await(
+                () -> "all timers to fire: " + cluster.world.times,
+                () -> cluster.world.times.isQuiet(cluster.names().stream().allMatch(cluster::isUp)),
+                millis);
+    }
+
+    /** One state machine that hangs must not keep the timers of the other nodes from firing. */
+    private void setTimersWhileAStateMachineHangs() {
+        String hung = named(random.chance(0.7) ? Fault.LEADER : anyNode());
+        long lasts = TIMERS_MILLIS + GIVE_WAY_MILLIS;
+        long end = cluster.nowMillis() + lasts;
+        tell("the state machine of " + hung + " hangs");
+        cluster.begin(new Fault(cluster.nowMillis(), Fault.Kind.HANG_STATE_MACHINE, lasts, List.of(hung), 0));
+        for (int i = 0; i < TIMER_COMMANDS; i++) {
+            cluster.propose(random.any(cluster.others(hung)), command("t"));
+        }
+        cluster.runFor(ELECTION_TIMEOUT_MILLIS);
+        awaitTimers(end - 1 - cluster.nowMillis());
+        cluster.runFor(Math.max(0, end - cluster.nowMillis()));
+        recover();
     }
 
     /**

@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * wrong clock does not move the calendar. Timers fire once, and not early.
  */
 final class TimeOracle {
-    /** A lease may end early by this time, in milliseconds. */
-    private static final long MOST_EARLY = 100;
+    /** A lease may end early by this time, in milliseconds; see {@link Context#time}. */
+    private static final long MOST_EARLY = 50;
     /** A date may be ahead of the true time by this many milliseconds, because all clocks differ a little. */
     private static final long MOST_AHEAD = 1_000;
 
@@ -135,6 +135,11 @@ final class TimeOracle {
      */
     boolean isQuiet(boolean allAreUp) {
         return ended || alarms.values().stream().allMatch(alarm -> alarm.fired > 0 || (alarm.isDate && !allAreUp));
+    }
+
+    /** True if commands have set timers. */
+    boolean hasTimers() {
+        return !alarms.isEmpty();
     }
 
     /** Returns the timers. */
