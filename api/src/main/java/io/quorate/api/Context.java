@@ -34,9 +34,8 @@ public interface Context {
      * steps of 50 ms.
      *
      * <p>It never goes back. It stands still without a quorum, because no client could renew a lease then. It may lose some
-     * time when the leader changes. A lease may therefore last longer than its duration. The simulator checks that no
-     * lease ends more than 100 ms early. A pause of the leader's process, such as a garbage collection, can end one up to
-     * a second early.
+     * time when the leader changes. A lease may therefore last longer than its duration. No lease ends more than 50 ms
+     * early, even if the leader's process pauses, provided that the clocks of the nodes run at the same speed.
      *
      * @return milliseconds, at least 0; equal for all commands after the same time stamp
      */
