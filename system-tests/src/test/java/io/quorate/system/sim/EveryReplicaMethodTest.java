@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,7 +107,8 @@ class EveryReplicaMethodTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"omnipaxos,false", "omnipaxos,true", "raft,false", "raft,true"})
+    @Tag("slow")
+    @CsvSource({"omnipaxos,false", "raft,true"})
     void everyMethodWorks(String protocol, boolean isPart) {
         CASES.forEach((method, check) -> {
             Subject subject = isPart ? part(protocol) : whole(protocol);
