@@ -213,6 +213,15 @@ public final class WireOutput {
         return output.position();
     }
 
+    /**
+     * Returns the number of bytes that can still be written.
+     *
+     * @return the maximum size minus {@link #size}
+     */
+    public int room() {
+        return output.getMaxCapacity() - output.position();
+    }
+
     /** Removes all content and keeps the memory. */
     public void clear() {
         output.reset();
