@@ -11,20 +11,20 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The generated format of snapshots: blocks with the name and the value of a field. A large group of items needs several
@@ -34,6 +34,8 @@ import java.util.function.Function;
  * @param <S> the type of the state
  */
 final class StateFormat<S> implements SnapshotFormat<S> {
+    private static final Logger LOG = LoggerFactory.getLogger(StateFormat.class);
+
     /** A block ends after this size. */
     private static final int BLOCK_BYTES = 1 << 16;
 
@@ -42,6 +44,9 @@ final class StateFormat<S> implements SnapshotFormat<S> {
 
     /** True if the application never changes an item of a group in place. */
     private boolean canFreeze = true;
+
+    /** True if the heap became full while the last view was written. Another copy would be lost, too. */
+    private final AtomicBoolean hasLostCopy = new AtomicBoolean();
 
     /** A field of the state. {@code format} is the format of its items if it is a group. */
     private record Slot(Field field, boolean isGroup, ValueFormat format, String place, Object first) {
@@ -147,25 +152,49 @@ final class StateFormat<S> implements SnapshotFormat<S> {
         save(slot -> get(slot.field, state), out);
     }
 
-    /** Copies the groups, but not their items, which never change. */
+    /** Copies the references to the items of the groups. The items never change. */
     @Override
     public Optional<Frozen> freeze(S state) {
         if (!canFreeze) {
             return Optional.empty();
         }
-        Map<Slot, Object> copies = new HashMap<>();
-        slots.values().forEach(slot -> {
-            Object value = get(slot.field, state);
-            copies.put(slot, slot.isGroup ? copy(value) : value);
-        });
-        return Optional.of(out -> save(copies::get, out));
+        if (hasLostCopy.getAndSet(false)) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new View(state));
+        } catch (CopyLostException e) {
+            LOG.warn(e.getMessage());
+            return Optional.empty();
+        }
     }
 
-    private static Object copy(Object group) {
-        if (group instanceof SortedMap<?, ?> sorted) {
-            return new TreeMap<>(sorted);
+    /** The values of the fields at one moment. */
+    private final class View implements Frozen {
+        private final Map<Slot, Object> values = new IdentityHashMap<>();
+        private final StateCopy copy;
+
+        View(S state) {
+            List<Slot> groups = slots.values().stream().filter(Slot::isGroup).toList();
+            slots.values().forEach(slot -> values.put(slot, get(slot.field, state)));
+            copy = new StateCopy(groups.stream().map(values::get).toList());
+            groups.forEach(slot -> values.put(slot, copy.add(values.get(slot))));
         }
-        return group instanceof Map<?, ?> map ? new LinkedHashMap<>(map) : new ArrayList<>((Collection<?>) group);
+
+        @Override
+        public void save(OutputStream out) throws IOException {
+            try {
+                StateFormat.this.save(values::get, out);
+            } catch (CopyLostException e) {
+                hasLostCopy.set(true);
+                throw e;
+            }
+        }
+
+        @Override
+        public void close() {
+            copy.drop();
+        }
     }
 
     private void save(Function<Slot, Object> values, OutputStream out) throws IOException {
