@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * The format of a type without components.
@@ -62,9 +63,11 @@ record BasicFormat<T>(BiConsumer<T, WireOutput> writer, Function<WireInput, T> r
                 in -> Duration.ofSeconds(in.signed(), in.number(999_999_999)));
         add(UUID.class, (it, out) -> out.uuid(it), WireInput::uuid);
         ALL.put(Void.class, new BasicFormat<>((it, out) -> {}, in -> null, null).orNull());
-        ALL.put(String.class, new Bytes(Bytes::ofText, Bytes::text));
-        ALL.put(byte[].class, new Bytes(bytes -> (byte[]) bytes, bytes -> bytes));
-        ALL.put(ByteBuffer.class, new Bytes(Bytes::copy, ByteBuffer::wrap));
+        ALL.put(String.class, new Bytes(text -> ((String) text).length(), Bytes::ofText, Bytes::text));
+        ALL.put(byte[].class, new Bytes(bytes -> ((byte[]) bytes).length, bytes -> (byte[]) bytes, bytes -> bytes));
+        ALL.put(
+                ByteBuffer.class,
+                new Bytes(buffer -> ((ByteBuffer) buffer).remaining(), Bytes::copy, ByteBuffer::wrap));
     }
 
     private static <T> void number(
@@ -125,8 +128,10 @@ record BasicFormat<T>(BiConsumer<T, WireOutput> writer, Function<WireInput, T> r
         };
     }
 
-    /** Writes bytes. */
-    private record Bytes(Function<Object, byte[]> encoder, Function<byte[], Object> decoder) implements PartsFormat {
+    /** Writes bytes. {@code least} returns a lower bound of their number, and allocates nothing. */
+    private record Bytes(
+            ToIntFunction<Object> least, Function<Object, byte[]> encoder, Function<byte[], Object> decoder)
+            implements PartsFormat {
         /** UTF-8 never contains this byte. */
         private static final byte UTF_16 = -1;
 
@@ -154,7 +159,9 @@ record BasicFormat<T>(BiConsumer<T, WireOutput> writer, Function<WireInput, T> r
 
         @Override
         public void writeParts(Object value, WireOutput out, int level) {
+            ValueFormat.need(least.applyAsInt(value), out);
             byte[] bytes = encoder.apply(value);
+            ValueFormat.need(bytes.length, out);
             out.number(bytes.length + 1L).raw(bytes);
         }
 

@@ -130,10 +130,14 @@ public final class CommandFormat {
 
     /** The generated codec of a record. */
     private record Generated(ValueFormat format) implements Codec<Object> {
-        /** Also decodes the command, because one that no replica can decode would stop all of them. */
         @Override
         public byte[] encode(Object command) {
-            byte[] bytes = format.bytes(command, 0);
+            return encode(command, ValueFormat.MOST_BYTES);
+        }
+
+        /** Also decodes the command, because one that no replica can decode would stop all of them. */
+        byte[] encode(Object command, int most) {
+            byte[] bytes = format.bytes(command, 0, most);
             try {
                 decode(ByteBuffer.wrap(bytes));
             } catch (MalformedException e) {
@@ -166,7 +170,40 @@ public final class CommandFormat {
      */
     public byte[] encode(Command<?, ?> command) {
         Kind kind = kind(command);
-        byte[] content = kind.codec.encode(command);
+        return numbered(kind, kind.codec.encode(command));
+    }
+
+    /**
+     * Encodes the command of a client. A generated encoding stops at the limit, so a refusal needs little memory.
+     *
+     * @param command the command
+     * @param most the value of {@code limits.command-bytes}
+     * @return its number and its components
+     * @throws TooLargeException if it has more bytes; the message is the reason for the client
+     * @throws IllegalArgumentException if the application does not contain the command, or if it cannot be encoded
+     */
+    public byte[] encode(Command<?, ?> command, int most) {
+        Kind kind = kind(command);
+        byte[] content;
+        try {
+            content = kind.codec instanceof Generated generated
+                    ? generated.encode(command, most)
+                    : kind.codec.encode(command);
+        } catch (TooLargeException e) {
+            throw tooLarge(most);
+        }
+        if (content.length > most - kind.number.length) {
+            throw tooLarge(most);
+        }
+        return numbered(kind, content);
+    }
+
+    private static TooLargeException tooLarge(int most) {
+        return new TooLargeException("the command is too large: at most " + most
+                + " bytes are allowed (limits.command-bytes); divide it, or raise the limit on all nodes");
+    }
+
+    private static byte[] numbered(Kind kind, byte[] content) {
         byte[] all = Arrays.copyOf(kind.number, Math.addExact(kind.number.length, content.length));
         System.arraycopy(content, 0, all, kind.number.length, content.length);
         return all;

@@ -26,15 +26,31 @@ record ListFormat(ValueFormat item, boolean sorted, Function<List<Object>, Objec
                     + " another order: only a collection in a field of the state may have one");
         }
         Collection<?> items = Formats.items(value);
+        ValueFormat.need(items.size() + 1L, out);
         out.number(items.size() + 1L);
         if (sorted && items.size() > 1) {
-            items.stream()
-                    .map(one -> item.bytes(one, below))
-                    .sorted(Arrays::compareUnsigned)
-                    .forEach(out::raw);
+            writeSorted(items, out, below);
         } else {
-            items.forEach(one -> item.write(one, out, below));
+            for (Object one : items) {
+                ValueFormat.need(1, out);
+                item.write(one, out, below);
+            }
         }
+    }
+
+    private void writeSorted(Collection<?> items, WireOutput out, int level) {
+        List<byte[]> encoded = new ArrayList<>();
+        WireOutput single = new WireOutput(out.room());
+        long bytes = 0;
+        for (Object one : items) {
+            single.clear();
+            item.write(one, single, level);
+            bytes += single.size();
+            ValueFormat.need(bytes, out);
+            encoded.add(single.toBytes());
+        }
+        encoded.sort(Arrays::compareUnsigned);
+        encoded.forEach(out::raw);
     }
 
     @Override

@@ -77,8 +77,10 @@ final class RecordFormat implements PartsFormat {
         while (count > 0 && formats.get(count - 1).isAbsent(component(count - 1, value))) {
             count--;
         }
+        ValueFormat.need(1, out);
         out.number(count + 1L);
         for (int i = 0; i < count; i++) {
+            ValueFormat.need(1, out);
             formats.get(i).write(component(i, value), out, below);
         }
     }

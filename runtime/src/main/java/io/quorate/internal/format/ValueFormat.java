@@ -16,6 +16,9 @@ interface ValueFormat {
     /** The memory for one encoded value. */
     int MOST_BYTES = 1 << 30;
 
+    /** The end of an output that is no room for values. Formats write fewer bytes between two calls of {@link #need}. */
+    int SPARE_BYTES = 64;
+
     /** The first level in results and in the state, because commands can build deeper values than they contain. */
     int BUILT = -4 * MOST_LEVELS;
 
@@ -56,9 +59,32 @@ interface ValueFormat {
 
     /** Returns the bytes that {@link #write} writes. */
     default byte[] bytes(Object value, int level) {
-        WireOutput out = new WireOutput(MOST_BYTES);
+        return bytes(value, level, MOST_BYTES);
+    }
+
+    /**
+     * Returns the bytes that {@link #write} writes, and stops at a limit.
+     *
+     * @throws TooLargeException if the value needs more than {@code most} bytes
+     */
+    default byte[] bytes(Object value, int level, int most) {
+        WireOutput out = new WireOutput(most + SPARE_BYTES);
         write(value, out, level);
+        need(0, out);
         return out.toBytes();
+    }
+
+    /**
+     * Checks that an output has room. A format calls this before each part of a value, and before it allocates memory.
+     *
+     * @param bytes the least number of bytes that will follow
+     * @throws TooLargeException if they do not fit
+     */
+    static void need(long bytes, WireOutput out) {
+        if (bytes > out.room() - SPARE_BYTES) {
+            throw new TooLargeException("an encoded value has more than " + (out.size() + out.room() - SPARE_BYTES)
+                    + " bytes: divide it into smaller ones");
+        }
     }
 
     /** Returns the version of the application that can read a value that {@link #write} has accepted. */
