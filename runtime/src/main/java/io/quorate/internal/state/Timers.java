@@ -34,7 +34,8 @@ public final class Timers {
         /** The earliest moment, in milliseconds. */
         final long due;
 
-        final byte[] command;
+        /** Empty once the timer is gone, because a removed timer stays in the lists for a while. */
+        byte[] command;
         /** True if {@code due} is a date, false if it is a time with a leader. */
         final boolean isCalendar;
         /** True once it has fired or was cancelled. Only the applier uses this. */
@@ -58,21 +59,26 @@ public final class Timers {
 
         private final long next;
         private final List<Timer> all;
+        /** The command of each timer. The applier may remove it from the timer while another thread writes this copy. */
+        private final List<byte[]> commands;
 
         private Kept(long next, List<Timer> all) {
             this.next = next;
             this.all = all;
+            this.commands = new ArrayList<>(all.size());
+            all.forEach(timer -> commands.add(timer.command));
         }
 
         void write(OutputStream to) throws IOException {
             WireOutput out = new WireOutput(MAX_BYTES);
             out.number(next).number(all.size()).writeTo(to);
-            for (Timer timer : all) {
+            for (int i = 0; i < all.size(); i++) {
+                Timer timer = all.get(i);
                 out.clear();
                 out.number(timer.number)
                         .flag(timer.isCalendar)
                         .number(timer.due)
-                        .bytes(timer.command)
+                        .bytes(commands.get(i))
                         .writeTo(to);
             }
         }
@@ -137,6 +143,7 @@ public final class Timers {
 
     private void remove(Timer timer) {
         timer.isGone = true;
+        timer.command = NOTHING;
         count--;
         trim(running);
         trim(calendar);
@@ -157,8 +164,9 @@ public final class Timers {
     /** Removes a due timer and returns its command; empty if it has fired or was cancelled, or if it is too early. */
     Optional<byte[]> take(long number, ClusterTime now) {
         Optional<Timer> due = find(number).filter(timer -> timer.isDue(now));
+        Optional<byte[]> command = due.map(timer -> timer.command);
         due.ifPresent(this::remove);
-        return due.map(timer -> timer.command);
+        return command;
     }
 
     /**

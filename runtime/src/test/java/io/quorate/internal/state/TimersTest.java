@@ -7,6 +7,7 @@ import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -92,6 +93,7 @@ class TimersTest {
         restored.at(1, COMMAND);
         restored.become(Timers.Kept.read(new ByteArrayInputStream(snapshot.toByteArray())));
         assertThat(restored.due(at(1_000, 1_000), 10)).containsExactly(timer);
+        assertThat(restored.take(timer, at(1_000, 1_000))).contains(COMMAND);
         assertThat(restored.at(1, COMMAND)).isEqualTo(timer + 1);
     }
 
@@ -116,5 +118,22 @@ class TimersTest {
             assertThat(timers.count()).isEqualTo(model.size());
         }
         assertThat(timers.due(at(99_999, 0), 99_999)).hasSize(model.size()).containsAll(model.keySet());
+    }
+
+    @Test
+    void aRemovedTimerReleasesItsCommand() {
+        after(1_000); // Keeps the cancelled timer from the head of the queue.
+        List<WeakReference<byte[]>> commands = List.of(unshared(10), unshared(2_000));
+        assertThat(timers.take(2, at(10, 0)).map(command -> command.length)).contains(COMMAND.length);
+        timers.cancel(3);
+        System.gc();
+        assertThat(commands).allMatch(command -> command.refersTo(null));
+        assertThat(timers.count()).isOne();
+    }
+
+    private WeakReference<byte[]> unshared(long millis) {
+        byte[] command = COMMAND.clone();
+        timers.after(ClusterTime.BEGIN, millis, command);
+        return new WeakReference<>(command);
     }
 }
