@@ -24,7 +24,7 @@ public interface SnapshotFormat<S> {
     void save(S state, OutputStream out) throws IOException;
 
     /**
-     * Reads a state.
+     * Reads a state. The replica has {@linkplain StateMachine#of dropped} its previous state by then.
      *
      * @param in the bytes that {@link #save} or a {@link Frozen} wrote, in this release of the application or an older
      *     one

@@ -81,6 +81,10 @@ public final class StateMachine<S> {
      * Begins a description without commands. The framework creates the state, so that no other code can hold the wrong
      * object.
      *
+     * <p>A replica drops its state before it loads a snapshot. It closes a dropped state that is {@link AutoCloseable},
+     * after the last view of it, unless {@code empty} returns that same object. The framework also creates empty states only
+     * to examine them, and may not close those, so a state should acquire resources when it first needs them.
+     *
      * @param empty creates an empty state
      * @param <S> the type of the state
      * @return the description

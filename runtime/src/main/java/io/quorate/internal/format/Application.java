@@ -26,7 +26,10 @@ public final class Application<S> {
     private final int version;
     private final StateMachine<S> machine;
     private final SortedMap<Integer, Application<?>> parts = new TreeMap<>();
+    /** Null from {@link #drop} until a snapshot is loaded. */
     private S state;
+    /** Present if the state must be closed. */
+    private Optional<HeldState> held = Optional.empty();
     /** True after the first command. Snapshots lack unused parts, so that a release without these parts can read them. */
     private boolean isUsed;
     /** The versions of this part, each with the first version of the application that uses it. */
@@ -44,7 +47,7 @@ public final class Application<S> {
         this.snapshots = machine.snapshots().orElseGet(() -> new StateFormat<>(machine, formats));
         this.version = machine.version();
         this.machine = machine;
-        this.state = machine.empty();
+        hold(machine.empty());
         machine.parts().forEach((number, part) -> {
             Application<?> added = new Application<>(part.machine());
             commands.add(number, part.versions(), added.commands);
@@ -150,7 +153,8 @@ public final class Application<S> {
         if (own.isEmpty()) {
             others.values().forEach(Frozen::close);
         }
-        return own.map(view -> new WholeState(others, view));
+        return own.map(
+                view -> new WholeState(others, held.isPresent() ? held.get().during(view) : view));
     }
 
     private SortedMap<Integer, Application<?>> usedParts() {
@@ -159,22 +163,52 @@ public final class Application<S> {
         return used;
     }
 
-    private void clear() {
-        state = machine.empty();
-        isUsed = false;
-        parts.values().forEach(Application::clear);
+    private void hold(S next) {
+        state = next;
+        held = next instanceof AutoCloseable closeable ? Optional.of(new HeldState(closeable)) : Optional.empty();
     }
 
     /**
-     * Replaces the state.
+     * Gives up the states of the application and its parts, and closes those that are {@link AutoCloseable}. Only {@link
+     * #load} may follow. Idempotent.
+     */
+    public void drop() {
+        parts.values().forEach(Application::drop);
+        Optional<HeldState> old = held.filter(one -> isOwned());
+        state = null;
+        held = Optional.empty();
+        isUsed = false;
+        old.ifPresent(HeldState::release);
+    }
+
+    /** False if the application supplies one object as every empty state. Its format then loads into this object. */
+    private boolean isOwned() {
+        S other = machine.empty();
+        if (other != state && other instanceof AutoCloseable unused) {
+            new HeldState(unused).release();
+        }
+        return other != state;
+    }
+
+    /** Gives a part an empty state, unless the snapshot has contained one. */
+    private void complete() {
+        if (state == null) {
+            hold(machine.empty());
+            parts.values().forEach(Application::complete);
+        }
+    }
+
+    /**
+     * Replaces the state. Drops the old one first, so that the heap never holds two. After a failure, there is no state.
      *
      * @param in the source
      * @throws IOException see {@link SnapshotFormat#load}
      */
     public void load(InputStream in) throws IOException {
-        parts.values().forEach(Application::clear); // An older snapshot may lack a part.
+        drop();
         WholeState.loadParts(in, parts);
-        state = Objects.requireNonNull(snapshots.load(in), "the snapshot format has returned no state");
+        parts.values().forEach(Application::complete); // An older snapshot may lack a part.
+        hold(Objects.requireNonNull(snapshots.load(in), "the snapshot format has returned no state"));
         isUsed = true;
     }
 }
