@@ -81,7 +81,13 @@ public enum Metric {
     CERTIFICATE(
             Kind.GAUGE,
             "quorate_certificate_expiry_days",
-            "Days until this node's certificate expires. Missing without a certificate");
+            "Days until this node's certificate expires. Missing without a certificate"),
+
+    SNAPSHOT_FAILURES(
+            Kind.COUNTER,
+            "quorate_snapshot_failures_total",
+            "operation",
+            "Snapshots that this node could not take (write), and downloads that failed or did not let it catch up (fetch)");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

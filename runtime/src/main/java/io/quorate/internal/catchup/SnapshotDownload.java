@@ -5,6 +5,7 @@ import io.quorate.internal.data.RuntimeMessage.Ask;
 import io.quorate.internal.data.RuntimeMessage.Chunk;
 import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.data.RuntimeMessage.Fetch;
+import io.quorate.internal.lanes.Guard;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
@@ -116,6 +117,8 @@ final class SnapshotDownload {
                 wanted.mark().index(),
                 failure);
         working = false;
+        transfers.trouble.failed(
+                wanted, Guard.reason(failure) + "; check that the disk has room for " + wanted.length() + " bytes");
         ending = Optional.of(End.FAILED);
         step();
     }
@@ -178,6 +181,7 @@ final class SnapshotDownload {
         if (attempts < MOST_ATTEMPTS && (hasDonors() || !faults.containsValue(MOST_FAULTS))) {
             open();
         } else {
+            transfers.trouble.failed(wanted, "its checksum is wrong; check the disks of " + givers);
             ending = Optional.of(End.WRONG);
         }
     }

@@ -44,6 +44,7 @@ final class SnapshotFetcher {
 
     void tick() {
         now++;
+        transfers.trouble.tick(transfers.decided, current.isPresent());
         downloaded.values().removeIf(until -> until <= now);
         current.ifPresent(download -> {
             if (download.wanted().mark().index() <= transfers.decided) {
@@ -63,6 +64,9 @@ final class SnapshotFetcher {
      */
     void offered(NodeId from, Offer offer) {
         Snapshot snapshot = offer.snapshot();
+        if (offer.needed()) {
+            transfers.trouble.needed();
+        }
         if (current.isPresent()) {
             offeredMeanwhile(current.get(), from, offer);
         } else if (snapshot.mark().index() <= transfers.decided) {
@@ -89,6 +93,8 @@ final class SnapshotFetcher {
                     "too large",
                     () -> "does not fetch " + snapshot + ": it is larger than snapshots.max-bytes ("
                             + transfers.settings.maxBytes() + "); raise this limit");
+            transfers.trouble.failed(
+                    snapshot, "it has " + snapshot.length() + " bytes; raise snapshots.max-bytes on this node");
             return false;
         }
         return !downloaded.containsKey(snapshot);
@@ -97,6 +103,7 @@ final class SnapshotFetcher {
     private void begin(NodeId from, Snapshot snapshot) {
         LOG.info("fetches the snapshot at index {}, {} bytes", snapshot.mark().index(), snapshot.length());
         nextReport = now + BETWEEN_REPORTS;
+        transfers.trouble.begun(snapshot);
         SnapshotDownload download = new SnapshotDownload(snapshot, transfers, end -> ended(snapshot, end));
         current = Optional.of(download);
         download.offered(from);

@@ -43,6 +43,8 @@ public final class SnapshotTransfers {
     /** One limit for everything that this node sends to lagging replicas. */
     final RateLimiter rate;
 
+    final DownloadTrouble trouble = new DownloadTrouble();
+
     private final SnapshotServer server;
     private final SnapshotFetcher fetcher;
 
@@ -144,6 +146,29 @@ public final class SnapshotTransfers {
      */
     public Optional<String> progress() {
         return fetcher.progress();
+    }
+
+    /**
+     * Describes the current download for the health, and the reason if downloads fail or repeat.
+     *
+     * @return sentences without their subject; empty if this replica needs no snapshot
+     */
+    public String note() {
+        Optional<String> progress = progress();
+        Optional<String> reason = trouble.note();
+        if (progress.isPresent() && reason.isPresent()) {
+            return progress.get() + "; " + reason.get();
+        }
+        return progress.isPresent() ? progress.get() : reason.orElse("");
+    }
+
+    /**
+     * Returns the number of downloads that have failed, or that another one had to follow. Any thread may call this.
+     *
+     * @return the number since the start
+     */
+    public long failures() {
+        return trouble.failures();
     }
 
     /**

@@ -104,6 +104,13 @@ final class ReplicaMetrics implements Metrics {
         values.put(Metric.QUEUE_LIMIT, () -> queues(limits.pendingBytes(), limits.inboxBytes()));
     }
 
+    /** Adds the counters of failed snapshots. Call it before another thread knows this object. */
+    void ofSnapshots(DoubleSupplier writes, DoubleSupplier fetches) {
+        values.put(
+                Metric.SNAPSHOT_FAILURES,
+                () -> new TreeMap<>(Map.of("write", writes.getAsDouble(), "fetch", fetches.getAsDouble())));
+    }
+
     private static SortedMap<String, Double> queues(long proposals, long inbox) {
         return new TreeMap<>(Map.of("proposals", (double) proposals, "inbox", (double) inbox));
     }

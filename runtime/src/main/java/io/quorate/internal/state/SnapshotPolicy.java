@@ -6,7 +6,8 @@ package io.quorate.internal.state;
  *
  * @param entries a snapshot is due at each multiple of this log index, rounded up to a multiple of {@code step}
  * @param bytes a snapshot is due after this number of bytes, even if there are fewer entries
- * @param step due snapshots end at a multiple of this index, so that replicas with the same log take equal snapshots
+ * @param step due snapshots end at a multiple of this index, so that replicas with the same log take equal
+ *     snapshots. Large entries do not wait for it: see {@link #mostBytes}
  * @param margin the number of entries before the newest snapshot that stay in the log for slightly lagging replicas
  *     ({@code margin-entries})
  * @param marginBytes the same limit in bytes of entries that this process has applied; the lower limit counts
@@ -48,6 +49,19 @@ public record SnapshotPolicy(
     long dueAfter(long newest) {
         long period = stepFrom(entries);
         return (newest / period + 1) * period;
+    }
+
+    /** Returns the size at which a due snapshot ends at once, and not at a multiple of the step: a sixteenth too much. */
+    long mostBytes() {
+        return bytes + bytes / 16;
+    }
+
+    /**
+     * Returns the size from which entries are applied one by one. Replicas cut the log into different chunks, but must
+     * reach {@link #mostBytes} at the same index. Small entries reach a multiple of the step before this size.
+     */
+    long nearlyMostBytes() {
+        return bytes + bytes / 32;
     }
 
     /**

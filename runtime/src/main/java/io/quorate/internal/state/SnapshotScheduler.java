@@ -1,5 +1,6 @@
 package io.quorate.internal.state;
 
+import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
@@ -12,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +40,9 @@ public final class SnapshotScheduler {
     private final TreeMap<Long, List<CompletableFuture<Long>>> asked = new TreeMap<>();
 
     private Optional<String> ended = Optional.empty();
+    /** True if the last due snapshot was not possible. The rest of that epoch's log must not be applied one by one. */
+    private boolean isInEarlierEpoch;
+
     private long handed;
     private long base;
     private long kept = Long.MAX_VALUE;
@@ -48,6 +53,10 @@ public final class SnapshotScheduler {
     private long now;
     private long notBefore;
     private long pause = SHORTEST_PAUSE;
+    /** The note for the health while the last attempt has failed; otherwise empty. */
+    private String trouble = "";
+
+    private final AtomicLong failures = new AtomicLong();
 
     /**
      * Creates a scheduler without snapshots.
@@ -83,6 +92,7 @@ public final class SnapshotScheduler {
                 snapshot.mark().index());
         pause = SHORTEST_PAUSE;
         notBefore = 0;
+        trouble = "";
         catalog.releaseDraft();
         catalog.add(snapshot);
         settle(snapshot.mark().index(), Optional.empty());
@@ -95,10 +105,19 @@ public final class SnapshotScheduler {
                 mark.index(),
                 pause / Ticks.ofMillis(1_000),
                 cause);
+        failures.incrementAndGet();
+        trouble = "cannot take snapshots, so the log grows: the one at index " + mark.index() + " failed: "
+                + Guard.reason(cause);
         notBefore = now + pause;
         pause = Math.min(2 * pause, LONGEST_PAUSE);
         catalog.releaseDraft();
         settle(mark.index(), Optional.of(cause));
+    }
+
+    /** Notes that a snapshot must be taken again. It stays due without a pause, and its clients wait for the next one. */
+    void repeat(String reason) {
+        LOG.warn(reason);
+        catalog.releaseDraft();
     }
 
     /** Answers the clients that wait for a snapshot up to this index. */
@@ -109,6 +128,28 @@ public final class SnapshotScheduler {
         for (CompletableFuture<Long> future : due) {
             failure.ifPresentOrElse(future::completeExceptionally, () -> future.complete(index));
         }
+    }
+
+    /**
+     * Describes failing snapshots for the health.
+     *
+     * @param other another note, which comes first; may be empty
+     * @return both notes; empty if there is none
+     */
+    public String note(String other) {
+        if (trouble.isEmpty()) {
+            return other;
+        }
+        return other.isEmpty() ? trouble : other + "; " + trouble;
+    }
+
+    /**
+     * Returns the number of snapshots that have failed. Any thread may call this.
+     *
+     * @return the number since the start
+     */
+    public long failures() {
+        return failures.get();
     }
 
     /**
@@ -123,7 +164,7 @@ public final class SnapshotScheduler {
     // Taking snapshots
 
     /**
-     * Returns the index at which a chunk of entries must end at the latest, because a snapshot is due there.
+     * Returns the index at which a chunk of entries must end at the latest, because a snapshot may be due there.
      *
      * @param index the index of the last entry for the lane of the applier
      * @return an index above it
@@ -134,7 +175,11 @@ public final class SnapshotScheduler {
         }
         long newest = catalog.newestIndex();
         long byEntries = policy.dueAfter(newest);
-        boolean full = byEntries <= index || size.after(newest) >= policy.bytes();
+        long bytes = size.after(newest);
+        if (bytes >= policy.nearlyMostBytes() && !isInEarlierEpoch) {
+            return index + 1;
+        }
+        boolean full = byEntries <= index || bytes >= policy.bytes();
         return full ? policy.stepFrom(index + 1) : byEntries;
     }
 
@@ -149,7 +194,7 @@ public final class SnapshotScheduler {
     public void handed(long last, long bytes, boolean due, LongFunction<Optional<Mark>> marks) {
         handed = last;
         size.add(last, bytes);
-        if (due) {
+        if (due && (last % policy.step() == 0 || size.after(catalog.newestIndex()) >= policy.mostBytes())) {
             take(marks);
         }
     }
@@ -165,7 +210,11 @@ public final class SnapshotScheduler {
     }
 
     private void take(LongFunction<Optional<Mark>> marks) {
-        Optional<Mark> mark = catalog.isDraftReserved() ? Optional.empty() : marks.apply(handed);
+        if (catalog.isDraftReserved()) {
+            return;
+        }
+        Optional<Mark> mark = marks.apply(handed);
+        isInEarlierEpoch = mark.isEmpty();
         if (mark.isPresent()) {
             catalog.reserveDraft();
             size.point(handed);
@@ -215,6 +264,18 @@ public final class SnapshotScheduler {
     public void tick(long heldByOthers) {
         now++;
         this.heldByOthers = heldByOthers;
+        if (!trouble.isEmpty() && now >= notBefore + SHORTEST_PAUSE && !catalog.isDraftReserved()) {
+            retry();
+        }
+    }
+
+    /** Repeats a failed snapshot that no new entries have made due. Otherwise its note would outlast its cause. */
+    private void retry() {
+        if (catalog.newestIndex() >= handed) {
+            trouble = "";
+        } else {
+            wanted();
+        }
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.internal.state;
 
 import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.internal.format.CopyLostException;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
@@ -165,7 +166,11 @@ final class SnapshotWriter {
         loop.execute(() -> {
             underWay = Optional.empty();
             written = Optional.empty();
-            scheduler.failed(mark, cause);
+            if (cause instanceof CopyLostException lost) {
+                scheduler.repeat(lost.getMessage());
+            } else {
+                scheduler.failed(mark, cause);
+            }
         });
     }
 }

@@ -460,4 +460,49 @@ class SnapshotTransfersTest {
         assertThat(receiver.transfers.progress().orElseThrow())
                 .matches("fetches the snapshot at index 100 from n2, n3: [1-9][0-9] %, [1-9][0-9]* bytes left");
     }
+
+    @Test
+    void aFullDiskIsNamedAlsoBetweenTheAttempts() {
+        Snapshot snapshot = atBoth();
+        receiver.store.full = true;
+        net.runUntil("n2", "n1", () -> false, 14 * SECOND);
+        assertThat(receiver.transfers.progress()).isEmpty();
+        assertThat(receiver.transfers.note()).contains("index 100 failed: the disk is full", "room for 40300 bytes");
+        assertThat(receiver.transfers.failures()).isEqualTo(4);
+        receiver.store.full = false;
+        isFetched(snapshot, 20 * SECOND);
+        net.tick();
+        assertThat(receiver.transfers.note()).isEmpty();
+        assertThat(receiver.transfers.failures()).isEqualTo(4);
+    }
+
+    @Test
+    void aSnapshotLargerThanAllowedIsNamedWhileItIsOffered() {
+        receiver.settings(new TransferSettings(1_000, 8_000, 1 << 30, 40_000, TransferNet.SETTINGS.pinTicks()));
+        atBoth();
+        net.runUntil("n2", "n1", () -> false, 10 * SECOND);
+        assertThat(receiver.transfers.note()).contains("raise snapshots.max-bytes");
+        for (int i = 0; i < 6 * SECOND; i++) {
+            net.tick();
+        }
+        assertThat(receiver.transfers.note()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void downloadsAreNamedIfNoEntriesArriveBetweenThem(boolean entriesArrive) {
+        for (int index = 100; index <= 200; index += 100) {
+            isFetched(net.node("n2").publish(index, CONTENT), 2 * SECOND);
+            receiver.decided = index + (entriesArrive ? 1 : 0);
+            net.tick();
+            net.tick();
+            assertThat(receiver.transfers.note()).isEmpty();
+        }
+        net.node("n2").publish(300, CONTENT);
+        net.runUntil("n2", "n1", () -> receiver.transfers.progress().isPresent(), 2 * SECOND);
+        assertThat(receiver.transfers.note()).startsWith("fetches the snapshot at index 300");
+        assertThat(receiver.transfers.note().contains("3 downloads of snapshots without catching up"))
+                .isEqualTo(!entriesArrive);
+        assertThat(receiver.transfers.failures()).isEqualTo(entriesArrive ? 0 : 2);
+    }
 }

@@ -17,6 +17,7 @@ import io.quorate.internal.data.FakeSnapshots;
 import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.data.RuntimeMessage.Standing;
 import io.quorate.internal.format.Application;
+import io.quorate.internal.format.CopyLostException;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.lanes.Loop;
 import io.quorate.spi.Ballot;
@@ -35,6 +36,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SnapshotSchedulerTest {
     private static final NodeId N1 = NodeId.of("n1");
@@ -381,5 +384,62 @@ class SnapshotSchedulerTest {
         snapshots.wanted();
         turn(3);
         assertThat(catalog.newestIndex()).isEqualTo(3);
+    }
+
+    @Test
+    void aSnapshotWhoseCopyWasLostIsRepeatedAtOnceForTheSameClient() {
+        saving = () -> {
+            saving = () -> {};
+            throw new CopyLostException();
+        };
+        apply(3);
+        CompletableFuture<Long> asked = new CompletableFuture<>();
+        snapshots.ask(asked);
+        turn(3);
+        assertThat(asked).isCompletedWithValue(3L);
+        assertThat(snapshots.failures()).isZero();
+    }
+
+    /** Replicas cut the log into different chunks, and still take the snapshot at the same index. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 7})
+    void largeEntriesDoNotWaitForAMultipleOfTheStep(int chunk) {
+        long entryBytes = 1 << 20;
+        snapshots = snapshots(SnapshotPolicy.DEFAULT);
+        while (!catalog.isDraftReserved()) {
+            long stop = snapshots.nextDue(handed);
+            long count = Math.min(chunk, stop - handed);
+            handed += count;
+            snapshots.handed(handed, count * entryBytes, handed == stop, epoch::mark);
+        }
+        assertThat(handed).isEqualTo(256 + 16);
+    }
+
+    @Test
+    void failingSnapshotsHaveANoteUntilOneSucceeds() {
+        store.full = true;
+        apply(12);
+        turn(12);
+        assertThat(snapshots.note(""))
+                .startsWith("cannot take snapshots")
+                .endsWith("index 10 failed: the disk is full");
+        assertThat(snapshots.note("an alarm")).startsWith("an alarm; cannot take snapshots");
+        pass(200);
+        turn(12);
+        assertThat(snapshots.failures()).as("repeated without new entries").isEqualTo(2);
+        store.full = false;
+        pass(300);
+        turn(12);
+        assertThat(catalog.newestIndex()).isEqualTo(12);
+        assertThat(snapshots.note("")).isEmpty();
+        assertThat(snapshots.note("an alarm")).isEqualTo("an alarm");
+    }
+
+    @Test
+    void theLogOfAnEarlierEpochIsAppliedInWholeSteps() {
+        snapshots.handed(1, 10 << 20, false, index -> Optional.empty());
+        assertThat(snapshots.nextDue(1)).isEqualTo(2);
+        snapshots.handed(2, 1, true, index -> Optional.empty());
+        assertThat(snapshots.nextDue(2)).isEqualTo(5);
     }
 }
