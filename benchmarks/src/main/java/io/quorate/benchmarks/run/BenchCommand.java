@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
             TrialCommand.class,
             LifeCommand.class,
             TimersCommand.class,
+            SnapshotCommand.class,
             LocksCommand.class,
             MicroCommand.class
         })
