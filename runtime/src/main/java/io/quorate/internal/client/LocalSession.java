@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.internal.lanes.Reply;
+import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.List;
@@ -57,7 +58,12 @@ final class LocalSession<S> implements Session<S> {
     }
 
     private <R> CompletableFuture<Answer<R>> ask(long sequence, Command<S, R> command) {
-        byte[] encoded = sessions.encode(command);
+        byte[] encoded;
+        try {
+            encoded = sessions.encode(command);
+        } catch (TooLargeException e) {
+            return CompletableFuture.completedFuture(new Answer.Refused<>(e.getMessage()));
+        }
         Optional<String> full = sessions.admit(encoded.length);
         if (full.isPresent()) {
             return CompletableFuture.completedFuture(new Answer.Refused<>(full.get()));

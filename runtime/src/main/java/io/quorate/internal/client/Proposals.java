@@ -160,7 +160,8 @@ public final class Proposals {
         return command.future;
     }
 
-    private CompletableFuture<Outcome<Object>> refused(Outcome<Object> outcome) {
+    /** Counts a command that is not proposed, and returns its outcome. Thread-safe. */
+    public CompletableFuture<Outcome<Object>> refused(Outcome<Object> outcome) {
         open.counters().failed(outcome);
         return CompletableFuture.completedFuture(outcome);
     }

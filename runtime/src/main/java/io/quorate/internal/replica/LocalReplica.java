@@ -23,6 +23,7 @@ import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.PendingChange;
 import io.quorate.internal.client.PendingRead;
+import io.quorate.internal.client.Proposals;
 import io.quorate.internal.client.Reads;
 import io.quorate.internal.client.Sessions;
 import io.quorate.internal.data.Frame;
@@ -31,6 +32,7 @@ import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Reply;
+import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.state.Applier;
 import io.quorate.spi.Hello;
 import io.quorate.spi.MalformedException;
@@ -160,7 +162,13 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     public <R> CompletableFuture<Outcome<R>> propose(Command<S, R> command) {
         // The format of a command follows from its class, also if it belongs to a part.
         CommandFormat format = replicaLoop.application.commands();
-        return typed(replicaLoop.requests.proposals().propose(format.encode(command), format.version(command)));
+        Proposals proposals = replicaLoop.requests.proposals();
+        try {
+            byte[] encoded = format.encode(command, parts.settings().limits().commandBytes());
+            return typed(proposals.propose(encoded, format.version(command)));
+        } catch (TooLargeException e) {
+            return typed(proposals.refused(new Outcome.Dropped<>(e.getMessage())));
+        }
     }
 
     /** Returns the outcome with the type of the command's result. */
@@ -258,7 +266,8 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         if (from < 1 || maxBytes < 1) {
             throw new IllegalArgumentException("entries from " + from + " in " + maxBytes + " bytes");
         }
-        return request(result -> replicaLoop.logReader.scan(from, maxBytes, result));
+        int most = (int) Math.min(maxBytes, parts.settings().limits().tailBytes());
+        return request(result -> replicaLoop.logReader.scan(from, most, result));
     }
 
     @Override

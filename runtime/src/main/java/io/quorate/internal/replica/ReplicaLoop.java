@@ -125,6 +125,7 @@ final class ReplicaLoop<S> {
                 bounds,
                 parts.policy().donors(),
                 new SnapshotTransfers.Calls(outbox::tell, pipeline.fetchedSnapshots::add, pipeline.scheduler::wanted));
+        metrics.ofSnapshots(pipeline.scheduler::failures, transfers::failures);
         this.entryServer =
                 new EntryServer(log.entries(), bounds.chunkBytes(), transfers.rate(), outbox::tell, transfers::offer);
         AddressSearch search =
@@ -161,7 +162,7 @@ final class ReplicaLoop<S> {
                 loop,
                 proposals,
                 parts.settings().sessions(),
-                application.commands()::encode,
+                command -> application.commands().encode(command, limits.commandBytes()),
                 application.commands()::version,
                 application.commands()::decodeResult);
         OpenQuestions questions =
@@ -473,10 +474,10 @@ final class ReplicaLoop<S> {
                         status.leader().isPresent(),
                         applied,
                         removed,
-                        transfers.progress().orElse(""),
+                        transfers.note(),
                         pipeline.tasks.failure(),
                         pipeline.reports.busy(),
-                        pipeline.reports.alarm()));
+                        pipeline.scheduler.note(pipeline.reports.alarm())));
         progress.waiting = peerReports.waiting();
         progress.applied = applied;
         progress.base = now.compactedTo();

@@ -389,6 +389,8 @@ public final class Applier {
         try {
             head = SnapshotHead.read(in, mark);
             adopt(head.version());
+            application.drop(); // The heap need not have room for two states.
+            context.timers.become(Timers.Kept.NONE);
             sessions.become(SessionSnapshot.read(in));
             context.timers.become(Timers.Kept.read(in));
             application.load(in);
