@@ -126,7 +126,8 @@ public interface Replica<S> extends AutoCloseable {
      * twice, but it is applied once. Use {@link #subscribe} to follow the applied commands.
      *
      * @param from the index of the first entry, at least 1
-     * @param maxBytes the limit on the sum of the payloads, above 0; the first entry is returned even if it is larger
+     * @param maxBytes the limit on the sum of the payloads, above 0; the first entry is returned even if it is larger.
+     *     One call returns at most {@code limits.tail-bytes}
      * @return entries with consecutive indexes that begin at {@code from}; empty if none is decided yet. The future
      *     fails with an {@link java.io.IOException} if the storage cannot be read
      */

@@ -8,10 +8,12 @@ import io.quorate.spi.EntryBlock;
 import io.quorate.spi.MalformedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
@@ -24,6 +26,9 @@ final class DecidedLogReader {
     private final Map<Long, CompletableFuture<List<DecidedEntry>>> open = new TreeMap<>();
     private Optional<String> closed = Optional.empty();
     private long number;
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    /** True within {@link #next}. Scans of the cache end at once, and must not begin the next one recursively. */
+    private boolean isBeginning;
 
     public DecidedLogReader(EntryLoader entries, LongSupplier decided, LongSupplier base) {
         this.entries = entries;
@@ -31,7 +36,23 @@ final class DecidedLogReader {
         this.base = base;
     }
 
+    /** Reads entries. Only one scan at a time waits for the disk, so that writes never wait behind many. */
     public void scan(long from, int maxBytes, CompletableFuture<List<DecidedEntry>> result) {
+        waiting.add(() -> begin(from, maxBytes, result));
+        next();
+    }
+
+    private void next() {
+        if (!isBeginning) {
+            isBeginning = true;
+            while (open.isEmpty() && !waiting.isEmpty()) {
+                waiting.remove().run();
+            }
+            isBeginning = false;
+        }
+    }
+
+    private void begin(long from, int maxBytes, CompletableFuture<List<DecidedEntry>> result) {
         long to = decided.getAsLong();
         if (closed.isPresent()) {
             result.completeExceptionally(new IllegalStateException(closed.get()));
@@ -47,6 +68,7 @@ final class DecidedLogReader {
             entries.block(from, to, maxBytes, found -> {
                 open.remove(scan);
                 complete(from, found, result);
+                next();
             });
         }
     }
@@ -55,6 +77,7 @@ final class DecidedLogReader {
         closed = Optional.of(reason);
         open.values().forEach(scan -> scan.completeExceptionally(new IllegalStateException(reason)));
         open.clear();
+        next();
     }
 
     /** Completes a read. If this release cannot read an entry, only the read fails, not the replica. */

@@ -14,8 +14,10 @@ import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Origin;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
 
@@ -59,8 +61,33 @@ class DecidedLogReaderTest {
     @Test
     void aScanThatWaitsForTheDiskEndsWithTheReplica() {
         CompletableFuture<List<DecidedEntry>> waiting = scan(1, 1_000);
+        CompletableFuture<List<DecidedEntry>> second = scan(1, 1_000);
         assertThat(waiting).isNotDone();
         reader.close("the replica was closed");
         assertThat(waiting).isCompletedExceptionally();
+        assertThat(second).isCompletedExceptionally();
+    }
+
+    @Test
+    void otherWorkOfTheDiskWaitsForOneScanAtMost() {
+        Tasks lanes = new Tasks();
+        FakeStorage storage = new FakeStorage() {
+            @Override
+            public EntryBlock read(long from, long to, int maxBytes) {
+                return Blocks.commands("n1", 1, 1, "a");
+            }
+        };
+        LogWriter writer = new LogWriter(storage, 0, lanes, lanes, failure -> {});
+        DecidedLogReader cold = new DecidedLogReader(new EntryLoader(cache, writer), () -> 2, () -> 0);
+        List<String> order = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            CompletableFuture<List<DecidedEntry>> result = new CompletableFuture<>();
+            CompletionStage<?> end = result;
+            end.thenRun(() -> order.add("scan"));
+            cold.scan(1, 1_000, result);
+        }
+        writer.read(1, 1, 1, block -> order.add("other"));
+        lanes.runAll();
+        assertThat(order).containsExactly("scan", "other", "scan", "scan");
     }
 }
