@@ -12,8 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -23,16 +26,16 @@ import java.util.function.ToLongFunction;
  * copies a state.
  */
 public final class SnapshotPause {
-    /** An odd multiplier maps different numbers to different keys in a scattered order. */
-    private static final long SCATTER = 0x9E3779B97F4A7C15L;
+    /** Keeps the JIT compiler from removing an allocation. */
+    private static final AtomicReference<byte[]> GARBAGE = new AtomicReference<>();
 
     private SnapshotPause() {}
 
     /** The kinds of states. The order of the keys decides where the entries of a tree lie in memory. */
     public enum Shape {
-        /** A {@code TreeMap} that was filled in the order of its keys. */
+        /** A {@code TreeMap} with ascending numbers as keys. */
         ASCENDING_TREE_MAP,
-        /** A {@code TreeMap} that was filled in another order. */
+        /** A {@code TreeMap} with random UUIDs as keys. */
         SCATTERED_TREE_MAP,
         /** A {@code LinkedHashMap}. */
         LINKED_HASH_MAP
@@ -41,6 +44,7 @@ public final class SnapshotPause {
     /** The state. Only one of the maps is used. */
     static final class Maps {
         private final TreeMap<Long, Boolean> sorted = new TreeMap<>();
+        private final TreeMap<UUID, Boolean> scattered = new TreeMap<>();
         private final LinkedHashMap<Long, Boolean> linked = new LinkedHashMap<>();
     }
 
@@ -77,10 +81,7 @@ public final class SnapshotPause {
      */
     public static Result measure(Shape shape, int entries, int rounds) {
         Application<Maps> application = new Application<>(StateMachine.of(Maps::new));
-        Map<Long, Boolean> map = application.ask(maps -> shape == Shape.LINKED_HASH_MAP ? maps.linked : maps.sorted);
-        for (long i = 0; i < entries; i++) {
-            map.put(shape == Shape.SCATTERED_TREE_MAP ? i * SCATTER : i, true);
-        }
+        Map<?, Boolean> map = application.ask(maps -> filled(maps, shape, entries));
         Cost[] snapshots = new Cost[rounds];
         Cost[] secondMaps = new Cost[rounds];
         for (int round = 0; round < rounds; round++) {
@@ -95,9 +96,25 @@ public final class SnapshotPause {
         return new Result(median(snapshots), median(secondMaps));
     }
 
-    private static Frozen secondMap(Map<Long, Boolean> map) {
-        Map<Long, Boolean> copy =
-                map instanceof SortedMap<Long, Boolean> sorted ? new TreeMap<>(sorted) : new LinkedHashMap<>(map);
+    private static Map<?, Boolean> filled(Maps maps, Shape shape, int entries) {
+        SplittableRandom random = new SplittableRandom(1);
+        return switch (shape) {
+            case ASCENDING_TREE_MAP -> filled(maps.sorted, entries, Long::valueOf);
+            case SCATTERED_TREE_MAP -> filled(maps.scattered, entries, i -> new UUID(random.nextLong(), i));
+            case LINKED_HASH_MAP -> filled(maps.linked, entries, Long::valueOf);
+        };
+    }
+
+    private static <K> Map<K, Boolean> filled(Map<K, Boolean> map, int entries, LongFunction<K> keys) {
+        for (long i = 0; i < entries; i++) {
+            map.put(keys.apply(i), true);
+        }
+        return map;
+    }
+
+    private static <K> Frozen secondMap(Map<K, Boolean> map) {
+        Map<K, Boolean> copy =
+                map instanceof SortedMap<K, Boolean> sorted ? new TreeMap<>(sorted) : new LinkedHashMap<>(map);
         return out -> out.write(copy.size());
     }
 
@@ -109,10 +126,11 @@ public final class SnapshotPause {
         Frozen view = copy.get();
         double millis = (System.nanoTime() - begin) / 1e6;
         double bytes = (threads.getCurrentThreadAllocatedBytes() - allocated) / (double) entries;
-        long collecting = nextCollection();
-        view.close();
-        Reference.reachabilityFence(view);
-        return new Cost(millis, collecting, bytes);
+        try (view) {
+            return new Cost(millis, nextCollection(), bytes);
+        } finally {
+            Reference.reachabilityFence(view);
+        }
     }
 
     /** Creates garbage until it is collected, and returns the milliseconds that the collectors report for this. */
@@ -120,9 +138,8 @@ public final class SnapshotPause {
         List<GarbageCollectorMXBean> collectors = ManagementFactory.getGarbageCollectorMXBeans();
         long count = sum(collectors, GarbageCollectorMXBean::getCollectionCount);
         long millis = sum(collectors, GarbageCollectorMXBean::getCollectionTime);
-        AtomicReference<byte[]> garbage = new AtomicReference<>();
         while (sum(collectors, GarbageCollectorMXBean::getCollectionCount) == count) {
-            garbage.set(new byte[1 << 16]);
+            GARBAGE.set(new byte[1 << 16]);
         }
         return sum(collectors, GarbageCollectorMXBean::getCollectionTime) - millis;
     }

@@ -1,6 +1,7 @@
 package io.quorate.internal.format;
 
 import java.lang.ref.SoftReference;
+import java.time.Instant;
 import java.util.AbstractCollection;
 import java.util.AbstractMap.SimpleImmutableEntry;
 import java.util.ArrayList;
@@ -54,17 +55,31 @@ final class StateCopy {
     Collection<Object> add(Object group) {
         long first = size;
         boolean isMap = group instanceof Map;
-        Consumer<Object> sink = isMap ? this::putEntry : this::put;
         Collection<?> items = Formats.items(group);
-        if (group instanceof SortedMap || group instanceof SortedSet) {
-            return new Items(first, isMap, interleave(items.spliterator(), sink));
+        if (!items.isEmpty() && isScattered(group)) {
+            return new Items(first, isMap, interleave(items.spliterator(), isMap ? this::putEntry : this::put));
         }
-        items.forEach(sink);
+        if (group instanceof Map<?, ?> map) {
+            map.forEach(this::putPair);
+        } else {
+            items.forEach(this::put);
+        }
         return new Items(first, isMap, new int[] {items.size()});
     }
 
     /**
-     * Copies several consecutive ranges of a tree, one item of each in turn. A walk through a large tree mostly waits for
+     * True if neighbours in a group are probably far apart in memory. Numbers and times are mostly added in their order, and
+     * then a plain walk is faster. A wrong guess only costs time.
+     */
+    private static boolean isScattered(Object group) {
+        Object key = group instanceof SortedMap<?, ?> map
+                ? map.firstKey()
+                : group instanceof SortedSet<?> set ? set.first() : null;
+        return key != null && !(key instanceof Number || key instanceof Instant);
+    }
+
+    /**
+     * Copies several consecutive ranges of a tree, one item of each in turn. A walk through a scattered tree mostly waits for
      * memory, and the processor can wait for the next nodes of several ranges at once.
      *
      * @return the number of items in each range
@@ -73,20 +88,24 @@ final class StateCopy {
         List<Range> ranges = new ArrayList<>();
         split(tree, SPLITS, ranges);
         Range[] open = ranges.toArray(Range[]::new);
-        for (int left = open.length; left > 0; ) {
-            int kept = 0;
-            for (int i = 0; i < left; i++) {
-                Range range = open[i];
-                if (range.rest.tryAdvance(sink)) {
-                    range.count++;
-                    if (kept++ < i) {
-                        open[kept - 1] = range;
-                    }
-                }
-            }
-            left = kept;
+        int left = open.length;
+        while (left > 0) {
+            left = copyOneOfEach(open, left, sink);
         }
         return ranges.stream().mapToInt(range -> range.count).toArray();
+    }
+
+    /** Advances the first {@code left} ranges, removes those that have ended, and returns the number of the others. */
+    private static int copyOneOfEach(Range[] open, int left, Consumer<Object> sink) {
+        int kept = 0;
+        for (int i = 0; i < left; i++) {
+            Range range = open[i];
+            if (range.rest.tryAdvance(sink)) {
+                range.count++;
+                open[kept++] = range;
+            }
+        }
+        return kept;
     }
 
     private static void split(Spliterator<?> rest, int times, List<Range> ranges) {
@@ -109,9 +128,14 @@ final class StateCopy {
         }
     }
 
-    private void putEntry(Object entry) {
-        put(((Map.Entry<?, ?>) entry).getKey());
-        put(((Map.Entry<?, ?>) entry).getValue());
+    private void putEntry(Object item) {
+        Map.Entry<?, ?> entry = (Map.Entry<?, ?>) item;
+        putPair(entry.getKey(), entry.getValue());
+    }
+
+    private void putPair(Object key, Object value) {
+        put(key);
+        put(value);
     }
 
     private void put(Object item) {

@@ -171,7 +171,7 @@ final class StateFormat<S> implements SnapshotFormat<S> {
 
     /** The values of the fields at one moment. */
     private final class View implements Frozen {
-        private final Map<Slot, Object> values = new IdentityHashMap<>();
+        private final IdentityHashMap<Slot, Object> values = new IdentityHashMap<>();
         private final StateCopy copy;
 
         View(S state) {

@@ -493,7 +493,7 @@ class SnapshotTransfersTest {
     void downloadsAreNamedIfNoEntriesArriveBetweenThem(boolean entriesArrive) {
         for (int index = 100; index <= 200; index += 100) {
             isFetched(net.node("n2").publish(index, CONTENT), 2 * SECOND);
-            receiver.decided = index + (entriesArrive ? 1 : 0);
+            receiver.decided = index + (entriesArrive ? 1L : 0L);
             net.tick();
             net.tick();
             assertThat(receiver.transfers.note()).isEmpty();

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -29,7 +30,7 @@ class CommandLimitTest {
 
     sealed interface Value {}
 
-    record Bytes(byte[] bytes) implements Value {}
+    record Bytes(Optional<byte[]> bytes) implements Value {}
 
     record Buffer(ByteBuffer buffer) implements Value {}
 
@@ -66,7 +67,7 @@ class CommandLimitTest {
     static Stream<Named<IntFunction<Value>>> values() {
         String line = "x".repeat(500);
         return Stream.of(
-                Named.of("array", size -> new Bytes(new byte[size])),
+                Named.of("array", size -> new Bytes(Optional.of(new byte[size]))),
                 Named.of("buffer", size -> new Buffer(ByteBuffer.allocate(size))),
                 Named.of("text", size -> new Text("\u20ac".repeat(size))),
                 Named.of("list", size -> new Ids(Collections.nCopies(size / 16, new UUID(1, 2)))),

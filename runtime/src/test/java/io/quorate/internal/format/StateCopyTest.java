@@ -25,8 +25,9 @@ class StateCopyTest {
         final LinkedHashMap<Integer, String> linkedMap = new LinkedHashMap<>();
         final LinkedHashSet<Integer> linkedSet = new LinkedHashSet<>();
         final ArrayList<String> list = new ArrayList<>();
-        final TreeMap<Integer, String> treeMap = new TreeMap<>(Comparator.reverseOrder());
-        final TreeSet<Integer> treeSet = new TreeSet<>();
+        final TreeMap<String, String> treeMap = new TreeMap<>(Comparator.reverseOrder());
+        final TreeSet<String> treeSet = new TreeSet<>();
+        final TreeMap<Integer, String> withNumbers = new TreeMap<>();
         int added;
 
         void add(int count) {
@@ -37,8 +38,9 @@ class StateCopyTest {
                 linkedMap.put(key, value);
                 linkedSet.add(key);
                 list.add(value);
-                treeMap.put(key, value);
-                treeSet.add(key);
+                treeMap.put("k" + key, value);
+                treeSet.add("k" + key);
+                withNumbers.put(key, value);
             }
         }
     }
@@ -52,9 +54,9 @@ class StateCopyTest {
         return out.toByteArray();
     }
 
-    /** With 1,024 items, the copy fills exactly one page. With 8,191, a page ends between a key and its value. */
+    /** With 8,192 items, the copy ends with a page. With 8,191, a page ends between a key and its value. */
     @ParameterizedTest
-    @ValueSource(ints = {0, 1, 1_024, 1_025, 8_191})
+    @ValueSource(ints = {0, 1, 100, 8_191, 8_192})
     void aCopyHasTheBytesOfTheStateAtItsMoment(int items) throws IOException {
         state.add(items);
         byte[] direct = saved(application::save);
@@ -71,11 +73,11 @@ class StateCopyTest {
     void aCopyNeedsAtMostTenBytesForAnEntry() {
         int entries = 20_000;
         for (int i = 0; i < entries; i++) {
-            state.treeMap.put(i, "");
+            state.treeMap.put("k" + i, "");
             state.linkedMap.put(i, "");
         }
         assertThat(Allocations.of(() -> application.freeze().orElseThrow().close()))
-                .isLessThanOrEqualTo(10 * 2 * entries);
+                .isLessThanOrEqualTo(10L * 2 * entries);
     }
 
     /** Closing the view has the same effect as a full heap. The test of all limits uses a real one. */

@@ -20,6 +20,7 @@ import io.quorate.system.limits.Store.Later;
 import io.quorate.system.limits.Store.Put;
 import io.quorate.system.limits.Store.Resize;
 import io.quorate.testkit.FreePorts;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ final class Overloads {
     /** So many pieces are ten times a buffer. */
     private static final int PIECES = TOO_MUCH * BUFFER_BYTES / PIECE;
 
-    private static final Put SMALL = new Put(new byte[1]);
+    private static final Put SMALL = new Put(ByteBuffer.allocate(1));
 
     /**
      * One kind of overload.
@@ -152,7 +153,7 @@ final class Overloads {
     }
 
     private void largeCommand() {
-        Put large = new Put(new byte[TOO_MUCH * COMMAND_BYTES]);
+        Put large = new Put(ByteBuffer.allocate(TOO_MUCH * COMMAND_BYTES));
         assertThat(replica.propose(large).getNow(null))
                 .isInstanceOf(Outcome.Dropped.class)
                 .asString()
@@ -164,12 +165,12 @@ final class Overloads {
     }
 
     private void pendingCommands() {
-        Put piece = new Put(new byte[PIECE]);
+        Put piece = new Put(ByteBuffer.allocate(PIECE));
         mostAreRefused(PIECES, () -> replica.propose(piece), "Overloaded", Outcome.Decided.class);
     }
 
     private void pendingOfSession() {
-        Put piece = new Put(new byte[PIECE]);
+        Put piece = new Put(ByteBuffer.allocate(PIECE));
         Session<Store> session = replica.session().join();
         mostAreRefused(PIECES, () -> session.propose(piece), "limits.pending-bytes", Answer.Applied.class);
     }
@@ -218,7 +219,7 @@ final class Overloads {
     /** Each command is also ten times as large as a message may be. */
     private void longLog() {
         long first = replica.snapshot().join() + 1;
-        Put large = new Put(new byte[COMMAND_BYTES - 100]);
+        Put large = new Put(ByteBuffer.allocate(COMMAND_BYTES - 100));
         for (int i = 0; i < TOO_MUCH * BUFFER_BYTES / COMMAND_BYTES; i++) {
             replica.propose(large).join().orThrow();
         }

@@ -3,6 +3,7 @@ package io.quorate.system.limits;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.StateMachine;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.concurrent.Semaphore;
@@ -28,7 +29,7 @@ final class Store {
     int rings;
 
     /** Has a size, and no effect. */
-    record Put(byte[] bytes) implements Command<Store, Void> {
+    record Put(ByteBuffer bytes) implements Command<Store, Void> {
         @Override
         public Void apply(Store store, Context context) {
             return null;
@@ -47,11 +48,11 @@ final class Store {
     record Later(Duration delay, int bytes) implements Command<Store, Long> {
         @Override
         public Long apply(Store store, Context context) {
-            return context.after(delay, new Ring(new byte[bytes]));
+            return context.after(delay, new Ring(ByteBuffer.allocate(bytes)));
         }
     }
 
-    record Ring(byte[] bytes) implements Command<Store, Void> {
+    record Ring(ByteBuffer bytes) implements Command<Store, Void> {
         @Override
         public Void apply(Store store, Context context) {
             store.rings++;
