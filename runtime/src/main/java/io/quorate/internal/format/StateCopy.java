@@ -1,20 +1,10 @@
 package io.quorate.internal.format;
 
 import java.lang.ref.SoftReference;
-import java.time.Instant;
-import java.util.AbstractCollection;
+import java.util.AbstractList;
 import java.util.AbstractMap.SimpleImmutableEntry;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.Spliterator;
-import java.util.function.Consumer;
 
 /**
  * The items of a state's groups at one moment: one reference for each item, and two for each entry of a map.
@@ -26,9 +16,6 @@ import java.util.function.Consumer;
 final class StateCopy {
     /** Small pages need no contiguous memory, and no special treatment by the garbage collector. */
     private static final int PAGE = 1 << 13;
-
-    /** A tree is halved so many times. More than 16 ranges are not faster. */
-    private static final int SPLITS = 4;
 
     private final SoftReference<Object[][]> pages;
     private final long capacity;
@@ -49,93 +36,20 @@ final class StateCopy {
     /**
      * Copies one of the groups.
      *
-     * @return its items in their order; for a map, its entries. Their iterator throws {@link CopyLostException}, too
+     * @return its items in their order; for a map, its entries. The list throws {@link CopyLostException}, too
      * @throws CopyLostException if the heap has no room for the copy
      */
-    Collection<Object> add(Object group) {
-        long first = size;
-        boolean isMap = group instanceof Map;
-        Collection<?> items = Formats.items(group);
-        if (!items.isEmpty() && isScattered(group)) {
-            return new Items(first, isMap, interleave(items.spliterator(), isMap ? this::putEntry : this::put));
-        }
+    List<Object> add(Object group) {
+        Items items = new Items(size, Formats.items(group).size(), group instanceof Map);
         if (group instanceof Map<?, ?> map) {
-            map.forEach(this::putPair);
+            map.forEach((key, value) -> {
+                put(key);
+                put(value);
+            });
         } else {
-            items.forEach(this::put);
+            Formats.items(group).forEach(this::put);
         }
-        return new Items(first, isMap, new int[] {items.size()});
-    }
-
-    /**
-     * True if neighbours in a group are probably far apart in memory. Numbers and times are mostly added in their order, and
-     * then a plain walk is faster. A wrong guess only costs time.
-     */
-    private static boolean isScattered(Object group) {
-        Object key = group instanceof SortedMap<?, ?> map
-                ? map.firstKey()
-                : group instanceof SortedSet<?> set ? set.first() : null;
-        return key != null && !(key instanceof Number || key instanceof Instant);
-    }
-
-    /**
-     * Copies several consecutive ranges of a tree, one item of each in turn. A walk through a scattered tree mostly waits for
-     * memory, and the processor can wait for the next nodes of several ranges at once.
-     *
-     * @return the number of items in each range
-     */
-    private static int[] interleave(Spliterator<?> tree, Consumer<Object> sink) {
-        List<Range> ranges = new ArrayList<>();
-        split(tree, SPLITS, ranges);
-        Range[] open = ranges.toArray(Range[]::new);
-        int left = open.length;
-        while (left > 0) {
-            left = copyOneOfEach(open, left, sink);
-        }
-        return ranges.stream().mapToInt(range -> range.count).toArray();
-    }
-
-    /** Advances the first {@code left} ranges, removes those that have ended, and returns the number of the others. */
-    private static int copyOneOfEach(Range[] open, int left, Consumer<Object> sink) {
-        int kept = 0;
-        for (int i = 0; i < left; i++) {
-            Range range = open[i];
-            if (range.rest.tryAdvance(sink)) {
-                range.count++;
-                open[kept++] = range;
-            }
-        }
-        return kept;
-    }
-
-    private static void split(Spliterator<?> rest, int times, List<Range> ranges) {
-        Spliterator<?> prefix = times > 0 ? rest.trySplit() : null;
-        if (prefix == null) {
-            ranges.add(new Range(rest));
-        } else {
-            split(prefix, times - 1, ranges);
-            split(rest, times - 1, ranges);
-        }
-    }
-
-    /** A part of a tree that is being copied. */
-    private static final class Range {
-        final Spliterator<?> rest;
-        int count;
-
-        Range(Spliterator<?> rest) {
-            this.rest = rest;
-        }
-    }
-
-    private void putEntry(Object item) {
-        Map.Entry<?, ?> entry = (Map.Entry<?, ?>) item;
-        putPair(entry.getKey(), entry.getValue());
-    }
-
-    private void putPair(Object key, Object value) {
-        put(key);
-        put(value);
+        return items;
     }
 
     private void put(Object item) {
@@ -161,51 +75,24 @@ final class StateCopy {
         pages.clear();
     }
 
-    /** The items of one group: ranges whose items were copied in turn. */
-    private final class Items extends AbstractCollection<Object> {
+    /** The items of one group. */
+    private final class Items extends AbstractList<Object> {
         private final long first;
+        private final int count;
         private final boolean isMap;
-        private final int[] counts;
 
-        Items(long first, boolean isMap, int[] counts) {
+        Items(long first, int count, boolean isMap) {
             this.first = first;
+            this.count = count;
             this.isMap = isMap;
-            this.counts = counts;
         }
 
         @Override
-        public Iterator<Object> iterator() {
-            return new Iterator<>() {
-                private int range;
-                private int index;
-
-                @Override
-                public boolean hasNext() {
-                    while (range < counts.length && index == counts[range]) {
-                        range++;
-                        index = 0;
-                    }
-                    return range < counts.length;
-                }
-
-                @Override
-                public Object next() {
-                    if (!hasNext()) {
-                        throw new NoSuchElementException();
-                    }
-                    return get(range, index++);
-                }
-            };
-        }
-
-        private Object get(int range, int index) {
-            long earlier = 0;
-            for (int other = 0; other < counts.length; other++) {
-                earlier += Math.min(counts[other], other < range ? index + 1 : index);
+        public Object get(int index) {
+            if (!isMap) {
+                return at(first + index);
             }
-            return isMap
-                    ? new SimpleImmutableEntry<>(at(first + 2 * earlier), at(first + 2 * earlier + 1))
-                    : at(first + earlier);
+            return new SimpleImmutableEntry<>(at(first + 2L * index), at(first + 2L * index + 1));
         }
 
         private Object at(long place) {
@@ -214,7 +101,7 @@ final class StateCopy {
 
         @Override
         public int size() {
-            return Arrays.stream(counts).sum();
+            return count;
         }
     }
 }
