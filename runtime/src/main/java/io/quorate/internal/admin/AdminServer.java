@@ -17,8 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Serves admin clients on a node. Runs one request at a time for each client and reports its progress. A change
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * clients on the same machine are admitted, unless the settings allow others. Thread-safe.
  */
 public final class AdminServer implements Reception {
-    private static final Logger LOG = LoggerFactory.getLogger(AdminServer.class);
+    private static final GuardedLogger LOG = new GuardedLogger(AdminServer.class);
 
     private final BiFunction<AdminRequest, Consumer<Progress>, CompletionStage<?>> replica;
     private final boolean insecure;

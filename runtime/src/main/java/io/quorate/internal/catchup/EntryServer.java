@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Sends decided entries to learners, one after another and with limited bandwidth. A request for entries that are not
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * the loop.
  */
 public final class EntryServer {
-    private static final Logger LOG = LoggerFactory.getLogger(EntryServer.class);
+    private static final GuardedLogger LOG = new GuardedLogger(EntryServer.class);
     private static final int MOST_WANTS = 4;
 
     private final EntryLoader entries;

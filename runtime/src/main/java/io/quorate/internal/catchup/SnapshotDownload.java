@@ -21,15 +21,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Downloads one snapshot, from its name to its end. Reports the end exactly once. Owned by the loop; at most one task
  * at a time runs on the snapshots' lane.
  */
 final class SnapshotDownload {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotDownload.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotDownload.class);
     private static final int BETWEEN_QUESTIONS = Ticks.ofMillis(1_000);
     /** If no part has arrived for this time, a newer snapshot may replace this download. */
     private static final int STALLED = Ticks.ofMillis(5_000);

@@ -12,15 +12,14 @@ import io.quorate.spi.support.Ticks;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Decides which snapshot a lagging replica downloads, and when. Downloads one at a time. A download continues if a
  * newer snapshot is offered, unless no more parts arrive. Owned by the loop.
  */
 final class SnapshotFetcher {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFetcher.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotFetcher.class);
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
     private static final int BETWEEN_REPORTS = Ticks.ofMillis(5_000);
     private static final int PAUSE = Ticks.ofMillis(1_000);

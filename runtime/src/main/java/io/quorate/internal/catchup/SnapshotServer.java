@@ -22,15 +22,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Sends snapshots to members that need them: one part at a time, with limited bandwidth, to one receiver after another.
  * A snapshot is kept for its receiver until that receiver has been silent for some time. Owned by the loop.
  */
 final class SnapshotServer {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotServer.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotServer.class);
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
     private static final int BETWEEN_OFFERS = Ticks.ofMillis(500);
     private static final int MOST_WAITING = 256;

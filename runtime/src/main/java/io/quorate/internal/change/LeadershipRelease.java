@@ -12,15 +12,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Transfers leadership to another voter if this replica should not lead, because it cannot serve clients or is about to
  * close. Owned by the loop.
  */
 public final class LeadershipRelease {
-    private static final Logger LOG = LoggerFactory.getLogger(LeadershipRelease.class);
+    private static final GuardedLogger LOG = new GuardedLogger(LeadershipRelease.class);
 
     /** The time after which the next voter is asked. A voter that does not lead by then may hang. */
     private static final long AGAIN_TICKS = Ticks.ofMillis(150);

@@ -28,12 +28,11 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /** Reads one configuration. Collects all problems, and creates the parts of a replica if there are none. */
 final class PartsFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(PartsFactory.class);
+    private static final GuardedLogger LOG = new GuardedLogger(PartsFactory.class);
     private static final String AUTOMATIC = "automatic";
     private static final String AUTOMATIC_ELECTION = "ble";
 

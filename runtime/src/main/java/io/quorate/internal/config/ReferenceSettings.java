@@ -14,8 +14,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * All known settings and their defaults: the section {@code quorate} in the {@code reference.conf} of every jar. A null
@@ -32,7 +31,7 @@ record ReferenceSettings(Config defaults) {
             ". If several jars were merged into one, the build must concatenate their reference.conf"
                     + " files, and also their META-INF/services files";
 
-    private static final Logger LOG = LoggerFactory.getLogger(ReferenceSettings.class);
+    private static final GuardedLogger LOG = new GuardedLogger(ReferenceSettings.class);
     private static final String FILE = "reference.conf";
 
     /**

@@ -23,8 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The generated format of snapshots: blocks with the name and the value of a field. A large group of items needs several
@@ -34,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> the type of the state
  */
 final class StateFormat<S> implements SnapshotFormat<S> {
-    private static final Logger LOG = LoggerFactory.getLogger(StateFormat.class);
+    private static final GuardedLogger LOG = new GuardedLogger(StateFormat.class);
 
     /** A block ends after this size. */
     private static final int BLOCK_BYTES = 1 << 16;

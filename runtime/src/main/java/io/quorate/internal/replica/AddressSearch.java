@@ -11,8 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Finds members that have moved, for instance all at once. If a member cannot be reached at its address in the
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * loop.
  */
 final class AddressSearch {
-    private static final Logger LOG = LoggerFactory.getLogger(AddressSearch.class);
+    private static final GuardedLogger LOG = new GuardedLogger(AddressSearch.class);
     /** The time between two attempts. A member is searched if it was missing at the previous attempt, too. */
     private static final int PERIOD_TICKS = Ticks.ofMillis(500);
 

@@ -14,8 +14,7 @@ import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
 import java.util.Optional;
 import java.util.OptionalLong;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Passes decided entries to the state machine, and takes and installs snapshots. {@link Feeder} decides about the next
@@ -24,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> the type of the state
  */
 final class ApplyPipeline<S> {
-    private static final Logger LOG = LoggerFactory.getLogger(ApplyPipeline.class);
+    private static final GuardedLogger LOG = new GuardedLogger(ApplyPipeline.class);
 
     private final ReplicaParts<S> parts;
     private final ReplicaLoop<S> replica;

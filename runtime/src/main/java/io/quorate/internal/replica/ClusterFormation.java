@@ -21,15 +21,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Adds a new directory to a cluster. The node either forms a new cluster together with others, or joins an existing
  * one. Owned by the loop.
  */
 final class ClusterFormation {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterFormation.class);
+    private static final GuardedLogger LOG = new GuardedLogger(ClusterFormation.class);
 
     /** Limited, because the reason depends on messages of other nodes. */
     private final WarningLimiter log = new WarningLimiter(LOG::info);

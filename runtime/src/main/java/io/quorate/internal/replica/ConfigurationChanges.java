@@ -21,12 +21,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /** Handles configuration changes: requests of this node's clients, and requests to the leader. Owned by the loop. */
 final class ConfigurationChanges {
-    private static final Logger LOG = LoggerFactory.getLogger(ConfigurationChanges.class);
+    private static final GuardedLogger LOG = new GuardedLogger(ConfigurationChanges.class);
 
     private static final String ELSEWHERE = "this replica does not take part, ask another one: ";
 

@@ -15,15 +15,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Finds copies of directories. Judges the starts of other nodes, and asks them to accept the start of this replica
  * before it takes part. Owned by the loop.
  */
 final class DirectoryCheck {
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryCheck.class);
+    private static final GuardedLogger LOG = new GuardedLogger(DirectoryCheck.class);
     /** The time between two looks for new facts about the other members. They are stored much later anyway. */
     private static final int NOTE_TICKS = Ticks.ofMillis(100);
     /** The time for which a refusal counts. Members repeat it twice per second while they refuse. */

@@ -18,8 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Moves this replica from one epoch to the next. An epoch ends with a decided stop-sign. A replica that has all entries
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * quorum holds the stop-sign, and each node that holds it also holds all entries before it and never drops them.
  */
 final class EpochTransition {
-    private static final Logger LOG = LoggerFactory.getLogger(EpochTransition.class);
+    private static final GuardedLogger LOG = new GuardedLogger(EpochTransition.class);
 
     private final EpochFactory factory;
     private final LocalLog log;

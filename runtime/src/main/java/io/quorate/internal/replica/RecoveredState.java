@@ -29,8 +29,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The recovered state of a storage when a replica starts.
@@ -47,7 +46,7 @@ record RecoveredState(
         Recovery recovery,
         SortedMap<Long, Configuration> changes,
         StartSnapshot snapshots) {
-    private static final Logger LOG = LoggerFactory.getLogger(RecoveredState.class);
+    private static final GuardedLogger LOG = new GuardedLogger(RecoveredState.class);
     private static final int ONE_ENTRY = 1;
 
     private static long writes(Recovery recovery) {

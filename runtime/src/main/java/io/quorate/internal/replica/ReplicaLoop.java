@@ -39,8 +39,7 @@ import io.quorate.spi.wire.MessageCodec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Runs a replica on its loop: forms or finds the cluster, executes the turns of an epoch, and ends the replica. Owns
@@ -50,7 +49,7 @@ import org.slf4j.LoggerFactory;
  * @param <S> the type of the state
  */
 final class ReplicaLoop<S> {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicaLoop.class);
+    private static final GuardedLogger LOG = new GuardedLogger(ReplicaLoop.class);
 
     final ReplicaParts<S> parts;
     final Application<S> application;

@@ -24,8 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Decides which start of each other directory counts: at most one at a time. A new start must hold all writes that this
@@ -69,7 +68,7 @@ final class StartGuard {
     private static final int MAX_CLAIMS = 4;
     private static final int MAX_REFUSED = 64;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StartGuard.class);
+    private static final GuardedLogger LOG = new GuardedLogger(StartGuard.class);
 
     /** A start that waits for its judgement. */
     private static final class Claim {

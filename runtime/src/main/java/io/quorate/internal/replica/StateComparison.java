@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Compares the decided log and the state of this replica with the reports of other members. If the logs are equal and
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * the loop.
  */
 final class StateComparison {
-    private static final Logger LOG = LoggerFactory.getLogger(StateComparison.class);
+    private static final GuardedLogger LOG = new GuardedLogger(StateComparison.class);
     /**
      * The number of indexes to remember. Members reach an index at different times, so the snapshots of lagging ones
      * need a match.

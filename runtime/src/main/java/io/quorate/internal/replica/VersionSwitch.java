@@ -10,15 +10,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Switches the cluster to a newer version of the application, as soon as every member supports it. Until then, refuses
  * the newer commands of this replica's clients. Owned by the loop.
  */
 final class VersionSwitch implements Proposals.Versions {
-    private static final Logger LOG = LoggerFactory.getLogger(VersionSwitch.class);
+    private static final GuardedLogger LOG = new GuardedLogger(VersionSwitch.class);
 
     /** The time after which the leader proposes a switch again, because the first one may be lost. */
     private static final int PAUSE_TICKS = Ticks.ofMillis(1_000);

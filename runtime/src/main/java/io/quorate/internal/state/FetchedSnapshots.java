@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Published snapshots of other replicas. Each waits until the protocol continues from it, or knows all its entries to
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * send it to others either, because it may contain undecided entries. Owned by the loop.
  */
 public final class FetchedSnapshots {
-    private static final Logger LOG = LoggerFactory.getLogger(FetchedSnapshots.class);
+    private static final GuardedLogger LOG = new GuardedLogger(FetchedSnapshots.class);
 
     private final SnapshotCatalog catalog;
     private final Executor lane;

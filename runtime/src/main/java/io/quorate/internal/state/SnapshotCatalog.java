@@ -11,15 +11,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The published snapshots of this replica. The newest one stays. An older one is deleted as soon as it is not being
  * read. Owned by the loop, except for the {@link #store}.
  */
 public final class SnapshotCatalog {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotCatalog.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotCatalog.class);
 
     private final SnapshotStore store;
     private final Executor lane;

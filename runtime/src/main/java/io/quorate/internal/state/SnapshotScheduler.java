@@ -15,8 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Decides when this replica takes a snapshot of its state, and which part of the log it can then remove. Owned by the
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * <p>A due snapshot stays due while another one is being written, and after a failure.
  */
 public final class SnapshotScheduler {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotScheduler.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotScheduler.class);
     private static final long SHORTEST_PAUSE = Ticks.ofMillis(1_000);
     private static final long LONGEST_PAUSE = Ticks.ofMillis(60_000);
     private static final long POINTS = 1024;

@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Takes one snapshot at a time. Creates the view of the state on the lane of the applier, and writes it on the lane for
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * than the log on disk. Called on the loop.
  */
 final class SnapshotWriter {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotWriter.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotWriter.class);
 
     private final Applier applier;
     private final SnapshotStore store;

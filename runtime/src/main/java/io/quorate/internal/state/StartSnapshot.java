@@ -14,8 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The snapshots with which a replica can start.
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *     one, because it belongs to an epoch that this replica does not know. The log may then need an older one
  */
 public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fetched> fetched) {
-    private static final Logger LOG = LoggerFactory.getLogger(StartSnapshot.class);
+    private static final GuardedLogger LOG = new GuardedLogger(StartSnapshot.class);
     private static final String REPLACE = "The other members have them. Restore the original directory, or replace"
             + " this node by a new one with an empty directory and another name";
 

@@ -9,8 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Keeps a second replica out of a directory. One POSIX lock is not enough inside an application: it ends when any code
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DirectoryLock implements AutoCloseable {
     private static final String OWNER = ".owner";
-    private static final Logger LOG = LoggerFactory.getLogger(DirectoryLock.class);
+    private static final GuardedLogger LOG = new GuardedLogger(DirectoryLock.class);
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path directory;

@@ -20,8 +20,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * A log in a directory of segment files. Each write is one checksummed frame and one sync, or more
@@ -32,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * an interrupt closes the open file and counts as a failure.
  */
 public final class FileLogStorage implements LogStorage {
-    private static final Logger LOG = LoggerFactory.getLogger(FileLogStorage.class);
+    private static final GuardedLogger LOG = new GuardedLogger(FileLogStorage.class);
 
     /** The time that {@link #close} waits for the disk. */
     private static final Duration CLOSING = Duration.ofSeconds(10);

@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Understands the names that the first release gave to segments and snapshots under a default locale with other digits
  * than 0 to 9, such as Arabic.
  */
 final class LocalizedNames {
-    private static final Logger LOG = LoggerFactory.getLogger(LocalizedNames.class);
+    private static final GuardedLogger LOG = new GuardedLogger(LocalizedNames.class);
 
     private LocalizedNames() {}
 

@@ -19,15 +19,14 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * A file with a POSIX lock and the number of the process that holds it. The lock covers two bytes separately, so that
  * one stays locked while the other is renewed. Both conflict with the first release, which locks the whole file.
  */
 final class LockFile implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(LockFile.class);
+    private static final GuardedLogger LOG = new GuardedLogger(LockFile.class);
 
     /** Behind the content, because some file systems do not let others read a locked byte. */
     private static final int FIRST_LOCKED_BYTE = 64;

@@ -18,15 +18,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Inspects the directory of a {@link FileLogStorage}. Takes no lock, reads everything and changes nothing. A running
  * replica may be in the middle of a write. A problem therefore counts only if the next inspection finds it again.
  */
 public final class LogInspection {
-    private static final Logger LOG = LoggerFactory.getLogger(LogInspection.class);
+    private static final GuardedLogger LOG = new GuardedLogger(LogInspection.class);
     private static final int LOOKS = 10;
     private static final Pattern UNREADABLE = Pattern.compile("[^ -~]+");
 

@@ -28,8 +28,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * A directory of a POSIX file system. It creates the directory with mode 0700 and files with mode 0600.
@@ -43,7 +42,7 @@ public final class RealDisk implements Disk {
     static final FileAttribute<?> ONLY_OWNER =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
 
-    private static final Logger LOG = LoggerFactory.getLogger(RealDisk.class);
+    private static final GuardedLogger LOG = new GuardedLogger(RealDisk.class);
     private static final Set<PosixFilePermission> ONLY_OWNER_ENTERS = PosixFilePermissions.fromString("rwx------");
     private static final String DEVICE = "unix:dev";
     private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");

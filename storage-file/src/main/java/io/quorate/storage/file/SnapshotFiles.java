@@ -12,8 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Stores snapshots in files beside the log. A draft is made durable and read back, then renamed to its final name. Each
@@ -24,7 +23,7 @@ final class SnapshotFiles implements SnapshotStore, AutoCloseable {
     static final String DRAFT = "snapshot.tmp";
 
     private static final int MAX_STEP = 4 << 20;
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotFiles.class);
 
     private final Disk disk;
     private final Trouble trouble;

@@ -17,8 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Prepares the files of future segments in the background, one operation after the other. A write into existing blocks
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * at once, the log would repeatedly wait for the disk.
  */
 final class Spares implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Spares.class);
+    private static final GuardedLogger LOG = new GuardedLogger(Spares.class);
     private static final String PREFIX = "spare";
     private static final String SUFFIX = ".tmp";
     /** The number of zeros between two syncs. A small number keeps the wait of a log sync short. */
