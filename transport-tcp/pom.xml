@@ -17,7 +17,6 @@
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>
-    <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId></dependency>
     <!-- Epoll needs fewer system calls than the selectors of the JDK, which are used on systems without it. -->
     <dependency><groupId>io.netty</groupId><artifactId>netty-transport-classes-epoll</artifactId></dependency>

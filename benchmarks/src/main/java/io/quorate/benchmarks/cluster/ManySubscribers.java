@@ -47,7 +47,7 @@ public final class ManySubscribers implements Closeable {
     }
 
     /** Fills the log. */
-    record Note(byte[] text) implements Command<Notes, Long> {
+    record Note(String text) implements Command<Notes, Long> {
         @Override
         public Long apply(Notes state, Context context) {
             return ++state.count;
@@ -73,7 +73,7 @@ public final class ManySubscribers implements Closeable {
                 .filter(replica -> replica.status().role() == Role.LEADER)
                 .findFirst());
         for (int i = 1; i <= COMMANDS; i++) {
-            CompletableFuture<Outcome<Long>> outcome = leader.propose(new Note(new byte[COMMAND_BYTES]));
+            CompletableFuture<Outcome<Long>> outcome = leader.propose(new Note("x".repeat(COMMAND_BYTES)));
             if (i % IN_FLIGHT == 0) {
                 outcome.join().orThrow();
             }
@@ -84,7 +84,7 @@ public final class ManySubscribers implements Closeable {
             leader.subscribe(0, new Blocking());
         }
         long began = System.nanoTime();
-        leader.propose(new Note(new byte[0])).join().orThrow();
+        leader.propose(new Note("")).join().orThrow();
         Duration write = Duration.ofNanos(System.nanoTime() - began);
         blocked.acquireUninterruptibly(subscribers);
         return new Result(usedBytes() - before, write);

@@ -24,6 +24,7 @@ import picocli.CommandLine.Option;
             LifeCommand.class,
             TimersCommand.class,
             SnapshotCommand.class,
+            SubscribersCommand.class,
             LocksCommand.class,
             MicroCommand.class
         })

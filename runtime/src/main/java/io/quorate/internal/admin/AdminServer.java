@@ -8,6 +8,7 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.logging.GuardedLogger;
 import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Serves admin clients on a node. Runs one request at a time for each client and reports its progress. A change

@@ -7,6 +7,7 @@ import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.data.RuntimeMessage.Ranges;
 import io.quorate.internal.data.RuntimeMessage.Want;
 import io.quorate.spi.EntryRange;
+import io.quorate.spi.logging.GuardedLogger;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Sends decided entries to learners, one after another and with limited bandwidth. A request for entries that are not

@@ -10,6 +10,7 @@ import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.SnapshotStore.Draft;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +22,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Downloads one snapshot, from its name to its end. Reports the end exactly once. Owned by the loop; at most one task

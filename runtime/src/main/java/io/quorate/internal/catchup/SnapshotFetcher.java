@@ -7,12 +7,12 @@ import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.data.RuntimeMessage.Gone;
 import io.quorate.internal.data.RuntimeMessage.Offer;
 import io.quorate.spi.Snapshot;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.support.Ticks;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Decides which snapshot a lagging replica downloads, and when. Downloads one at a time. A download continues if a

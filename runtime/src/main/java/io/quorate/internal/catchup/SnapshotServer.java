@@ -10,6 +10,7 @@ import io.quorate.internal.data.RuntimeMessage.Offer;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.support.Ticks;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Sends snapshots to members that need them: one part at a time, with limited bandwidth, to one receiver after another.

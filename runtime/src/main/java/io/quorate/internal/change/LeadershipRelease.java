@@ -4,6 +4,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,7 +13,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Transfers leadership to another voter if this replica should not lead, because it cannot serve clients or is about to

@@ -18,6 +18,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Transport;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.plugin.Plugin;
 import io.quorate.spi.plugin.Plugin.Role;
 import java.security.SecureRandom;
@@ -28,7 +29,6 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import io.quorate.spi.logging.GuardedLogger;
 
 /** Reads one configuration. Collects all problems, and creates the parts of a replica if there are none. */
 final class PartsFactory {

@@ -4,6 +4,7 @@ import com.google.inject.TypeLiteral;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.MalformedException;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.io.IOException;
@@ -23,7 +24,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The generated format of snapshots: blocks with the name and the value of a field. A large group of items needs several

@@ -56,7 +56,9 @@ final class CallbackThreads implements Callbacks {
     /** The value of {@link #begun} at which all callbacks have begun that waited {@link #delayTicks} ago. */
     private long delayedUpTo;
 
-    private volatile int delayTicks;
+    private int delayTicks;
+
+    private volatile boolean isLate;
     private volatile boolean isFull;
 
     CallbackThreads(String name, Lane applier, ExecutorService pool) {
@@ -194,6 +196,7 @@ final class CallbackThreads implements Callbacks {
             delayedUpTo = begun + waiting.size();
             delayTicks = 0;
         }
+        isLate = delayTicks >= PROBLEM_TICKS;
     }
 
     @Override
@@ -207,7 +210,7 @@ final class CallbackThreads implements Callbacks {
 
     @Override
     public Optional<String> problem() {
-        return delayTicks < PROBLEM_TICKS
+        return !isLate
                 ? Optional.empty()
                 : Optional.of("callbacks of the application are slow or blocked, so the results of clients wait for"
                         + " seconds. A thread dump (jstack) shows the code, in the threads named " + name

@@ -10,7 +10,7 @@ import java.util.concurrent.locks.LockSupport;
  * end the thread.
  */
 final class Lane implements Executor {
-    private static final Runnable END = () -> {};
+    static final Runnable END = () -> {};
 
     private final String name;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

@@ -3,6 +3,7 @@ package io.quorate.internal.replica;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.spi.Hello;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.Map;
 import java.util.Set;
@@ -11,7 +12,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Finds members that have moved, for instance all at once. If a member cannot be reached at its address in the

@@ -12,9 +12,9 @@ import io.quorate.internal.state.SnapshotScheduler;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
 import java.util.Optional;
 import java.util.OptionalLong;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Passes decided entries to the state machine, and takes and installs snapshots. {@link Feeder} decides about the next

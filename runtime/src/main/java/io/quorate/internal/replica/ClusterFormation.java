@@ -15,13 +15,13 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Adds a new directory to a cluster. The node either forms a new cluster together with others, or joins an existing

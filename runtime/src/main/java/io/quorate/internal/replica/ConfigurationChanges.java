@@ -14,6 +14,7 @@ import io.quorate.internal.change.PendingChange;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.data.RuntimeMessage.OfChange;
 import io.quorate.spi.Hello;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import io.quorate.spi.logging.GuardedLogger;
 
 /** Handles configuration changes: requests of this node's clients, and requests to the leader. Owned by the loop. */
 final class ConfigurationChanges {

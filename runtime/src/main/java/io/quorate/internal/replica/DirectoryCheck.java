@@ -8,6 +8,7 @@ import io.quorate.internal.data.RuntimeMessage.Entering;
 import io.quorate.internal.data.RuntimeMessage.OfStart;
 import io.quorate.internal.data.RuntimeMessage.Refused;
 import io.quorate.spi.Hello;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Finds copies of directories. Judges the starts of other nodes, and asks them to accept the start of this replica

@@ -13,12 +13,12 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Moves this replica from one epoch to the next. An epoch ends with a decided stop-sign. A replica that has all entries

@@ -29,10 +29,10 @@ import io.quorate.internal.client.Sessions;
 import io.quorate.internal.data.Frame;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Reply;
-import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.state.Applier;
 import io.quorate.spi.Hello;
 import io.quorate.spi.MalformedException;
@@ -389,13 +389,16 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     private void close(Runnable farewell) {
         if (closed.compareAndSet(false, true)) {
-            release(parts, () -> {
-                farewell.run();
-                replicaLoop.loop.execute(() -> {
-                    replicaLoop.close();
-                    replicaLoop.pipeline.applier.stop();
-                });
-            });
+            release(
+                    parts,
+                    () -> {
+                        farewell.run();
+                        replicaLoop.loop.execute(() -> {
+                            replicaLoop.close();
+                            replicaLoop.pipeline.applier.stop();
+                        });
+                    },
+                    application::drop);
         }
     }
 
@@ -425,15 +428,16 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     }
 
     private static void release(ReplicaParts<?> parts) {
-        release(parts, () -> {});
+        release(parts, () -> {}, () -> {});
     }
 
     /** Closes the storage last, whenever that is: a thread that still runs could write into the files of the next start. */
-    private static void release(ReplicaParts<?> parts, Runnable first) {
+    private static void release(ReplicaParts<?> parts, Runnable first, Runnable dropState) {
         boolean isInTime = parts.lanes().close(() -> {
             first.run();
             Guard.run("closing the transport", parts.transport()::close);
             parts.lanes().end();
+            Guard.run("closing the state", dropState);
             try {
                 parts.storage().close();
             } catch (IOException e) {

@@ -18,6 +18,7 @@ import io.quorate.spi.MalformedException;
 import io.quorate.spi.Recovery;
 import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +30,6 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The recovered state of a storage when a replica starts.

@@ -33,13 +33,13 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Ready;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Ticks;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Runs a replica on its loop: forms or finds the cluster, executes the turns of an epoch, and ends the replica. Owns

@@ -9,6 +9,7 @@ import io.quorate.internal.data.Outbox;
 import io.quorate.internal.data.RuntimeMessage.Refused;
 import io.quorate.spi.Hello;
 import io.quorate.spi.LogWrite.Cell;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +25,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Decides which start of each other directory counts: at most one at a time. A new start must hold all writes that this

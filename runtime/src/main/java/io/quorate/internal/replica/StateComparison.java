@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.spi.Snapshot;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.Collection;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Compares the decided log and the state of this replica with the reports of other members. If the logs are equal and

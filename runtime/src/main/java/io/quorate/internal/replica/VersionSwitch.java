@@ -5,12 +5,12 @@ import io.quorate.api.NodeId;
 import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.client.Proposals;
 import io.quorate.internal.data.RuntimeMessage.Standing;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Switches the cluster to a newer version of the application, as soon as every member supports it. Until then, refuses

@@ -4,11 +4,11 @@ import io.quorate.api.Configuration;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Published snapshots of other replicas. Each waits until the protocol continues from it, or knows all its entries to

@@ -3,6 +3,7 @@ package io.quorate.internal.state;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Invariant;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The published snapshots of this replica. The newest one stays. An older one is deleted as soon as it is not being

@@ -5,6 +5,7 @@ import io.quorate.internal.lanes.Lanes;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Decides when this replica takes a snapshot of its state, and which part of the log it can then remove. Owned by the

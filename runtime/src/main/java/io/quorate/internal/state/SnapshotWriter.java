@@ -7,6 +7,7 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.SnapshotStore.Draft;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Takes one snapshot at a time. Creates the view of the state on the lane of the applier, and writes it on the lane for

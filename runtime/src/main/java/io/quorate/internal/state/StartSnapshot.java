@@ -7,6 +7,7 @@ import io.quorate.spi.Recovery;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.SnapshotStore.Published;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -14,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * The snapshots with which a replica can start.

@@ -30,7 +30,7 @@ class SlowSubscribersTest extends ConfCase {
     private final Semaphore calls = new Semaphore(0);
     private final CountingStorage storage = new CountingStorage();
 
-    record Note(byte[] text) implements Command<Sum, Void> {
+    record Note(String text) implements Command<Sum, Void> {
         @Override
         public Void apply(Sum state, Context context) {
             return null;
@@ -90,7 +90,7 @@ class SlowSubscribersTest extends ConfCase {
                                 "limits { tail-bytes = 128KiB, message-bytes = 128KiB, command-bytes = 16KiB }")),
                         machine)) {
             for (int i = 0; i < COMMANDS; i++) {
-                replica.propose(new Note(new byte[8_000])).join().orThrow();
+                replica.propose(new Note("x".repeat(8_000))).join().orThrow();
             }
             for (int i = 0; i < SUBSCRIBERS; i++) {
                 replica.subscribe(0, subscriber(() -> {

@@ -1,5 +1,6 @@
 package io.quorate.storage.file;
 
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Keeps a second replica out of a directory. One POSIX lock is not enough inside an application: it ends when any code

@@ -8,6 +8,7 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.Recovery;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.disk.Disk;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Invariant;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -20,7 +21,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * A log in a directory of segment files. Each write is one checksummed frame and one sync, or more

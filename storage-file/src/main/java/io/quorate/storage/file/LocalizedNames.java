@@ -1,5 +1,6 @@
 package io.quorate.storage.file;
 
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -8,7 +9,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Understands the names that the first release gave to segments and snapshots under a default locale with other digits

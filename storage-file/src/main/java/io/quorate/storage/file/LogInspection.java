@@ -5,6 +5,7 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.SnapshotStore.Published;
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.FileErrors;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.plugin.StorageInspector.EntrySummary;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Inspects the directory of a {@link FileLogStorage}. Takes no lock, reads everything and changes nothing. A running

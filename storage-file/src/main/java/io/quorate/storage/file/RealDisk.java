@@ -8,6 +8,7 @@ import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
 import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -28,7 +29,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * A directory of a POSIX file system. It creates the directory with mode 0700 and files with mode 0600.

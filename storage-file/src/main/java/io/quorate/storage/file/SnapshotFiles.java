@@ -5,6 +5,7 @@ import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Invariant;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Stores snapshots in files beside the log. A draft is made durable and read back, then renamed to its final name. Each

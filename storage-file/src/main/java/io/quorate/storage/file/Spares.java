@@ -3,6 +3,7 @@ package io.quorate.storage.file;
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
 import io.quorate.spi.disk.FileErrors;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.storage.file.Trouble.Task;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import io.quorate.spi.logging.GuardedLogger;
 
 /**
  * Prepares the files of future segments in the background, one operation after the other. A write into existing blocks

@@ -2,6 +2,7 @@ package io.quorate.system.assembly;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -60,6 +61,15 @@ class StructureTest {
                     .forEach(packages::add);
         }
         assertThat(packages).hasSizeGreaterThan(30).doesNotHaveDuplicates();
+    }
+
+    /** The logging backend belongs to the application, and may block or throw. */
+    @Test
+    void theThreadsOfAReplicaLogOnlyThroughTheGuardedLogger() throws IOException {
+        for (String module : List.of("runtime", "storage-file", "transport-tcp")) {
+            assertThat(sources(module))
+                    .allSatisfy(file -> assertThat(file).content(UTF_8).doesNotContain("org.slf4j"));
+        }
     }
 
     /**

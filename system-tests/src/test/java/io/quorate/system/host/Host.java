@@ -1,12 +1,12 @@
 package io.quorate.system.host;
 
-import io.quorate.api.Metric;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Codec;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Metric;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.SnapshotFormat;

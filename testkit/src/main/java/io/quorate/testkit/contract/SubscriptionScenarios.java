@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Command;
 import io.quorate.api.Session;
 import io.quorate.api.Subscriber;
+import io.quorate.api.Subscription;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.testkit.sim.Ledger;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -112,6 +114,22 @@ public abstract class SubscriptionScenarios extends ClusterScenarios {
         assertThat(before).hasSizeLessThan(60);
         write(30);
         assertThat(copy.indexes).isEqualTo(before);
+    }
+
+    /** The subscription is closed while its last call waits for the subscriber's thread. */
+    @Test
+    void aClosedSubscriptionIsNotToldThatItIsBehind() {
+        formWithLogOf(100);
+        String node = follower();
+        write(100);
+        until("a short log", () -> status(node).base() > 60);
+        Copy copy = new Copy();
+        copy.fails = false;
+        Subscription subscription = replica(node).subscribe(0, copy);
+        CompletionStage<?> nextTaskOfTheLoop = replica(node).decided(Long.MAX_VALUE, 1);
+        nextTaskOfTheLoop.thenRun(subscription::close);
+        cluster.runFor(3_000);
+        assertThat(copy.behind).isZero();
     }
 
     /**

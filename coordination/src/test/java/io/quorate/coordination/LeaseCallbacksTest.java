@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 
 /** Code of the application misbehaves wherever the coordination runs it, on real threads. */
 @Tag("slow")
-class ForeignCodeTest {
+class LeaseCallbacksTest {
     private static final Duration LEASE = Duration.ofMinutes(5);
     private static Replica<CoordinationState> replica;
 
