@@ -26,6 +26,9 @@ import java.util.concurrent.TimeUnit;
  * <p>All of these end with the process, so a start after a crash needs no cleanup.
  */
 final class DirectoryLock implements AutoCloseable {
+    /** A start that is about to be refused holds a lock for a moment, so one failed renewal means nothing. */
+    private static final int MOST_FAILED_RENEWALS = 2;
+
     private static final String OWNER = ".owner";
     private static final GuardedLogger LOG = new GuardedLogger(DirectoryLock.class);
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
@@ -38,6 +41,7 @@ final class DirectoryLock implements AutoCloseable {
     private LockFile owner;
 
     private boolean acquired;
+    private volatile boolean isLost;
 
     private DirectoryLock(Path directory, Path real) {
         this.directory = directory;
@@ -101,11 +105,22 @@ final class DirectoryLock implements AutoCloseable {
     }
 
     private void renewUntilClosed() {
-        while (!waitForClose()) {
-            renew(lock);
-            if (owner != null) {
-                renew(owner);
-            }
+        int failed = 0;
+        while (!isLost && !waitForClose()) {
+            boolean hasLock = renew(lock);
+            boolean hasOwner = owner == null || renew(owner);
+            failed = hasLock && hasOwner ? 0 : failed + 1;
+            isLost = failed > MOST_FAILED_RENEWALS;
+        }
+    }
+
+    /** Throws if another process has taken a lock between two renewals, and so may write here, too. */
+    void checkHeld() throws IOException {
+        if (isLost) {
+            throw new IOException(
+                    directory + " was locked by another process after this one had opened " + RealDisk.LOCK
+                            + " a second time. Stop that process, check the log with 'quorate log verify', and keep the application"
+                            + " from opening the files of the directory");
         }
     }
 
@@ -117,12 +132,13 @@ final class DirectoryLock implements AutoCloseable {
         }
     }
 
-    /** A failure is no reason to stop: a start that is about to be refused holds a lock for a moment. */
-    private void renew(LockFile file) {
+    /** Returns false if another process has the lock. */
+    private boolean renew(LockFile file) {
         try {
-            file.renew();
+            return file.renew();
         } catch (IOException | OverlappingFileLockException | OutOfMemoryError e) {
             LOG.debug("{}: the lock could not be renewed; trying again in a second", directory, e);
+            return true;
         }
     }
 

@@ -61,7 +61,7 @@ public final class LogInspection {
     }
 
     /**
-     * Tells if a directory can be that of a {@link FileLogStorage}: it has a segment, or no file of another program.
+     * Tells if a directory can be that of a {@link FileLogStorage}: it has a segment or a snapshot, or no file of another program.
      *
      * @param disk the directory; neither locked nor closed
      * @return true if an inspection can judge it
@@ -74,7 +74,7 @@ public final class LogInspection {
                 checkAccess(disk, name);
             }
         }
-        return names.stream().anyMatch(name -> SegmentHeader.number(name) > 0)
+        return names.stream().anyMatch(name -> SegmentHeader.number(name) > 0 || SnapshotHeader.index(name) > 0)
                 || names.stream().allMatch(LogScan::isHarmless);
     }
 

@@ -300,6 +300,9 @@ public final class RealDisk implements Disk {
         }
 
         private void checkNotReplacedIfDue() throws IOException {
+            if (lock != null) {
+                lock.checkHeld();
+            }
             if (watch.isDue((FileTime) Files.getAttribute(directory, "unix:ctime"))) {
                 checkNotReplaced();
             }

@@ -5,6 +5,7 @@ import static io.quorate.storage.file.OtherProcess.Action.READ_LOCK;
 import static io.quorate.storage.file.OtherProcess.Action.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.LogWrite;
@@ -15,9 +16,11 @@ import java.net.URLClassLoader;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -127,6 +130,21 @@ final class DirectoryLockTest {
             readAllFiles();
             Awaitility.await()
                     .until(() -> other.ask(OtherProcess.Action.TRY_LOCK, directory), OtherProcess.LOCKED::equals);
+        }
+    }
+
+    @Test
+    void aReplicaStopsWritingIfAnotherProcessHasTakenItsLostLock() throws IOException {
+        try (FileLogStorage first = OtherProcess.start(directory)) {
+            do {
+                readAllFiles();
+            } while (!other.ask(LOCK_AS_FIRST_RELEASE, directory).equals(OtherProcess.DONE));
+            Throwable failure = Awaitility.await()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(
+                            () -> catchThrowable(() -> first.write(LogWrite.of(Cell.PROTOCOL, new byte[] {2}))),
+                            Objects::nonNull);
+            assertThat(failure).hasMessageContaining("was locked by another process");
         }
     }
 
