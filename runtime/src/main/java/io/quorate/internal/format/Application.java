@@ -163,31 +163,31 @@ public final class Application<S> {
         return used;
     }
 
+    /** Adopts a state, and closes the previous one if that is another object. */
     private void hold(S next) {
         state = next;
-        held = next instanceof AutoCloseable closeable ? Optional.of(new HeldState(closeable)) : Optional.empty();
+        if (held.isEmpty() || !held.get().is(next)) {
+            release();
+            held = next instanceof AutoCloseable closeable ? Optional.of(new HeldState(closeable)) : Optional.empty();
+        }
+    }
+
+    private void release() {
+        held.ifPresent(HeldState::release);
+        held = Optional.empty();
     }
 
     /**
-     * Gives up the states of the application and its parts, and closes those that are {@link AutoCloseable}. Only {@link
-     * #load} may follow. Idempotent.
+     * Gives up the states of the application and its parts; only {@link #load} may follow. A closeable state with a format of the application stays open
+     * until the load has ended, because that format may load into the same object.
      */
     public void drop() {
         parts.values().forEach(Application::drop);
-        Optional<HeldState> old = held.filter(one -> isOwned());
         state = null;
-        held = Optional.empty();
         isUsed = false;
-        old.ifPresent(HeldState::release);
-    }
-
-    /** False if the application supplies one object as every empty state. Its format then loads into this object. */
-    private boolean isOwned() {
-        S other = machine.empty();
-        if (other != state && other instanceof AutoCloseable unused) {
-            new HeldState(unused).release();
+        if (machine.snapshots().isEmpty()) {
+            release();
         }
-        return other != state;
     }
 
     /** Gives a part an empty state, unless the snapshot has contained one. */

@@ -19,6 +19,10 @@ final class HeldState {
         this.state = state;
     }
 
+    boolean is(Object other) {
+        return state == other;
+    }
+
     /** Returns a view that keeps the state open until the view is closed. */
     Frozen during(Frozen view) {
         users.incrementAndGet();

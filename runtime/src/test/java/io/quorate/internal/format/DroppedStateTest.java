@@ -100,6 +100,18 @@ class DroppedStateTest {
         assertThat(database.closes).isZero();
     }
 
+    /** The supplier may lock a file, or empty the directory of the live state. */
+    @Test
+    void aLoadWithAFormatOfTheApplicationCreatesNoEmptyState() throws IOException {
+        List<Resource> created = new ArrayList<>();
+        Supplier<Resource> counting = () -> {
+            created.add(new Resource());
+            return created.get(created.size() - 1);
+        };
+        reload(new Application<>(StateMachine.of(counting).snapshots(new Loading<>(Resource::new))));
+        assertThat(created).extracting(one -> one.closes).containsExactly(1);
+    }
+
     @Test
     void aStateThatCannotBeClosedIsReplacedAnyway() throws IOException {
         Resource next = new Resource();
