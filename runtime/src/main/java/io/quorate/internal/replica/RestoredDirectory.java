@@ -33,6 +33,9 @@ import java.util.UUID;
  * @param backup the description of the backup
  */
 public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile backup) implements AutoCloseable {
+    /** Keeps directories apart that the first release has restored, because their fencing numbers lack the date. */
+    private static final String DATED = "dated";
+
     private static final String UNFINISHED = "the restore of this directory has not ended; repeat the command";
 
     /**
@@ -113,6 +116,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
                         String.valueOf(snapshot.mark().index()),
                         String.valueOf(snapshot.checksum()),
                         String.valueOf(plan.fingerprint()),
+                        DATED,
                         member.text())
                 .getBytes(StandardCharsets.UTF_8));
     }
