@@ -36,7 +36,7 @@ public sealed interface Outcome<R> {
     }
 
     /**
-     * The limit on waiting bytes is reached. The command was not proposed. Try again later, or send fewer commands.
+     * The limit on waiting bytes, reads or callbacks is reached. The command was not proposed. Try again later, or send fewer commands.
      *
      * @param pendingBytes the bytes that wait at this moment
      * @param limitBytes the configured limit

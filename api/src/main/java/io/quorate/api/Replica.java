@@ -14,7 +14,9 @@ import java.util.function.Function;
  *
  * <p>Callbacks of these futures, and listeners, run on the replica's own threads, one after another. They may throw,
  * block, and use or close the replica. If one has not returned after 100 ms, the others continue beside it. Until then
- * it delays them, so use the {@code Async} methods of the future for longer work.
+ * it delays them, so use the {@code Async} methods of the future for longer work. If too many
+ * callbacks wait or block, commands and reads end as {@link Outcome.Overloaded}, and other futures fail with an {@link
+ * IllegalStateException}.
  *
  * @param <S> the type of the state
  */

@@ -22,7 +22,7 @@ import net.javacrumbs.shedlock.support.LockException;
  * </pre>
  *
  * <p>The durations follow the {@linkplain io.quorate.api.Context#date calendar of the cluster}, so they also pass while the
- * cluster is down, and one node with a wrong clock cannot shorten them. As with all providers, a task that takes longer
+ * cluster is down. One wrong clock cannot shorten them while at least three voters run. As with all providers, a task that takes longer
  * than {@code lockAtMostFor} may run on two nodes at the same time. A {@link LeaseLock} is renewed and has a fencing number
  * instead.
  */

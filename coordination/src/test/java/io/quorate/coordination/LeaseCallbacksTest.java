@@ -100,6 +100,33 @@ class LeaseCallbacksTest {
         }
     }
 
+    /** Together, these callbacks delay all later results of the replica for a minute. */
+    @Test
+    void aLockDoesNotWaitForTheSlowCallbacksOfACounter(@TempDir Path directory) throws Exception {
+        try (Coordination node = Coordination.start("n1", Map.of("n1", FreePorts.address()), directory)) {
+            node.counter("orders").add(1).join();
+            Thread test = Thread.currentThread();
+            try {
+                for (int i = 0; i < 600; i++) {
+                    node.counter("orders").add(1).thenRun(() -> {
+                        if (Thread.currentThread() != test) {
+                            misbehaved.complete(null);
+                            released.join();
+                        }
+                    });
+                }
+                misbehaved.get();
+                CompletableFuture<?> later = node.counter("orders").add(1);
+                try (Lease lease = node.lock("report").acquire(LEASE)) {
+                    assertThat(lease.held()).isTrue();
+                    assertThat(later).isNotDone();
+                }
+            } finally {
+                released.complete(null);
+            }
+        }
+    }
+
     private void provoke(Site site, Coordination node, String name, Runnable code) throws InterruptedException {
         switch (site) {
             case GRANT -> whenGranted(node, name, LEASE, lease -> code.run());

@@ -35,8 +35,9 @@ class SkippedEpochTest {
         elect("n3", ballot(1, "n3"));
         propose("n3", "first");
 
-        // Node n3 is alone with a time stamp, a command and a stop-sign.
+        // Node n3 is alone with time stamps, commands and a stop-sign.
         cluster.isolate("n3");
+        cluster.propose("n3", "alone");
         propose("n3", "lonely");
         assertThat(cluster.epochs().change("n3", now -> now.withLeader("n3").nextEpoch()))
                 .isEqualTo(Admission.ACCEPTED);

@@ -130,9 +130,8 @@ public final class Proposals {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
         }
-        Optional<String> jammed = callbacks.refusal();
-        return jammed.isPresent()
-                ? refused(new Outcome.Dropped<>(jammed.get()))
+        return callbacks.isFull()
+                ? refused(new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING))
                 : offer(new PendingCommand(payload, version, callbacks));
     }
 

@@ -189,7 +189,7 @@ public final class Reads {
         expire(waiting, this::expired);
         granted.removeIf(one -> expire(one.reads, () -> "this replica is lagging too far to answer in time"));
         passed.removeIf(reads ->
-                reads.end(now, "this replica did not run the read" + inTime() + "; its health names the reason"));
+                reads.end(now, "this replica did not finish the read" + inTime() + "; its health names the reason"));
     }
 
     /** Drops the reads that are past their deadline. Returns true if no read is left. */

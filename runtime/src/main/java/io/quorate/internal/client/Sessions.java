@@ -134,9 +134,8 @@ public final class Sessions<S> {
             return Optional.of("the command has " + bytes + " bytes; at most " + limits.commandBytes()
                     + " are allowed (limits.command-bytes)");
         }
-        Optional<String> jammed = callbacks().refusal();
-        if (jammed.isPresent()) {
-            return jammed;
+        if (callbacks().isFull()) {
+            return Optional.of(Callbacks.FULL);
         }
         long held = heldBytes.addAndGet(bytes + OVERHEAD);
         if (held > limits.pendingBytes()) {

@@ -3,9 +3,7 @@ package io.quorate.internal.lanes;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutorService;
 
 /**
@@ -24,10 +22,11 @@ import java.util.concurrent.ExecutorService;
  */
 final class CallbackThreads implements Callbacks {
     static final int PATIENCE_TICKS = Ticks.ofMillis(100);
-    /** The limit on blocked threads. At this limit, the other callbacks wait. */
+    /**
+     * The number of blocked callbacks from which new requests are refused. The waiting callbacks still get threads, because
+     * the blocked ones may wait for them.
+     */
     static final int MOST_BLOCKED = 256;
-    /** The number of waiting callbacks from which new requests are refused. */
-    static final int MOST_WAITING = 100_000;
     /** The delay of callbacks that counts as a problem of the replica. */
     static final int PROBLEM_TICKS = Ticks.ofMillis(2_400);
 
@@ -39,24 +38,30 @@ final class CallbackThreads implements Callbacks {
         int ticks;
     }
 
+    /** Stands in the queue behind the callbacks that waited at a tick, and so tells their age. */
+    private record TickMark(long tick) implements Runnable {
+        @Override
+        public void run() {}
+    }
+
     private final String name;
     private final Lane applier;
     private final ExecutorService pool;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private final Set<Thread> blocked = new HashSet<>();
+    /** The marks in {@link #waiting}, the oldest first. */
+    private final Deque<TickMark> marks = new ArrayDeque<>();
+
+    private int blocked;
     /** Null if no thread takes callbacks. */
     private Runner runner;
 
-    private boolean ended;
+    private boolean isClosed;
+    private long now;
     /** The number of callbacks that have begun. */
     private long begun;
 
     private long begunAtTick;
     private int ticksWithoutProgress;
-    /** The value of {@link #begun} at which all callbacks have begun that waited {@link #delayTicks} ago. */
-    private long delayedUpTo;
-
-    private int delayTicks;
 
     private volatile boolean isLate;
     private volatile boolean isFull;
@@ -76,7 +81,7 @@ final class CallbackThreads implements Callbacks {
     }
 
     private synchronized boolean add(Runnable callback) {
-        if (ended) {
+        if (isClosed) {
             return false;
         }
         waiting.add(callback);
@@ -87,7 +92,7 @@ final class CallbackThreads implements Callbacks {
     }
 
     private boolean needsRunner() {
-        return runner == null && !waiting.isEmpty() && blocked.size() < MOST_BLOCKED;
+        return runner == null && !waiting.isEmpty();
     }
 
     private void startRunner() {
@@ -133,7 +138,7 @@ final class CallbackThreads implements Callbacks {
     /** Returns the next callback of a runner; null if this runner has to end. */
     private synchronized Runnable next(Runner own) {
         if (own != runner) {
-            blocked.remove(own.thread);
+            blocked--;
             return null;
         }
         if (waiting.isEmpty() || (own.isApplier && own.ticks >= PATIENCE_TICKS)) {
@@ -143,6 +148,9 @@ final class CallbackThreads implements Callbacks {
         }
         own.thread = Thread.currentThread();
         begun++;
+        if (waiting.peek() instanceof TickMark) {
+            marks.remove();
+        }
         return waiting.remove();
     }
 
@@ -172,40 +180,25 @@ final class CallbackThreads implements Callbacks {
             }
             runner.thread.setName(name);
         }
-        blocked.add(runner.thread);
+        blocked++;
         runner = null;
-        preferRepliesToBlockedThreads();
-    }
-
-    /**
-     * Moves the replies for which blocked callbacks may wait to the front. Behind many callbacks that wait in the same
-     * way, they would not be reached before all threads are blocked.
-     */
-    private void preferRepliesToBlockedThreads() {
-        Deque<Runnable> preferred = new ArrayDeque<>();
-        waiting.removeIf(callback ->
-                callback instanceof Reply<?> reply && blocked.contains(reply.asker()) && preferred.add(reply));
-        preferred.descendingIterator().forEachRemaining(waiting::addFirst);
     }
 
     private void measureQueue() {
-        isFull = waiting.size() >= MOST_WAITING;
-        if (begun < delayedUpTo) {
-            delayTicks++;
-        } else {
-            delayedUpTo = begun + waiting.size();
-            delayTicks = 0;
+        now++;
+        if (!waiting.isEmpty() && !(waiting.peekLast() instanceof TickMark)) {
+            TickMark mark = new TickMark(now);
+            waiting.add(mark);
+            marks.add(mark);
         }
-        isLate = delayTicks >= PROBLEM_TICKS;
+        isFull = !isClosed && (waiting.size() >= MOST_WAITING || blocked >= MOST_BLOCKED);
+        isLate = blocked >= MOST_BLOCKED
+                || (!marks.isEmpty() && now - marks.peek().tick() >= PROBLEM_TICKS);
     }
 
     @Override
-    public Optional<String> refusal() {
-        return isFull
-                ? Optional.of("more than " + MOST_WAITING + " results wait for the callbacks of the application."
-                        + " Send fewer requests, or move slow callbacks to an executor with the Async methods of the"
-                        + " futures")
-                : Optional.empty();
+    public boolean isFull() {
+        return isFull;
     }
 
     @Override
@@ -218,19 +211,25 @@ final class CallbackThreads implements Callbacks {
     }
 
     /**
-     * Ends the threads if no callback waits, and no callback runs except blocked ones. Later callbacks run on the thread
-     * that adds them: the closed replica answers each request at once, before the client can attach any code.
+     * Lets later callbacks run on the thread that adds them. Call this when the replica has ended: it then answers each
+     * request at once, before the client can attach any code.
+     */
+    synchronized void close() {
+        isClosed = true;
+        isFull = false;
+    }
+
+    /**
+     * Ends the threads after {@link #close}, if no callback waits and none runs except blocked ones.
      *
      * @return false if it is too early
      */
     synchronized boolean end() {
-        ended = runner == null && waiting.isEmpty();
-        if (ended) {
-            isFull = false;
+        startRunner();
+        boolean isIdle = runner == null && waiting.isEmpty();
+        if (isIdle) {
             pool.shutdown();
-        } else {
-            startRunner();
         }
-        return ended;
+        return isIdle;
     }
 }

@@ -12,13 +12,21 @@ public interface Callbacks extends Executor {
     /** Runs each callback at once, on the calling thread. Only virtual threads can afford this. */
     Callbacks DIRECT = callback -> Guard.run("a callback", callback);
 
+    /** The number of waiting callbacks from which a replica refuses new requests. */
+    int MOST_WAITING = 100_000;
+
+    /** The reason for a request that is refused while {@link #isFull} is true. */
+    String FULL =
+            "too many callbacks of the application wait or block. Send fewer requests, or move slow callbacks to an"
+                    + " executor with the Async methods of the futures";
+
     /**
-     * Returns the reason why the replica must refuse new requests: each one would add to a long queue of callbacks.
+     * True if the replica must refuse new requests, because too many callbacks wait or block.
      *
-     * @return empty if there is room
+     * @return false if there is room
      */
-    default Optional<String> refusal() {
-        return Optional.empty();
+    default boolean isFull() {
+        return false;
     }
 
     /**

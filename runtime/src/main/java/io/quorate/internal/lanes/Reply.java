@@ -11,14 +11,15 @@ import java.util.concurrent.CompletionStage;
  */
 public final class Reply<T> extends CompletableFuture<T> implements Runnable {
     private final Callbacks callbacks;
-    /** The thread that has made the request, and that may wait for the result; null after the completion. */
-    private Thread asker = Thread.currentThread();
-
     private Runnable first;
     private T value;
     private Throwable failure;
 
-    /** Creates the future of a request that the calling thread makes. */
+    // Each side writes one of these fields before it reads the other, so at least one of them completes the future.
+    private volatile boolean isSent;
+    private volatile CompletableFuture<T> early;
+
+    /** Creates the future of a request. */
     public Reply(Callbacks callbacks) {
         this.callbacks = callbacks;
     }
@@ -53,6 +54,10 @@ public final class Reply<T> extends CompletableFuture<T> implements Runnable {
     /** Lets the future complete with a result. A reply is sent, or fails, only once. */
     public void send(T result) {
         value = result;
+        isSent = true;
+        if (early != null) {
+            early.complete(result);
+        }
         callbacks.execute(this);
     }
 
@@ -62,14 +67,26 @@ public final class Reply<T> extends CompletableFuture<T> implements Runnable {
         callbacks.execute(this);
     }
 
-    /** Returns the thread that has made the request. Valid while this reply waits in {@link Callbacks}. */
-    Thread asker() {
-        return asker;
+    /**
+     * Returns a future with the result of a command that does not wait for the callbacks of the application. Its own
+     * callbacks run on the loop or the applier, so only code of Quorate may use it, for work that never blocks.
+     *
+     * @param future the future of {@code Replica.propose}; call this once for it
+     */
+    public static <T> CompletableFuture<T> withoutDelay(CompletableFuture<T> future) {
+        if (!(future instanceof Reply<T> reply)) {
+            return future;
+        }
+        CompletableFuture<T> early = new CompletableFuture<>();
+        reply.early = early;
+        if (reply.isSent) {
+            early.complete(reply.value);
+        }
+        return early;
     }
 
     @Override
     public void run() {
-        asker = null;
         if (first != null) {
             first.run();
         }

@@ -118,6 +118,7 @@ public final class ThreadLanes implements Lanes {
     public boolean close(Runnable steps) {
         Runnable all = () -> {
             Guard.run("closing", steps);
+            callbacks.close();
             while (!callbacks.end()) {
                 LockSupport.parkNanos(TICK_NANOS);
                 callbacks.tick();
@@ -130,7 +131,7 @@ public final class ThreadLanes implements Lanes {
             if (loop.isCaller() || isInTask()) {
                 throw e;
             }
-            steps.run(); // The system allows no more threads, and the lanes are the ones that this replica can free.
+            all.run(); // The system allows no more threads. The callbacks get those that the lanes free.
             return true;
         }
         if (loop.isCaller()) {

@@ -200,11 +200,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     @Override
     public <A> CompletableFuture<Outcome<A>> read(Function<? super S, ? extends A> question, Consistency consistency) {
         Reads reads = replicaLoop.requests.reads();
-        Optional<String> jammed = callbacks().refusal();
-        if (jammed.isPresent()) {
-            return CompletableFuture.completedFuture(new Outcome.Dropped<>(jammed.get()));
-        }
-        if (!reads.admit()) {
+        if (callbacks().isFull() || !reads.admit()) {
             long most = parts.settings().limits().waitingReads();
             return CompletableFuture.completedFuture(new Outcome.Overloaded<>(most, most));
         }
@@ -239,9 +235,8 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     /** Lets the loop begin a request with the future for its result, and returns the future for the client. */
     private <T> CompletableFuture<T> request(Consumer<CompletableFuture<T>> begin) {
-        Optional<String> jammed = callbacks().refusal();
-        if (jammed.isPresent()) {
-            return CompletableFuture.failedFuture(new IllegalStateException(jammed.get()));
+        if (callbacks().isFull()) {
+            return CompletableFuture.failedFuture(new IllegalStateException(Callbacks.FULL));
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         CompletableFuture<T> reply = Reply.of(result, callbacks());
@@ -389,16 +384,13 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     private void close(Runnable farewell) {
         if (closed.compareAndSet(false, true)) {
-            release(
-                    parts,
-                    () -> {
-                        farewell.run();
-                        replicaLoop.loop.execute(() -> {
-                            replicaLoop.close();
-                            replicaLoop.pipeline.applier.stop();
-                        });
-                    },
-                    application::drop);
+            release(parts, () -> {
+                farewell.run();
+                replicaLoop.loop.execute(() -> {
+                    replicaLoop.close();
+                    replicaLoop.pipeline.applier.stop();
+                });
+            });
         }
     }
 
@@ -428,16 +420,15 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     }
 
     private static void release(ReplicaParts<?> parts) {
-        release(parts, () -> {}, () -> {});
+        release(parts, () -> {});
     }
 
     /** Closes the storage last, whenever that is: a thread that still runs could write into the files of the next start. */
-    private static void release(ReplicaParts<?> parts, Runnable first, Runnable dropState) {
+    private static void release(ReplicaParts<?> parts, Runnable first) {
         boolean isInTime = parts.lanes().close(() -> {
             first.run();
             Guard.run("closing the transport", parts.transport()::close);
             parts.lanes().end();
-            Guard.run("closing the state", dropState);
             try {
                 parts.storage().close();
             } catch (IOException e) {

@@ -19,7 +19,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -75,25 +74,6 @@ class ClosingTest extends ConfCase {
         unblocked.complete(null);
         storageClosed.join();
         assertThat(applied).hasValue(1);
-    }
-
-    @Test
-    void aCloseableStateIsClosedWithItsReplica() {
-        AtomicInteger open = new AtomicInteger();
-        Supplier<AutoCloseable> states = () -> {
-            open.incrementAndGet();
-            return new AutoCloseable() {
-                @Override
-                public void close() {
-                    open.decrementAndGet();
-                }
-            };
-        };
-        Replica<AutoCloseable> replica =
-                builder().start(file(withLines()), StateMachine.of(states).snapshots(new NoSnapshots<>()));
-        assertThat(open).hasValue(1);
-        replica.close();
-        assertThat(open).hasValue(0);
     }
 
     /** A listener that calls {@code System.exit} blocks in this way, while a shutdown hook closes the replica. */

@@ -101,7 +101,7 @@ class SlowSubscribersTest extends ConfCase {
             long last = replica.status().last();
             CompletableFuture<Outcome<Long>> write = replica.propose(new Add(1));
             while (replica.status().last() == last) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             storage.mayRead.complete(null);
             assertThat(write.join()).isInstanceOf(Outcome.Decided.class);

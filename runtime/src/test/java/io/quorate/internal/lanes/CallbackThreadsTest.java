@@ -2,13 +2,11 @@ package io.quorate.internal.lanes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -122,49 +120,79 @@ class CallbackThreadsTest {
     }
 
     @Test
-    void moreCallbacksThanThreadsCanEachWaitForAnotherReply() {
-        List<Future<?>> all = new ArrayList<>();
-        callbacks.execute(this::block);
-        for (int i = 0; i < 2 * CallbackThreads.MOST_BLOCKED; i++) {
-            all.add(asCallback(() -> {
-                Reply<Boolean> inner = new Reply<>(callbacks);
-                inner.send(true);
-                return inner.join();
-            }));
-        }
-        while (!all.stream().allMatch(Future::isDone)) {
-            callbacks.tick();
-            Thread.yield();
-        }
-        assertThat(all).noneMatch(Future::isCancelled);
-    }
-
-    @Test
-    void atTheLimitOfThreadsTheProblemIsReportedAndRequestsAreRefused() {
-        for (int i = 0; i < CallbackThreads.MOST_BLOCKED; i++) {
+    void manyBlockedCallbacksRefuseNewRequestsButNotTheRepliesThatTheyAwait() {
+        for (int i = 1; i <= CallbackThreads.MOST_BLOCKED; i++) {
+            assertThat(callbacks.isFull()).isFalse();
             callbacks.execute(this::block);
             leaveBlockedCallbackBehind();
         }
+        assertThat(callbacks.isFull()).isTrue();
+        assertThat(callbacks.problem()).isPresent();
+        assertThat(asCallback(() -> unblocked.complete(null)).join()).isTrue();
+        while (callbacks.isFull()) {
+            tick(1);
+        }
         assertThat(callbacks.problem()).isEmpty();
-        CompletableFuture<Boolean> waiting = asCallback(() -> true);
-        tick(CallbackThreads.PROBLEM_TICKS + 1);
-        assertThat(waiting).isNotDone();
-        assertThat(callbacks.problem()).get().asString().contains("slow or blocked");
-        assertThat(callbacks.refusal()).isEmpty();
-        for (int i = 0; i < CallbackThreads.MOST_WAITING; i++) {
+    }
+
+    @Test
+    void theProblemLastsAsLongAsAResultHasWaitedForSeconds() {
+        List<Boolean> reported = new CopyOnWriteArrayList<>();
+        Runnable slow = () -> {
+            tick(1);
+            reported.add(callbacks.problem().isPresent());
+        };
+        callbacks.execute(this::block);
+        for (int i = 0; i < 3 * CallbackThreads.PROBLEM_TICKS; i++) {
+            callbacks.execute(slow);
+        }
+        CompletableFuture<Boolean> last = asCallback(() -> true);
+        unblocked.complete(null);
+        last.join();
+        assertThat(reported).isSorted().startsWith(false).endsWith(true);
+    }
+
+    @Test
+    void aLongQueueRefusesNewRequests() {
+        callbacks.execute(this::block);
+        entered.acquireUninterruptibly();
+        for (int i = 0; i < Callbacks.MOST_WAITING; i++) {
             callbacks.execute(() -> {});
         }
         tick(1);
-        assertThat(callbacks.refusal()).get().asString().contains("Async");
+        assertThat(callbacks.isFull()).isTrue();
+    }
 
-        unblocked.complete(null);
+    @Test
+    void theEndComesEvenIfEachCallbackAddsAnother() {
+        callbacks.execute(new Runnable() {
+            @Override
+            public void run() {
+                Reply<Boolean> refusal = new Reply<>(callbacks);
+                refusal.send(true);
+                if (!refusal.isDone()) {
+                    callbacks.execute(this);
+                }
+            }
+        });
+        callbacks.close();
         while (!callbacks.end()) {
             Thread.onSpinWait();
         }
-        tick(1);
-        assertThat(waiting).isDone();
-        assertThat(callbacks.problem()).isEmpty();
-        assertThat(callbacks.refusal()).isEmpty();
+        assertThat(pool.isShutdown()).isTrue();
+    }
+
+    @Test
+    void quorateItselfGetsAResultWhileCallbacksDelayIt() {
+        callbacks.execute(this::block);
+        Reply<String> sentBefore = new Reply<>(callbacks);
+        Reply<String> sentAfter = new Reply<>(callbacks);
+        sentBefore.send("before");
+        CompletableFuture<String> early = Reply.withoutDelay(sentAfter);
+        sentAfter.send("after");
+        assertThat(Reply.withoutDelay(sentBefore)).isCompletedWithValue("before");
+        assertThat(early).isCompletedWithValue("after");
+        assertThat(sentAfter).isNotDone();
     }
 
     @Test
