@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Injects faults into simulated clusters. Each must cause its own alert and no other. The alerts are those of
  * {@code examples/conf/alerts.yml}, and see only what Prometheus sees.
  */
-@Tag("slow")
+@Tag("search")
 class FaultAlertsTest {
     private static final Path ALERTS = Path.of("conf/alerts.yml");
     private static final int PATIENCE_MILLIS = 60_000;

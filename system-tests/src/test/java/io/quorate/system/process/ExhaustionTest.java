@@ -27,6 +27,7 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Takes all memory or all file descriptors that real processes have. */
 @Timeout(180)
 @Tag("process")
+@Tag("search")
 class ExhaustionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     /** An idle node uses about 70 descriptors. */

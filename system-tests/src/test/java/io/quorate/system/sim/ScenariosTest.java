@@ -12,8 +12,10 @@ import io.quorate.testkit.contract.SubscriptionScenarios;
 import io.quorate.testkit.contract.TimeScenarios;
 import io.quorate.testkit.contract.UpgradeScenarios;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 
 /** Runs the scenarios of the testkit under each protocol. For one kind: {@code ./quorate test ScenariosTest.RaftTime}. */
+@Order(4)
 class ScenariosTest {
     @Nested
     class OmniPaxosAddresses extends AddressScenarios {
