@@ -51,7 +51,6 @@ final class ApplierWatch {
                 ? Optional.empty()
                 : Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with "
                         + (entry == 0 ? "a read or a snapshot" : "the command at log index " + entry)
-                        + ", or with a callback of a client"
                         + ". This replica answers no clients until that ends. If it does not end, a thread dump (jstack)"
                         + " shows the code, in the thread whose name ends with -applier. Correct it, and start this node"
                         + " again");

@@ -1,11 +1,13 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.spi.Admission;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.Workload.Step;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -95,7 +97,7 @@ public final class Simulation extends RandomScenario {
             cluster.world.speeds.uneven(false);
             long recovery = recover();
             awaitTimers(TIMERS_MILLIS);
-            if (cluster.world.times.hasTimers() && random.chance(0.5)) {
+            if (cluster.world.times.hasTimers() && random.chance(0.5) && leaderCanHandOver()) {
                 setTimersWhileAStateMachineHangs();
             }
             trouble.run(cluster.names());
@@ -111,6 +113,14 @@ public final class Simulation extends RandomScenario {
                 () -> "all timers to fire: " + cluster.world.times,
                 () -> cluster.world.times.isQuiet(cluster.names().stream().allMatch(cluster::isUp)),
                 millis);
+    }
+
+    /** The transfer of leadership is optional for a protocol. A transfer to the leader itself changes nothing. */
+    private boolean leaderCanHandOver() {
+        return cluster.leader()
+                .map(cluster::node)
+                .flatMap(node -> node.core().map(core -> core.transferLeadership(node.id)))
+                .equals(Optional.of(Admission.ACCEPTED));
     }
 
     /** One state machine that hangs must not keep the timers of the other nodes from firing. */
