@@ -26,7 +26,7 @@ class ChangeComparisonTest {
         assertThat(shown("1,2,3 -> 1,2,4"))
                 .containsPattern("1,2,3 -> 1,2,4 +raft, joint +3 ")
                 .containsPattern("raft, stop-sign +[1-9]")
-                .containsPattern("omnipaxos, stop-sign +2 ");
+                .containsPattern("omnipaxos, stop-sign +3 "); // One entry is the first time stamp of the new round.
         assertThat(report.html())
                 .containsPattern("\"raft, joint\":\\[[1-9]")
                 .containsPattern("\"omnipaxos, stop-sign\":\\[[1-9]");
