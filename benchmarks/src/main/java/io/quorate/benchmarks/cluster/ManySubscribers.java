@@ -10,7 +10,6 @@ import io.quorate.api.Subscriber;
 import io.quorate.benchmarks.trial.Cluster;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -79,7 +78,7 @@ public final class ManySubscribers implements Closeable {
             }
         }
         replicas.forEach(replica -> replica.read(state -> state.count).join().orThrow());
-        long before = usedBytes();
+        long before = Heap.liveBytes();
         for (int i = 0; i < subscribers; i++) {
             leader.subscribe(0, new Blocking());
         }
@@ -87,7 +86,7 @@ public final class ManySubscribers implements Closeable {
         leader.propose(new Note("")).join().orThrow();
         Duration write = Duration.ofNanos(System.nanoTime() - began);
         blocked.acquireUninterruptibly(subscribers);
-        return new Result(usedBytes() - before, write);
+        return new Result(Heap.liveBytes() - before, write);
     }
 
     private final class Blocking implements Subscriber {
@@ -101,11 +100,6 @@ public final class ManySubscribers implements Closeable {
         public void behind(long index) {
             throw new IllegalStateException("the log begins at index " + index);
         }
-    }
-
-    private static long usedBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     @Override

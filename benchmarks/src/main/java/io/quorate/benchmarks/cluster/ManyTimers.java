@@ -9,7 +9,6 @@ import io.quorate.api.StateMachine;
 import io.quorate.benchmarks.trial.Cluster;
 import java.io.Closeable;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -108,12 +107,12 @@ public final class ManyTimers implements Closeable {
                 .filter(replica -> replica.status().role() == Role.LEADER)
                 .findFirst());
         decided(leader, new Add(1));
-        long before = usedBytes();
+        long before = Heap.liveBytes();
         for (int i = 0; i < thousands; i++) {
             decided(leader, new Add(PER_COMMAND));
         }
         long all = 1L + (long) thousands * PER_COMMAND;
-        double bytes = (usedBytes() - before) / (double) replicas.size() / all;
+        double bytes = (Heap.liveBytes() - before) / (double) replicas.size() / all;
         leader.propose(new Advance()).join(); // It may take longer than a client waits for an outcome.
         long early = counted(leader);
         long begin = System.nanoTime();
@@ -140,11 +139,6 @@ public final class ManyTimers implements Closeable {
 
     private static <R> R decided(Replica<Alarms> replica, Command<Alarms, R> command) {
         return replica.propose(command).join().orThrow();
-    }
-
-    private static long usedBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
     @Override

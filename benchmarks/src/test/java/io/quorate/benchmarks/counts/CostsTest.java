@@ -3,6 +3,7 @@ package io.quorate.benchmarks.counts;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.quorate.benchmarks.cluster.Heap;
 import io.quorate.benchmarks.cluster.Quorates;
 import io.quorate.benchmarks.trial.Counter;
 import io.quorate.benchmarks.trial.Driver;
@@ -11,7 +12,6 @@ import io.quorate.benchmarks.trial.LocalCluster;
 import io.quorate.benchmarks.trial.Measurement;
 import io.quorate.benchmarks.trial.Trial;
 import io.quorate.spi.support.Ticks;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -122,7 +122,7 @@ class CostsTest {
             long most = 0;
             while (driver.sent() < SENT_COMMANDS) {
                 driver.closed(WINDOW, TimeUnit.MILLISECONDS.toNanos(200));
-                most = Math.max(most, liveBytes());
+                most = Math.max(most, Heap.liveBytes());
             }
             // Measured: 28 to 40 MB, including the classes of this test.
             assertThat(most).isLessThan(LIVE_BYTES);
@@ -136,10 +136,5 @@ class CostsTest {
             assertThat(peaks.get(Counter.PEAK_INBOX)).isLessThan(2 * ((1 << 20) + (256 << 10)));
             assertThat(peaks.get(Counter.PEAK_QUEUE)).isLessThan(2 * ((1 << 20) + (256 << 10)));
         }
-    }
-
-    private static long liveBytes() {
-        System.gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 }
