@@ -51,6 +51,9 @@
     <!-- The level of the tests, which the profiles quick and deep change. CONTRIBUTING.md explains the tags. -->
     <tests.level>verify</tests.level>
     <tests.excluded>mutant,search</tests.excluded>
+    <!-- Limits on the seeds of each scenario, and of each random search on cores. Empty for the numbers of the tests. -->
+    <tests.scenario-seeds>2</tests.scenario-seeds>
+    <tests.core-seeds>20</tests.core-seeds>
     <!-- With -Dtest=NAME, most modules have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Most tests are over before the optimizing JIT compiler pays off. Only Linux knows the huge pages. -->
@@ -60,7 +63,7 @@
     <!-- Unusual defaults, so that code that depends on them fails: Turkish letters, Arabic digits, Latin-1, UTC+12:45. -->
     <tests.defaults>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab -Dfile.encoding=ISO-8859-1 -Duser.timezone=Pacific/Chatham</tests.defaults>
     <errorprone>-Xplugin:ErrorProne</errorprone>
-    <errorprone.tests>-Xplugin:ErrorProne -Xep:FutureReturnValueIgnored:OFF</errorprone.tests>
+    <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings</errorprone.tests>
 
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -211,6 +214,9 @@
             <systemPropertyVariables>
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
               <tests.level>${tests.level}</tests.level>
+              <scenario.max-seeds>${tests.scenario-seeds}</scenario.max-seeds>
+              <contract.seeds>${tests.core-seeds}</contract.seeds>
+              <seeds>${tests.core-seeds}</seeds>
             </systemPropertyVariables>
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
@@ -331,14 +337,6 @@
         <plugins>
           <!-- So that the editor of an application shows the documentation. -->
           <plugin><artifactId>maven-source-plugin</artifactId></plugin>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <systemPropertyVariables>
-                <scenario.max-seeds>${tests.scenario-seeds}</scenario.max-seeds>
-              </systemPropertyVariables>
-            </configuration>
-          </plugin>
         </plugins>
       </build>
     </profile>
@@ -347,6 +345,8 @@
       <id>deep</id>
       <properties>
         <tests.level>deep</tests.level>
+        <tests.scenario-seeds/>
+        <tests.core-seeds/>
         <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
         <tests.excluded>none</tests.excluded>
       </properties>

@@ -378,7 +378,7 @@ final class ElectionMutantsTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("mutant")
     void theRightElectionPassesInTheSameHarness() {
         assertThat(brokenClause(bug("is right", "replies.clear();", "replies.clear() ;")))
                 .isEmpty();

@@ -46,7 +46,7 @@ class PaxosModelTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("search")
     void twoRoundsAreSafe() {
         Result result = explore(first(Set.of()), 2, 1, 1_000_000);
         assertThat(result.violation()).isEmpty();
@@ -63,7 +63,7 @@ class PaxosModelTest {
 
     @ParameterizedTest
     @EnumSource(to = "STOP_SIGN_LAST", mode = EnumSource.Mode.INCLUDE)
-    @Tag("slow")
+    @Tag("mutant")
     void eachRuleIsNecessary(Rule rule) {
         PaxosModel first = first(Set.of(rule));
         ModelLog x = ModelLog.EMPTY.then(1, EntryKind.COMMAND);

@@ -52,7 +52,7 @@ class RaftModelTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("search")
     void twoTermsAreSafe() {
         List<Result> results = List.of(
                 explore(first(Set.of()), List.of(List.of(N1, N3), List.of(N2)), 0, 1_000_000),
@@ -73,7 +73,7 @@ class RaftModelTest {
     /** The rule after these needs five nodes: see {@code docs/raft.md}. */
     @ParameterizedTest
     @EnumSource(to = "ONE_CHANGE", mode = EnumSource.Mode.INCLUDE)
-    @Tag("slow")
+    @Tag("mutant")
     void eachRuleIsNecessary(Rule rule) {
         RaftModel first = first(Set.of(rule));
         Result result = switch (rule) {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * <p>Repeat one seed with {@code ./quorate test RandomMembershipTest -Draft.seed=17}.
  */
 class RandomMembershipTest {
-    private static final int SEEDS = Integer.getInteger("raft.membership.seeds", 100);
+    private static final int SEEDS = Integer.getInteger("seeds", 100);
     private static final int STEPS = 1_200;
     private static final int NODES = 6;
     private static final RaftSettings SMALL = new RaftSettings(20, 4, 60, 3, 150, 4, 2_000, 8, 6);

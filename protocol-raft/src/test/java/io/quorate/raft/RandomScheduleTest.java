@@ -29,7 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * <p>Repeat one seed with {@code ./quorate test RandomScheduleTest -Draft.seed=17}.
  */
 class RandomScheduleTest {
-    private static final int SEEDS = Integer.getInteger("raft.seeds", 20);
+    /** The five sizes of clusters share the seeds. */
+    private static final int SEEDS = Math.max(1, Integer.getInteger("seeds", 100) / 5);
+
     private static final int STEPS = 8_000;
     private static final RaftSettings SMALL = new RaftSettings(20, 4, 60, 3, 150, 4, 2_000, 8, 1_000);
 

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("process")
+@Tag("search")
 @Order(1)
 class MigrateTest {
     @TempDir
@@ -23,7 +24,6 @@ class MigrateTest {
     }
 
     @Test
-    @Tag("search")
     void anOmniPaxosClusterBecomesAnotherOneWhileClientsWrite() throws Exception {
         migrate("omnipaxos");
     }

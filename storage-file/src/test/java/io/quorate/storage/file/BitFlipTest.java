@@ -46,6 +46,7 @@ final class BitFlipTest {
     }
 
     @Test
+    @Tag("search")
     void everyFlippedBitOfAnIdleLogIsNoticedOrHarmless() throws Exception {
         new Damage(files, this::look).everyBit();
         System.out.println(

@@ -111,7 +111,7 @@ final class StorageMutantTest {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("mutant")
     void theRightStoragePassesInTheSameHarness() throws Exception {
         Mutant same = Mutant.of("is right", "SegmentWriter.java", "fresh.force();", "fresh.force() ;");
         assertThat(same.load(Path.of("src/main/java"), Callable.class, Suspect.class)

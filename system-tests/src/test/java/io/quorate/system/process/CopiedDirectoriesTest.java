@@ -3,6 +3,7 @@ package io.quorate.system.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.system.sim.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 
@@ -59,8 +61,12 @@ class CopiedDirectoriesTest {
     }
 
     /** Starts a second cluster from copied directories on other ports. The first cluster must keep running. */
+    static List<String> protocols() {
+        return Level.protocols("omnipaxos");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"omnipaxos", "raft"})
+    @MethodSource("protocols")
     void copiesOfAllNodesAreRefusedAndTheOriginalsGoOn(String protocol) throws Exception {
         Path staging = root.resolve("staging");
         try (KvCluster cluster = new KvCluster(root, protocol);

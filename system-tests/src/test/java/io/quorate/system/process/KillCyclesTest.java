@@ -3,6 +3,7 @@ package io.quorate.system.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.system.sim.Level;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,7 +33,8 @@ class KillCyclesTest {
     private static final int PROGRESS = 10;
 
     static Stream<String> protocols() {
-        return Stream.of(System.getProperty("kill.protocols", "omnipaxos,raft").split(","));
+        String usual = String.join(",", Level.protocols("omnipaxos"));
+        return Stream.of(System.getProperty("kill.protocols", usual).split(","));
     }
 
     @TempDir

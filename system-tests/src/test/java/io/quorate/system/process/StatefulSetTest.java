@@ -32,6 +32,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 @Timeout(180)
 @Tag("process")
+@Tag("search")
 class StatefulSetTest {
     private static final Path FILES = Repository.ROOT.resolve("examples/kubernetes");
     private static final Duration PATIENCE = Duration.ofSeconds(60);

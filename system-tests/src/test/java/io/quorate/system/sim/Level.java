@@ -1,19 +1,29 @@
 package io.quorate.system.sim;
 
-/** The level of the build, which decides how long a random search is. The profiles of Maven set it. */
+import java.util.List;
+
+/** The level of the build, which decides how long a search is. The profiles of Maven set it. */
 public final class Level {
     private Level() {}
 
     /** Returns the number of seeds for a search. {@code -Dsimulator.seeds} replaces all three numbers. */
     public static int seeds(int quick, int verify, int deep) {
+        return Integer.getInteger("simulator.seeds", choose(quick, verify, deep));
+    }
+
+    /** Returns the protocols for a test with real processes: both at the deep level, and otherwise the given one. */
+    public static List<String> protocols(String usual) {
+        return choose(List.of(usual), List.of(usual), List.of("omnipaxos", "raft"));
+    }
+
+    private static <T> T choose(T quick, T verify, T deep) {
         String level = System.getProperty("tests.level", "verify");
-        int usual = switch (level) {
+        return switch (level) {
             case "quick" -> quick;
             case "verify" -> verify;
             case "deep" -> deep;
             default ->
                 throw new IllegalArgumentException("tests.level is '" + level + "', but must be quick, verify or deep");
         };
-        return Integer.getInteger("simulator.seeds", usual);
     }
 }

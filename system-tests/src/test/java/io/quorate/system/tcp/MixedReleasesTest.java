@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Runs releases with different formats in one cluster over real sockets. The simulator tests many more such clusters.
  */
-@Tag("slow")
+@Tag("search")
 class MixedReleasesTest {
     private static final int NODES = 3;
     private static final int COMMANDS = 20;

@@ -59,6 +59,7 @@ class SimulationTest {
 
     @Test
     @Tag("process")
+    @Tag("search")
     void aSeedMeansTheSameInAnotherJvm() throws IOException {
         assertThat(TraceHashes.elsewhere(MakingToy.class, 1, 3)).isEqualTo(TraceHashes.here(new MakingToy(), 1, 3));
         assertThat(TraceHashes.here(new MakingToy(), 1, 3)).doesNotHaveDuplicates();

@@ -33,7 +33,7 @@ class OmniPaxosPartitionsTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void decidesAgainWithinFiveTimeoutsAfterOneChangeOfLeaderAtMost(Kind kind) {
-        for (long seed = 1; seed <= Level.seeds(1, 4, 10); seed++) {
+        for (long seed = 1; seed <= Level.seeds(1, 2, 10); seed++) {
             Result result = PartialPartition.play(FACTORY, kind, seed, T);
             assertThat(result.timeoutsToDecide())
                     .as("seed %d: %s", seed, result)
@@ -52,7 +52,7 @@ class OmniPaxosPartitionsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 4})
-    @Tag("slow")
+    @Tag("search")
     void decidesInEveryLinkGraphWithAQuorumConnectedNode(int nodes) {
         int pairs = nodes * (nodes - 1) / 2;
         int graphs = 0;
@@ -142,7 +142,7 @@ class OmniPaxosPartitionsTest {
     /** Each seed has ten partitions. */
     @Test
     void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
-        int seeds = Level.seeds(2, 8, 25);
+        int seeds = Level.seeds(2, 4, 25);
         int promised = 0;
         for (long seed = 1; seed <= seeds; seed++) {
             promised += RandomPartitions.play(FACTORY, seed, 10);

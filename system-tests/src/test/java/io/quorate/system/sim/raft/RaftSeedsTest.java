@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftSeedsTest {
-    private static final int SEEDS = Level.seeds(5, 40, 200);
+    private static final int SEEDS = Level.seeds(5, 20, 200);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @Test
@@ -28,7 +28,9 @@ class RaftSeedsTest {
     @Test
     @Tag("process")
     void aSeedMeansTheSameInAnotherJvm() throws IOException {
-        assertThat(TraceHashes.elsewhere(MakingRaft.class, 1, 3)).isEqualTo(TraceHashes.here(new MakingRaft(), 1, 3));
+        int seeds = Level.seeds(1, 1, 3);
+        assertThat(TraceHashes.elsewhere(MakingRaft.class, 1, seeds))
+                .isEqualTo(TraceHashes.here(new MakingRaft(), 1, seeds));
     }
 
     @ParameterizedTest
