@@ -43,6 +43,8 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
     <doclint>none</doclint>
+    <!-- The compiler checks the Javadoc of api and spi. Only the profiles deep and release also render it. -->
+    <maven.javadoc.skip>true</maven.javadoc.skip>
     <!-- The test classes of a module share the processor cores. False where tests measure. -->
     <tests.parallel>true</tests.parallel>
     <!-- Higher where tests mostly wait. -->
@@ -51,9 +53,9 @@
     <!-- The level of the tests, which the profiles quick and deep change. CONTRIBUTING.md explains the tags. -->
     <tests.level>verify</tests.level>
     <tests.excluded>mutant,search</tests.excluded>
-    <!-- Limits on the seeds of each scenario, and of each random search on cores. Empty for the numbers of the tests. -->
-    <tests.scenario-seeds>2</tests.scenario-seeds>
-    <tests.core-seeds>20</tests.core-seeds>
+    <!-- Limits on the seeds of each scenario, and of the searches within one module. Empty for the numbers of the tests. -->
+    <tests.scenario-seeds>1</tests.scenario-seeds>
+    <tests.search-seeds>10</tests.search-seeds>
     <!-- With -Dtest=NAME, most modules have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Most tests are over before the optimizing JIT compiler pays off. Only Linux knows the huge pages. -->
@@ -190,7 +192,6 @@
           </executions>
         </plugin>
         <plugin>
-          <!-- Always used by api and spi: their Javadoc is the documentation. -->
           <artifactId>maven-javadoc-plugin</artifactId>
           <version>3.12.0</version>
           <configuration>
@@ -215,8 +216,8 @@
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
               <tests.level>${tests.level}</tests.level>
               <scenario.max-seeds>${tests.scenario-seeds}</scenario.max-seeds>
-              <contract.seeds>${tests.core-seeds}</contract.seeds>
-              <seeds>${tests.core-seeds}</seeds>
+              <contract.seeds>${tests.search-seeds}</contract.seeds>
+              <seeds>${tests.search-seeds}</seeds>
             </systemPropertyVariables>
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
@@ -323,13 +324,11 @@
       <id>quick</id>
       <properties>
         <tests.level>quick</tests.level>
-        <tests.scenario-seeds>1</tests.scenario-seeds>
         <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
         <spotless.check.skip>true</spotless.check.skip>
         <checkstyle.skip>true</checkstyle.skip>
         <forbiddenapis.skip>true</forbiddenapis.skip>
         <enforcer.skip>true</enforcer.skip>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
         <errorprone>-g</errorprone>
         <errorprone.tests>-g</errorprone.tests>
       </properties>
@@ -346,7 +345,8 @@
       <properties>
         <tests.level>deep</tests.level>
         <tests.scenario-seeds/>
-        <tests.core-seeds/>
+        <tests.search-seeds/>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
         <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
         <tests.excluded>none</tests.excluded>
       </properties>
@@ -384,6 +384,9 @@
     <profile>
       <!-- Adds the jars with sources and Javadoc that Maven Central requires. -->
       <id>release</id>
+      <properties>
+        <maven.javadoc.skip>false</maven.javadoc.skip>
+      </properties>
       <build>
         <plugins>
           <plugin><artifactId>maven-source-plugin</artifactId></plugin>

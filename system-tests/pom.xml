@@ -14,7 +14,6 @@
     <module.name>io.quorate.system</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
     <!-- Simulations compute while the tests of real processes wait. -->
     <tests.per-core>2</tests.per-core>
     <tests.heap>2g</tests.heap>

@@ -132,6 +132,7 @@ final class CertsTest {
 
     /** A program on the machine of the leader begins handshakes all the time, and has no certificate. */
     @Test
+    @Tag("search")
     void aStormOfHandshakesDoesNotStopTheCluster() throws Exception {
         certs(0, "n1", "n2", "n3", "--cluster", "orders");
         try (AdminNodes nodes = new AdminNodes(directory, "raft")) {

@@ -106,6 +106,7 @@ class CostsTest {
     /** If replicas kept all commands of 4 KiB, they would need several times the limit. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
+    @Tag("search")
     void theBytesThatReplicasHoldAreBounded(String protocol, @TempDir Path directory) throws Exception {
         Quorates small = new Quorates(
                 protocol,

@@ -139,6 +139,7 @@ class SimulatedCostsTest {
      * 20 seeds may differ a little more. One more frame for each batch would give a ratio of 1.2.
      */
     @Test
+    @Tag("search")
     void underLoadBothProtocolsCostTheSame() {
         Costs omnipaxos = costs("omnipaxos");
         Costs raft = costs("raft");

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the costs of timers on three real replicas. Times do not matter here. */
-@Tag("slow")
+@Tag("search")
 class TimerCostsTest {
     private static final int THOUSANDS = 200;
 

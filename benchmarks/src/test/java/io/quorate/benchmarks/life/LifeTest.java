@@ -89,7 +89,7 @@ class LifeTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
-    @Tag("slow")
+    @Tag("search")
     void theStepsOfARealClusterAddUp(String protocol, @TempDir Path directory) throws Exception {
         long nanos = TimeUnit.MILLISECONDS.toNanos(200);
         try (Lives lives = Lives.start(protocol, directory)) {

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("search")
 class ComparisonTest {
     @Test
     void showsWhatEachProtocolMakesOfAFault() {

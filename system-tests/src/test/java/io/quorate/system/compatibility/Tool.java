@@ -21,6 +21,8 @@ public final class Tool {
                     .redirectErrorStream(true)
                     .redirectOutput(output.toFile());
             builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+            // As for the present build: Maven has ended before the optimizing JIT compiler pays off.
+            builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (own, added) -> own + " " + added);
             int status = await(builder.start());
             String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
             if (status != 0) {

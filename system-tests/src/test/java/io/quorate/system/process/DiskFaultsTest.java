@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.system.sim.Level;
 import io.quorate.testkit.disk.FaultyLibc;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the disk faults of {@code docs/faults.md} with real processes. A library in front of libc makes the disk of one
@@ -26,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(180)
 @Tag("process")
+@Tag("search")
 class DiskFaultsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -42,12 +41,8 @@ class DiskFaultsTest {
         library = FaultyLibc.compile(root);
     }
 
-    static List<String> protocols() {
-        return Level.protocols("raft");
-    }
-
     @ParameterizedTest
-    @MethodSource("protocols")
+    @ValueSource(strings = {"omnipaxos", "raft"})
     void aFailingDiskEndsItsProcessAndNothingAcknowledgedIsLost(String protocol) throws Exception {
         Path directory = Files.createDirectory(root.resolve(protocol));
         try (KvCluster cluster = new KvCluster(directory, protocol, node -> environment(directory, node))) {

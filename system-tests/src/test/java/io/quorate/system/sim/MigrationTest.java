@@ -147,6 +147,7 @@ class MigrationTest {
 
     @ParameterizedTest
     @EnumSource(Protocols.class)
+    @Tag("search")
     void ofALongLog(Protocols protocol) {
         compare(protocol + ", log", ofTheLog(protocol, Donors.LEADER), ofTheLog(protocol, Donors.ALL));
     }

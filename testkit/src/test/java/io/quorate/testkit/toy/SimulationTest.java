@@ -52,9 +52,10 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void seedsOfARightProtocolPass() {
-        SimReport report = Seeds.run(new ToyFactory(), 1, 20);
-        assertThat(report.seeds()).isEqualTo(20);
-        assertThat(report.decided()).isGreaterThan(20 * 150);
+        int seeds = Integer.getInteger("seeds", 20);
+        SimReport report = Seeds.run(new ToyFactory(), 1, seeds);
+        assertThat(report.seeds()).isEqualTo(seeds);
+        assertThat(report.decided()).isGreaterThan(seeds * 150L);
     }
 
     @Test

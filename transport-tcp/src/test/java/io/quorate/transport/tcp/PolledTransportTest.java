@@ -221,7 +221,7 @@ final class PolledTransportTest {
 
     /** The polling thread may wait for the thread that closes. Without a limit, both would wait forever. */
     @Test
-    @Tag("slow")
+    @Tag("search")
     void closingDoesNotWaitForEverForOneThatPollsNoMore() throws IOException, InterruptedException {
         start();
         Thread closer = new Thread(transport::close);

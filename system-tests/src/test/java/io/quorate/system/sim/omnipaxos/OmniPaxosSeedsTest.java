@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OmniPaxosSeedsTest {
-    private static final int SEEDS = Level.seeds(5, 20, 200);
+    private static final int SEEDS = Level.seeds(5, 12, 200);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @Test

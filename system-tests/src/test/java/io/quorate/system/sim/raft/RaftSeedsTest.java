@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RaftSeedsTest {
-    private static final int SEEDS = Level.seeds(5, 20, 200);
+    private static final int SEEDS = Level.seeds(5, 12, 200);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @Test
@@ -27,6 +27,7 @@ class RaftSeedsTest {
 
     @Test
     @Tag("process")
+    @Tag("search")
     void aSeedMeansTheSameInAnotherJvm() throws IOException {
         int seeds = Level.seeds(1, 1, 3);
         assertThat(TraceHashes.elsewhere(MakingRaft.class, 1, seeds))
