@@ -42,14 +42,6 @@ record CatchUpProgress(long held, DownloadProgress fetched) {
         return held > before.held || (held == before.held && (newer || more));
     }
 
-    String missing(ChangeContext replica) {
-        if (isKnown() && !isFetching()) {
-            return "it has the log up to " + held + " of " + replica.decided();
-        }
-        String now = isKnown() ? toString() : "is not heard in epoch " + replica.epoch();
-        return "it " + now + ", where the log goes up to " + replica.decided();
-    }
-
     /** True if the learner needs the snapshot that it is fetching. */
     boolean isFetching() {
         return fetched.index() > Math.max(held, 0);

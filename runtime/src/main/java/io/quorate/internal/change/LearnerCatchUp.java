@@ -75,10 +75,18 @@ final class LearnerCatchUp {
         long patience = share.isWhole() ? CHECKED_TICKS : STALLED_TICKS;
         if (now - best.at > patience && share.held() < target) {
             throw new ChangeRefusedException(
-                    learner.id() + " does not catch up: " + share.missing(replica) + ", and made no progress for "
+                    learner.id() + " does not catch up: " + missing(share) + ", and made no progress for "
                             + patience * Ticks.MILLIS / 1000 + " s. It stays a learner; check that it runs and can be"
                             + " reached at " + learner.address() + ", and ask again");
         }
+    }
+
+    private String missing(CatchUpProgress progress) {
+        if (progress.isKnown() && !progress.isFetching()) {
+            return "it has the log up to " + progress.held() + " of " + replica.decided();
+        }
+        String state = progress.isKnown() ? progress.toString() : "is not heard in epoch " + replica.epoch();
+        return "it " + state + ", where the log goes up to " + replica.decided();
     }
 
     private void begin() {

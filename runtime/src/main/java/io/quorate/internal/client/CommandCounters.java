@@ -20,17 +20,10 @@ public final class CommandCounters {
     private final LongAdder dropped = new LongAdder();
     private final LongAdder unknown = new LongAdder();
     private final DurationHistogram times = new DurationHistogram();
-    private volatile LongSupplier clock = System::nanoTime;
+    private final LongSupplier clock;
 
-    CommandCounters() {}
-
-    /**
-     * Replaces the clock. Call this before the first command.
-     *
-     * @param nanos returns the time since any moment
-     */
-    public void clock(LongSupplier nanos) {
-        clock = nanos;
+    CommandCounters(LongSupplier nanos) {
+        this.clock = nanos;
     }
 
     /** Notes a new command. Returns the present time, in microseconds that start again at 0 after 71 minutes. */

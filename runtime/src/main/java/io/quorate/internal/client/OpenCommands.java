@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -26,10 +27,12 @@ public final class OpenCommands {
 
     private long next = 1;
     private final ByteBudget bytes = new ByteBudget();
-    private final CommandCounters counters = new CommandCounters();
+    private final CommandCounters counters;
 
-    /** Creates an object without commands. */
-    public OpenCommands() {}
+    /** Creates an object without commands. The clock measures their durations, in nanoseconds. */
+    public OpenCommands(LongSupplier clock) {
+        this.counters = new CommandCounters(clock);
+    }
 
     private static <T> List<T> slots(int count) {
         return new ArrayList<>(Collections.nCopies(count, null));

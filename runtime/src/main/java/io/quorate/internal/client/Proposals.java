@@ -30,19 +30,6 @@ public final class Proposals {
 
     /** Decides about commands that need a newer version of the application. */
     public interface Versions {
-        /** Every version is in force. */
-        Versions ALL = new Versions() {
-            @Override
-            public boolean isInForce(int version) {
-                return true;
-            }
-
-            @Override
-            public Optional<String> refusal(int version) {
-                return Optional.empty();
-            }
-        };
-
         /** True if this replica has applied the switch to a version. Later proposals follow it in the log. */
         boolean isInForce(int version);
 
@@ -55,12 +42,12 @@ public final class Proposals {
     private final Executor loop;
     private final ArrivedCommands arrived;
 
-    private final OpenCommands open = new OpenCommands();
+    private final OpenCommands open;
     /** The commands of the next message. */
     private final List<PendingCommand> chosen = new ArrayList<>();
 
-    private Callbacks callbacks = Callbacks.DIRECT;
-    private Versions versions = Versions.ALL;
+    private final Callbacks callbacks;
+    private final Versions versions;
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
     private Optional<String> barred = Optional.empty();
@@ -87,31 +74,26 @@ public final class Proposals {
      * @param self the name of this replica
      * @param start the number of this replica's start; see {@link io.quorate.internal.data.OriginNumber}
      * @param limits the limits
+     * @param open stores the commands without an outcome
+     * @param versions the rules for commands of newer versions
      * @param loop runs the tasks that change the state
+     * @param callbacks completes the futures of commands and sessions
      */
-    public Proposals(NodeId self, long start, ReplicaLimits limits, Executor loop) {
+    public Proposals(
+            NodeId self,
+            long start,
+            ReplicaLimits limits,
+            OpenCommands open,
+            Versions versions,
+            Executor loop,
+            Callbacks callbacks) {
         this.origin = new Origin(self, start);
         this.limits = limits;
+        this.open = open;
+        this.versions = versions;
         this.loop = loop;
+        this.callbacks = callbacks;
         this.arrived = new ArrivedCommands(loop, this::takeIn);
-    }
-
-    /**
-     * Sets the rules for commands of newer versions. Without them, no command waits.
-     *
-     * @param rules called on the loop
-     */
-    public void versions(Versions rules) {
-        versions = rules;
-    }
-
-    /**
-     * Sets the place where the futures of clients complete. Call this before the first command.
-     *
-     * @param place runs the callbacks of commands and sessions
-     */
-    public void callbacks(Callbacks place) {
-        callbacks = place;
     }
 
     Callbacks callbacks() {

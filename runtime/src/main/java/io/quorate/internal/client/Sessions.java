@@ -6,6 +6,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Reply;
 import io.quorate.internal.session.SessionBounds;
@@ -19,9 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 
 /**
  * The sessions of this replica's clients. Repeats their entries until each has a final verdict. Owned by the loop.
@@ -35,27 +33,11 @@ public final class Sessions<S> {
     /** The approximate memory of an entry without a final verdict, in addition to its command. */
     private static final int OVERHEAD = 256;
 
-    /**
-     * The environment of the sessions.
-     *
-     * @param cluster the name of the cluster
-     * @param loop runs the tasks that change the sessions
-     * @param proposals proposes the entries
-     * @param bounds the limits on the session table, for the whole cluster
-     * @param encoder encodes a command
-     * @param versions returns the version of the application that a command needs
-     * @param decoder decodes the result of a command
-     */
-    public record Context(
-            String cluster,
-            Executor loop,
-            Proposals proposals,
-            SessionBounds bounds,
-            Function<Command<?, ?>, byte[]> encoder,
-            ToIntFunction<Command<?, ?>> versions,
-            BiFunction<Command<?, ?>, byte[], Object> decoder) {}
-
-    private final Context context;
+    private final String cluster;
+    private final Executor loop;
+    private final Proposals proposals;
+    private final SessionBounds bounds;
+    private final CommandFormat commands;
     /**
      * The entries without a final verdict, in the order of their arrival. This is also the order within each session.
      */
@@ -71,10 +53,18 @@ public final class Sessions<S> {
     /**
      * Creates an object without sessions.
      *
-     * @param context the environment
+     * @param cluster the name of the cluster
+     * @param loop runs the tasks that change the sessions
+     * @param proposals proposes the entries
+     * @param bounds the limits on the session table, for the whole cluster
+     * @param commands encodes the commands, and decodes their results
      */
-    public Sessions(Context context) {
-        this.context = context;
+    public Sessions(String cluster, Executor loop, Proposals proposals, SessionBounds bounds, CommandFormat commands) {
+        this.cluster = cluster;
+        this.loop = loop;
+        this.proposals = proposals;
+        this.bounds = bounds;
+        this.commands = commands;
     }
 
     // Any thread
@@ -86,7 +76,7 @@ public final class Sessions<S> {
      */
     public CompletableFuture<Session<S>> open() {
         Opening opening = new Opening();
-        admit(0).ifPresentOrElse(opening::refuse, () -> context.loop.execute(() -> begin(opening)));
+        admit(0).ifPresentOrElse(opening::refuse, () -> loop.execute(() -> begin(opening)));
         return Reply.of(opening.future, callbacks());
     }
 
@@ -99,37 +89,37 @@ public final class Sessions<S> {
      *     another session
      */
     public Session<S> at(SessionToken token) {
-        if (!token.cluster().equals(context.cluster)) {
+        if (!token.cluster().equals(cluster)) {
             throw new IllegalArgumentException("session " + token.session() + " belongs to cluster " + token.cluster()
-                    + ", but this replica belongs to cluster " + context.cluster
+                    + ", but this replica belongs to cluster " + cluster
                     + ": use it there, or open a new session here");
         }
         return new LocalSession<>(this, token);
     }
 
     byte[] encode(Command<?, ?> command) {
-        return context.encoder.apply(command);
+        return commands.encode(command, proposals.limits.commandBytes());
     }
 
     int version(Command<?, ?> command) {
-        return context.versions.applyAsInt(command);
+        return commands.version(command);
     }
 
     Object decode(Command<?, ?> command, byte[] result) {
-        return context.decoder.apply(command, result);
+        return commands.decodeResult(command, result);
     }
 
     Callbacks callbacks() {
-        return context.proposals.callbacks();
+        return proposals.callbacks();
     }
 
     void onLoop(Runnable task) {
-        context.loop.execute(task);
+        loop.execute(task);
     }
 
     /** Reserves memory for a command. Returns the reason if there is none left. */
     Optional<String> admit(int bytes) {
-        ReplicaLimits limits = context.proposals.limits;
+        ReplicaLimits limits = proposals.limits;
         if (bytes > limits.commandBytes()) {
             return Optional.of("the command has " + bytes + " bytes; at most " + limits.commandBytes()
                     + " are allowed (limits.command-bytes)");
@@ -154,12 +144,12 @@ public final class Sessions<S> {
 
     /** Returns the reason why new entries are refused; empty if they are not. */
     Optional<String> closed() {
-        return context.proposals.refusal();
+        return proposals.refusal();
     }
 
     /** Returns the reason why a command of a newer version is refused; empty if it is not. */
     Optional<String> refusal(int version) {
-        return context.proposals.refusal(version);
+        return proposals.refusal(version);
     }
 
     /** Proposes an entry until it has a final verdict. */
@@ -180,10 +170,10 @@ public final class Sessions<S> {
         }
         effort.isUnderWay = true;
         SessionProposal proposal = new SessionProposal(effort.payload(), effort.version());
-        CompletionStage<Outcome<Object>> proposed = context.proposals.offer(proposal);
+        CompletionStage<Outcome<Object>> proposed = proposals.offer(proposal);
         proposed.thenAccept(outcome -> {
             proposal.verdict.ifPresent(effort::decode);
-            context.loop.execute(() -> attempted(effort, proposal.verdict, outcome));
+            loop.execute(() -> attempted(effort, proposal.verdict, outcome));
         });
     }
 
@@ -247,14 +237,14 @@ public final class Sessions<S> {
 
         @Override
         byte[] payload() {
-            return SessionEntry.opening(context.bounds);
+            return SessionEntry.opening(bounds);
         }
 
         @Override
         boolean judged(SessionVerdict verdict) {
             long session = ((SessionVerdict.Opened) verdict).session();
             release(0);
-            future.complete(at(new SessionToken(context.cluster, session, 1)));
+            future.complete(at(new SessionToken(cluster, session, 1)));
             return true;
         }
 

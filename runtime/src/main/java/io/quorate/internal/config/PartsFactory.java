@@ -7,7 +7,9 @@ import io.quorate.api.ConfigurationException;
 import io.quorate.api.Problem;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.client.ClusterClock;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.lanes.ThreadLanes;
 import io.quorate.internal.replica.InitialCluster;
 import io.quorate.internal.replica.NodeDirectory;
 import io.quorate.internal.replica.ReplicaParts;
@@ -90,10 +92,10 @@ final class PartsFactory {
                 draft.protocols,
                 storage.orElseThrow(),
                 transport.orElseThrow(),
-                ReplicaParts.threads(draft.settings, transport.get()),
+                new ThreadLanes(draft.settings.node().text(), transport.get().polled()),
                 machine,
                 policy.orElseThrow(),
-                ReplicaParts.CLOCKS,
+                ClusterClock.Source.SYSTEM,
                 new SecureRandom()::nextLong,
                 observer);
     }

@@ -55,7 +55,7 @@ public final class LogWriter {
     private int ticksUnderWay;
     private boolean failed;
     private final DurationHistogram times = new DurationHistogram();
-    private LongSupplier clock = System::nanoTime;
+    private final LongSupplier clock;
 
     /** The write under way. The loop sets it before it submits the task to the lane. */
     private LogWrite current = NOTHING;
@@ -83,24 +83,23 @@ public final class LogWriter {
      * @param writes the number of writes that the storage holds
      * @param lane runs the blocking calls to the storage
      * @param loop runs the callbacks
+     * @param clock measures the writes; returns the nanoseconds since any moment
      * @param onFailure receives the failure that ends all writing
      */
-    public LogWriter(LogStorage storage, long writes, Executor lane, Executor loop, Consumer<Throwable> onFailure) {
+    public LogWriter(
+            LogStorage storage,
+            long writes,
+            Executor lane,
+            Executor loop,
+            LongSupplier clock,
+            Consumer<Throwable> onFailure) {
         this.storage = storage;
         this.begun = writes;
         this.durable = writes;
         this.lane = lane;
         this.loop = loop;
+        this.clock = clock;
         this.onFailure = onFailure;
-    }
-
-    /**
-     * Replaces the clock that measures the writes. Call this before the first write.
-     *
-     * @param nanos returns the time since any moment
-     */
-    public void clock(LongSupplier nanos) {
-        clock = nanos;
     }
 
     /**

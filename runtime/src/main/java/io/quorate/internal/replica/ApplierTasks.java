@@ -1,7 +1,6 @@
 package io.quorate.internal.replica;
 
-import io.quorate.internal.data.ClusterTime;
-import io.quorate.internal.data.LogTime;
+import io.quorate.internal.client.OpenQuestions;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
@@ -9,20 +8,36 @@ import io.quorate.internal.state.Feeder;
 import io.quorate.internal.state.SnapshotScheduler;
 import io.quorate.internal.state.StoredStream;
 import io.quorate.spi.EntryBlock;
+import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Snapshot;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Passes the chunks and snapshots of {@link Feeder} to the applier on its lane, and handles failures there. Owned by the
  * loop.
  */
 final class ApplierTasks {
+    /** Receives the results of the tasks. */
+    interface Results {
+        /** Handles the end of a task. Called on the loop. */
+        void applied(AppliedChunk chunk);
 
-    private final ReplicaLoop<?> replica;
+        /** Shows clients the applied index while the loop sleeps. Called on the lane of the applier. */
+        void appliedMeanwhile(long index);
+    }
+
     private final Applier applier;
+    private final Lanes lanes;
+    private final LongSupplier nanos;
+    private final CurrentEpoch epoch;
     private final SnapshotScheduler scheduler;
+    private final Subscriptions subscriptions;
+    private final OpenQuestions questions;
+    private final ReplicaObserver observer;
+    private final ReplicaControl control;
+    private final Results results;
     private Optional<ApplyFailure> failure = Optional.empty();
 
     /**
@@ -33,10 +48,27 @@ final class ApplierTasks {
 
     private volatile long nanosPerEntry;
 
-    ApplierTasks(ReplicaLoop<?> replica, Applier applier, SnapshotScheduler scheduler) {
-        this.replica = replica;
+    ApplierTasks(
+            Applier applier,
+            Lanes lanes,
+            LongSupplier nanos,
+            CurrentEpoch epoch,
+            SnapshotScheduler scheduler,
+            Subscriptions subscriptions,
+            OpenQuestions questions,
+            ReplicaObserver observer,
+            ReplicaControl control,
+            Results results) {
         this.applier = applier;
+        this.lanes = lanes;
+        this.nanos = nanos;
+        this.epoch = epoch;
         this.scheduler = scheduler;
+        this.subscriptions = subscriptions;
+        this.questions = questions;
+        this.observer = observer;
+        this.control = control;
+        this.results = results;
     }
 
     /** Notes if the loop has work as soon as the current task is done. Otherwise it learns of that in its next turn. */
@@ -49,13 +81,13 @@ final class ApplierTasks {
         long size = 0;
         for (int i = 0; i < chunk.entries().size(); i++) {
             EntryBlock block = chunk.entries().get(i);
-            replica.parts.observer().decided(next, block);
+            observer.decided(next, block);
             next += block.count();
             size += block.size();
         }
         run(() -> chunk.entries().forEach(applier::apply), true);
         // This comes second, because a due snapshot must follow the chunk on the lane of the applier.
-        scheduler.handed(next - 1, size, chunk.due(), replica.epoch.get().snapshotMarks);
+        scheduler.handed(next - 1, size, chunk.due(), epoch.get().snapshotMarks);
     }
 
     /** Returns the average time for an entry of the last chunk, including the callbacks of clients. */
@@ -66,11 +98,11 @@ final class ApplierTasks {
     /** Loads a pinned snapshot, and then unpins it. */
     void load(Snapshot snapshot) {
         scheduler.jumped(snapshot.mark().index());
-        replica.pipeline.subscriptions.jumped(snapshot.mark().index());
+        subscriptions.jumped(snapshot.mark().index());
         run(
                 () -> {
                     read(snapshot);
-                    replica.loop.execute(() -> scheduler.catalog().unpin(snapshot.mark()));
+                    lanes.loop().execute(() -> scheduler.catalog().unpin(snapshot.mark()));
                 },
                 false);
     }
@@ -93,19 +125,18 @@ final class ApplierTasks {
 
     /** Runs a task on the lane of the applier. The feeder continues at the end of the turn. */
     private void run(Work work, boolean isTimed) {
-        Lanes lanes = replica.parts.lanes();
         lanes.applier().execute(() -> {
             try {
                 long before = applier.applied();
-                long began = replica.parts.clocks().nanos();
+                long began = nanos.getAsLong();
                 work.run();
-                replica.requests.questions().askAll();
+                questions.askAll();
                 // The callbacks come first: their commands belong to the batch that the report lets the loop send.
                 lanes.afterCallbacks(() -> report(isTimed ? applier.applied() - before : 0, began));
             } catch (ApplyFailure e) {
-                replica.loop.execute(() -> degrade(e));
+                lanes.loop().execute(() -> degrade(e));
             } catch (Throwable e) {
-                replica.loop.execute(() -> replica.halt(e));
+                lanes.loop().execute(() -> control.halt(e));
             }
         });
     }
@@ -114,39 +145,24 @@ final class ApplierTasks {
     private void report(long entries, long began) {
         try {
             if (entries > 0) {
-                nanosPerEntry = (replica.parts.clocks().nanos() - began) / entries;
+                nanosPerEntry = (nanos.getAsLong() - began) / entries;
             }
-            LogTime time = applier.time();
-            ClusterTime due = applier.timers().nextDue();
-            int version = applier.version();
-            Map<Long, Optional<byte[]>> exceptions = applier.takeExceptions();
-            replica.loop.executeInNextTurn(() -> {
-                replica.versions.applied(version);
-                done(time, due);
-                replica.pipeline.subscriptions.applied(replica.pipeline.feeder.applied(), exceptions);
-            });
+            AppliedChunk chunk = new AppliedChunk(
+                    applier.time(), applier.timers().nextDue(), applier.version(), applier.takeExceptions());
+            lanes.loop().executeInNextTurn(() -> results.applied(chunk));
             if (wakesLoop) {
-                replica.loop.execute(() -> {}); // Only wakes the loop.
+                lanes.loop().execute(() -> {}); // Only wakes the loop.
             } else {
-                replica.publisher.applied(applier.applied());
+                results.appliedMeanwhile(applier.applied());
             }
         } catch (Throwable e) {
-            replica.loop.execute(() -> replica.halt(e));
+            lanes.loop().execute(() -> control.halt(e));
         }
-    }
-
-    private void done(LogTime time, ClusterTime due) {
-        Feeder feeder = replica.pipeline.feeder;
-        feeder.done();
-        replica.requests.reads().applied(feeder.applied());
-        replica.requests.clock().applied(feeder.applied(), time);
-        replica.pipeline.timers.applied(feeder.applied(), due);
     }
 
     private void degrade(ApplyFailure e) {
         failure = Optional.of(e);
-        replica.pipeline.end(e.getMessage());
-        replica.degraded(e);
+        control.degraded(e);
     }
 
     /** Returns the reason why no more entries are applied. */

@@ -3,6 +3,7 @@ package io.quorate.internal.replica;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.internal.admin.AdminRequest;
+import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.state.SnapshotCatalog;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
@@ -14,18 +15,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Gives administrators the snapshot of a backup in parts. Any thread may call it. */
-record BackupSource(Replica<?> api, ReplicaLoop<?> replica) {
+record BackupSource(Replica<?> api, SnapshotCatalog catalog, Lanes lanes) {
     CompletionStage<?> serve(AdminRequest.OfBackup request) {
-        SnapshotCatalog catalog = replica.pipeline.scheduler.catalog();
         if (request instanceof AdminRequest.Backup backup) {
             CompletionStage<Long> taken = backup.local() ? api.snapshot() : currentSnapshot();
-            return taken.thenApplyAsync(index -> pinned(catalog), replica.loop);
+            return taken.thenApplyAsync(index -> pinned(), lanes.loop());
         } else if (request instanceof AdminRequest.EndOfBackup end) {
-            return CompletableFuture.runAsync(() -> catalog.unpin(end.mark()), replica.loop);
+            return CompletableFuture.runAsync(() -> catalog.unpin(end.mark()), lanes.loop());
         }
         AdminRequest.Part part = (AdminRequest.Part) request;
-        return CompletableFuture.supplyAsync(
-                () -> read(catalog.store(), part), replica.parts.lanes().snapshots());
+        return CompletableFuture.supplyAsync(() -> read(catalog.store(), part), lanes.snapshots());
     }
 
     /** Takes a snapshot after a linearizable read. So it contains all writes that were acknowledged before. */
@@ -34,13 +33,14 @@ record BackupSource(Replica<?> api, ReplicaLoop<?> replica) {
             if (outcome instanceof Outcome.Decided) {
                 return api.snapshot();
             }
-            throw new IllegalStateException(replica.me.node() + " cannot confirm that it has all acknowledged writes: "
-                    + outcome + ". Ask another node, or copy the state of this one with --local");
+            throw new IllegalStateException(
+                    api.status().node() + " cannot confirm that it has all acknowledged writes: " + outcome
+                            + ". Ask another node, or copy the state of this one with --local");
         });
     }
 
     /** Keeps the newest snapshot until the administrator has copied it. */
-    private static Snapshot pinned(SnapshotCatalog catalog) {
+    private Snapshot pinned() {
         Snapshot newest = catalog.newest()
                 .orElseThrow(() -> new IllegalStateException("the cluster is empty, so there is nothing to back up"));
         catalog.pin(newest.mark());

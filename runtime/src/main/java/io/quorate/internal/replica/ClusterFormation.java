@@ -2,7 +2,6 @@ package io.quorate.internal.replica;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
-import io.quorate.internal.admin.NodeView.FirstMember;
 import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
@@ -82,9 +81,14 @@ final class ClusterFormation {
         return forming.map(FormationProtocol::waitsFor);
     }
 
-    /** Returns the members that form the cluster. Empty if the formation is complete. */
-    public List<FirstMember> firstMembers() {
-        return forming.map(FormationProtocol::firstMembers).orElse(List.of());
+    /** Returns the members that form the cluster, with their addresses. Empty if the formation is complete. */
+    public Map<NodeId, String> firstMembers() {
+        return forming.isPresent() ? forming.get().firstMembers() : Map.of();
+    }
+
+    /** True if one of the {@link #firstMembers} has sent a message. */
+    public boolean hasHeard(NodeId node) {
+        return forming.filter(protocol -> protocol.hasHeard(node)).isPresent();
     }
 
     /**

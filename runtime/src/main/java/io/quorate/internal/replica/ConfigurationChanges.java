@@ -1,9 +1,7 @@
 package io.quorate.internal.replica;
 
+import io.quorate.api.Change;
 import io.quorate.api.NodeId;
-import io.quorate.api.ReplicaStatus;
-import io.quorate.internal.admin.NodeDiagnostics;
-import io.quorate.internal.admin.NodeView;
 import io.quorate.internal.change.ChangeContext;
 import io.quorate.internal.change.ChangeDriver;
 import io.quorate.internal.change.ChangeRequest;
@@ -14,6 +12,7 @@ import io.quorate.internal.change.PendingChange;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.data.RuntimeMessage.OfChange;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
@@ -34,10 +33,12 @@ final class ConfigurationChanges {
 
     private final ReplicaParts<?> parts;
     private final CurrentEpoch epoch;
-    private final PeerReports peerReports;
+    /** Returns the reason why this replica does not take part. */
+    private final Supplier<String> health;
+
     private final ChangeDriver driver;
     private final ChangeContext context;
-    final LeadershipRelease release;
+    private final LeadershipRelease release;
     private int ticks;
 
     public ConfigurationChanges(
@@ -45,16 +46,17 @@ final class ConfigurationChanges {
             NodeId self,
             CurrentEpoch epoch,
             PeerReports peerReports,
-            Function<String, CompletionStage<Hello>> probes) {
+            Function<String, CompletionStage<Hello>> probes,
+            Supplier<String> health) {
         this.parts = parts;
         this.epoch = epoch;
-        this.peerReports = peerReports;
+        this.health = health;
         this.context = new ChangeContext(
                 self,
                 parts.protocols(),
                 parts.policy(),
                 peerReports,
-                () -> epoch.get().view(),
+                this::view,
                 () -> epoch.get().protocol,
                 (to, message) -> epoch.get().tell(to, message),
                 probes);
@@ -62,13 +64,33 @@ final class ConfigurationChanges {
         this.release = new LeadershipRelease(context);
     }
 
-    /** Starts a change for a client, or refuses it if this replica does not take part. */
-    public void ask(PendingChange asked, ChangeRequest request, Supplier<String> waitsFor) {
-        if (takesPart()) {
-            driver.begin(asked, request);
-        } else {
-            asked.refuse(ELSEWHERE + waitsFor.get());
-        }
+    /** Returns the state of the cluster for a change. A later configuration that removed this node comes first. */
+    private ChangeContext.View view() {
+        EpochRun now = epoch.get();
+        Status status = now.status();
+        return now.leftOut()
+                .map(later -> new ChangeContext.View(
+                        later.epoch(), later, Math.max(later.id(), status.decided()), status.leader()))
+                .orElseGet(() ->
+                        new ChangeContext.View(now.number, status.configuration(), status.decided(), status.leader()));
+    }
+
+    /** Returns the part that gives up leadership. */
+    public LeadershipRelease release() {
+        return release;
+    }
+
+    /** Starts a change for a client, or refuses it if this replica does not take part. Any thread may call this. */
+    public Change ask(ChangeRequest request) {
+        PendingChange asked = new PendingChange(parts.lanes().callbacks());
+        parts.lanes().loop().execute(() -> {
+            if (takesPart()) {
+                driver.begin(asked, request);
+            } else {
+                asked.refuse(ELSEWHERE + health.get());
+            }
+        });
+        return asked;
     }
 
     /** Transfers leadership before this replica closes. */
@@ -85,13 +107,13 @@ final class ConfigurationChanges {
     }
 
     /** Returns the effects of a change without performing it. */
-    public DryRun dryRun(ChangeRequest request, Supplier<String> waitsFor) {
-        return takesPart() ? driver.dryRun(request) : new DryRun(false, List.of(ELSEWHERE + waitsFor.get()));
+    public DryRun dryRun(ChangeRequest request) {
+        return takesPart() ? driver.dryRun(request) : new DryRun(false, List.of(ELSEWHERE + health.get()));
     }
 
-    /** Returns the diagnostics of this node for the operator. */
-    public NodeView look(Hello me, ReplicaStatus status, List<NodeView.FirstMember> firstMembers) {
-        return NodeDiagnostics.look(me, status, peerReports, firstMembers, takesPart() ? driver.waitsFor() : "");
+    /** Returns the reason why a change under way waits; an empty text if there is no change. */
+    public String waitsFor() {
+        return takesPart() ? driver.waitsFor() : "";
     }
 
     /**

@@ -22,6 +22,11 @@ final class CurrentEpoch {
         return running.orElseThrow();
     }
 
+    /** Returns the last index before the log; 0 if this replica does not take part. */
+    public long base() {
+        return running.isPresent() ? running.get().compactedTo() : 0;
+    }
+
     /** Begins an epoch. */
     public void begin(EpochRun next) {
         running = Optional.of(next);

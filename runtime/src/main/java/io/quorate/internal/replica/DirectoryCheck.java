@@ -3,6 +3,9 @@ package io.quorate.internal.replica;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
+import io.quorate.internal.data.KnownStart;
+import io.quorate.internal.data.LogWriter;
+import io.quorate.internal.data.Outbox;
 import io.quorate.internal.data.RuntimeMessage.Entered;
 import io.quorate.internal.data.RuntimeMessage.Entering;
 import io.quorate.internal.data.RuntimeMessage.OfStart;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Finds copies of directories. Judges the starts of other nodes, and asks them to accept the start of this replica
@@ -29,7 +33,12 @@ final class DirectoryCheck {
     private static final int REFUSAL_TICKS = Ticks.ofMillis(5_000);
 
     private final Hello me;
-    private final ReplicaLoop<?> replica;
+    private final CurrentEpoch epoch;
+    private final Outbox outbox;
+    private final LogWriter writer;
+    private final PeerConnections connections;
+    private final ReplicaControl control;
+    private final Consumer<Hello> joined;
     private final KnownMembers members;
     private final StartGuard guard;
     private final StartAdmission admission;
@@ -46,14 +55,33 @@ final class DirectoryCheck {
     private int ticks;
     private boolean refused;
 
-    DirectoryCheck(ReplicaLoop<?> replica) {
-        this.replica = replica;
-        this.me = replica.me;
-        this.members = new KnownMembers(
-                me.node(), replica.parts.settings().initialCluster().members(), replica.epoch);
-        this.guard = new StartGuard(
-                replica.recovered.knownStarts(), members, replica.outbox, replica.connections::probe, this::accepted);
-        this.admission = new StartAdmission(replica.outbox::tell, this::canDecide);
+    /**
+     * Creates a check that holds nothing back yet.
+     *
+     * @param planned the members in the settings, with their addresses
+     * @param starts the starts of the other members, as they are on disk
+     * @param joined receives a connected start that did not count at first, and counts from now on
+     */
+    DirectoryCheck(
+            Hello me,
+            Map<NodeId, String> planned,
+            List<KnownStart> starts,
+            CurrentEpoch epoch,
+            Outbox outbox,
+            LogWriter writer,
+            PeerConnections connections,
+            ReplicaControl control,
+            Consumer<Hello> joined) {
+        this.me = me;
+        this.epoch = epoch;
+        this.outbox = outbox;
+        this.writer = writer;
+        this.connections = connections;
+        this.control = control;
+        this.joined = joined;
+        this.members = new KnownMembers(me.node(), planned, epoch);
+        this.guard = new StartGuard(starts, members, outbox, connections::probe, this::accepted);
+        this.admission = new StartAdmission(outbox::tell, this::canDecide);
     }
 
     /** True if this replica could decide something together with other directories. */
@@ -72,7 +100,7 @@ final class DirectoryCheck {
         members.begin(inForce);
         Map<NodeId, String> asked = new TreeMap<>();
         inForce.get(0).members().forEach(member -> asked.put(member.id(), member.address()));
-        replica.connections.dial(asked);
+        connections.dial(asked);
         asked.remove(me.node());
         guard.waits(true);
         admission.begin(asked.keySet());
@@ -106,13 +134,13 @@ final class DirectoryCheck {
     void tick() {
         guard.tick();
         admission.tick();
-        if (replica.hears()) {
-            replica.connections.search(this::isReached, members::contains);
+        if (control.hears()) {
+            connections.search(this::isReached, members::contains);
         }
-        if (++ticks % NOTE_TICKS == 0 && replica.hears()) {
+        if (++ticks % NOTE_TICKS == 0 && control.hears()) {
             // A replica that has ended no longer knows the newest members.
-            replica.log.writer().note(guard.unsaved());
-            callers.values().forEach(caller -> replica.outbox.reply(caller, new Entering()));
+            writer.note(guard.unsaved());
+            callers.values().forEach(caller -> outbox.reply(caller, new Entering()));
             callers.clear();
         }
     }
@@ -152,8 +180,8 @@ final class DirectoryCheck {
             guard.entering(from);
             Entered answer = new Entered(from.start().id(), canDecide(guard.speaking()));
             // The nodes use one connection for each direction, and one of them may be missing.
-            replica.outbox.reply(from, answer);
-            replica.outbox.tell(from.node(), answer);
+            outbox.reply(from, answer);
+            outbox.tell(from.node(), answer);
         } else if (message instanceof Entered entered
                 && entered.start() == me.start().id()) {
             admission.accepted(DirectoryId.of(from), entered.quorum());
@@ -167,7 +195,7 @@ final class DirectoryCheck {
             LOG.warn("{} refuses a copy of the directory of {}: {}", by.node(), me.node(), refusal.reason());
         } else if (!refused && isFinal(by, refusal)) {
             refused = true;
-            replica.refused(refusal.reason());
+            control.refused(refusal.reason());
         }
     }
 
@@ -177,13 +205,13 @@ final class DirectoryCheck {
      * take an old process for the original. So then a majority of the others must refuse.
      */
     private boolean isFinal(Hello by, Refused refusal) {
-        if (replica.epoch.running().isEmpty() || refusal.older()) {
+        if (epoch.running().isEmpty() || refusal.older()) {
             return true;
         }
         if (members.address(by).isEmpty()) {
             return false;
         }
-        List<NodeId> others = replica.epoch.running().orElseThrow().otherMembers();
+        List<NodeId> others = epoch.running().orElseThrow().otherMembers();
         refusing.put(by.node(), ticks);
         refusing.keySet().retainAll(others);
         refusing.values().removeIf(last -> ticks - last > REFUSAL_TICKS);
@@ -194,7 +222,7 @@ final class DirectoryCheck {
     private void accepted(Hello start) {
         Hello there = connected.get(start.node());
         if (there != null && there.isSameStart(start)) {
-            replica.router.joined(start);
+            joined.accept(start);
         }
     }
 }

@@ -3,10 +3,11 @@ package io.quorate.internal.replica;
 import io.quorate.internal.client.ClusterClock;
 import io.quorate.internal.data.ClusterTime;
 import io.quorate.internal.data.LeaderRound;
-import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.Timers;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 
 /**
  * Adds the timers of the application to the log as soon as they are due, while this replica leads. Each replica then
@@ -15,9 +16,19 @@ import java.util.OptionalLong;
 final class DueTimers {
     private static final int MOST_AT_ONCE = 2_000;
 
-    private final ReplicaLoop<?> replica;
+    /** The log of the leader. */
+    interface Log {
+        /** Appends timers by their numbers. Returns the index of the last one; empty if this replica cannot do so. */
+        OptionalLong append(List<Long> timers);
+    }
+
     private final ClusterClock clock;
-    private final Applier applier;
+    /** A part of the replicated state, so only the lane of the applier may read it. */
+    private final Timers timers;
+
+    private final Executor applierLane;
+    private final Executor loop;
+    private final Log log;
     private ClusterTime next = ClusterTime.NEVER;
     /** True after a tick, or when the last timers are applied. The clock is not read in other turns. */
     private boolean looks;
@@ -28,10 +39,12 @@ final class DueTimers {
     /** The round in which it was added. Another leader may have removed it. */
     private LeaderRound round;
 
-    DueTimers(ReplicaLoop<?> replica, Applier applier) {
-        this.replica = replica;
-        this.clock = replica.requests.clock();
-        this.applier = applier;
+    DueTimers(ClusterClock clock, Timers timers, Executor applierLane, Executor loop, Log log) {
+        this.clock = clock;
+        this.timers = timers;
+        this.applierLane = applierLane;
+        this.loop = loop;
+        this.log = log;
         this.round = clock.round();
     }
 
@@ -79,13 +92,11 @@ final class DueTimers {
     /** Finds due timers on the applier's lane. If the protocol refuses them, this is repeated after the next tick. */
     private void fire(ClusterTime now) {
         asks = true;
-        replica.parts.lanes().applier().execute(() -> {
-            List<Long> due = applier.timers().due(now, MOST_AT_ONCE);
-            replica.loop.execute(() -> {
+        applierLane.execute(() -> {
+            List<Long> due = timers.due(now, MOST_AT_ONCE);
+            loop.execute(() -> {
                 asks = false;
-                last = due.isEmpty()
-                        ? OptionalLong.empty()
-                        : replica.epoch.running().map(epoch -> epoch.fire(due)).orElse(OptionalLong.empty());
+                last = due.isEmpty() ? OptionalLong.empty() : log.append(due);
             });
         });
     }

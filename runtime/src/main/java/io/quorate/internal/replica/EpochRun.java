@@ -4,7 +4,6 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.catchup.LearnerCore;
-import io.quorate.internal.change.ChangeContext;
 import io.quorate.internal.client.ClientRequests;
 import io.quorate.internal.client.KnownLeader;
 import io.quorate.internal.client.RequestExchange;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.LongFunction;
 
@@ -154,8 +152,9 @@ final class EpochRun {
         return isSettled() && standing.held() < configuration().id();
     }
 
-    public KnownLeader followed() {
-        return requests.leadership();
+    /** Returns the exchange of requests with the leader of this epoch. */
+    public RequestExchange requests() {
+        return requests;
     }
 
     public Configuration configuration() {
@@ -260,7 +259,7 @@ final class EpochRun {
      * @param cutOff true if this node cannot use its leader, or leads without a quorum; then commands and reads wait
      */
     public void route(Status status, boolean cutOff) {
-        requests.route(cutOff ? KnownLeader.NONE : followed().updated(status), status);
+        requests.route(cutOff ? KnownLeader.NONE : requests.leadership().updated(status), status);
     }
 
     private static boolean isSame(Optional<Member> before, Optional<Member> now) {
@@ -314,16 +313,6 @@ final class EpochRun {
                 + " configuration adds it again";
     }
 
-    /** Returns the state of the cluster for a change. A later configuration that removed this node comes first. */
-    ChangeContext.View view() {
-        Status status = status();
-        return leftOut()
-                .map(later -> new ChangeContext.View(
-                        later.epoch(), later, Math.max(later.id(), status.decided()), status.leader()))
-                .orElseGet(() ->
-                        new ChangeContext.View(number, status.configuration(), status.decided(), status.leader()));
-    }
-
     public Status status() {
         return protocol.status();
     }
@@ -332,7 +321,7 @@ final class EpochRun {
         if (peers.has(peer)) {
             protocol.connected(peer.node());
             requests.reconnected(peer.node());
-            tell(peer.node(), clocks());
+            tell(peer.node(), requests.clocks());
         }
     }
 
@@ -391,21 +380,6 @@ final class EpochRun {
 
     static long held(Status status) {
         return Math.min(status.decided(), status.durable());
-    }
-
-    /** Adds due timers to the log. Returns the index of the last one; empty if this replica cannot do so. */
-    public OptionalLong fire(List<Long> timers) {
-        return requests.fire(timers);
-    }
-
-    /** Adds the switch to a newer version of the application to the log. Returns false if this replica cannot do so. */
-    public boolean switchTo(int version) {
-        return requests.switchTo(version);
-    }
-
-    /** Returns the clocks of this replica, for the other members. */
-    public RuntimeMessage clocks() {
-        return requests.clocks();
     }
 
     /** Sends a message to {@link #others}. */

@@ -3,7 +3,6 @@ package io.quorate.internal.replica;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.admin.NodeView.FirstMember;
 import io.quorate.internal.change.AdminHint;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.data.RuntimeMessage.Blank;
@@ -11,7 +10,6 @@ import io.quorate.internal.data.RuntimeMessage.Genesis;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -112,15 +110,18 @@ final class FormationProtocol {
      *
      * @return the members with their addresses, sorted
      */
-    public List<FirstMember> firstMembers() {
+    public SortedMap<NodeId, String> firstMembers() {
         SortedMap<NodeId, String> members = new TreeMap<>(plan.members());
         earlier.ifPresent(first -> {
             members.clear();
             first.members().forEach(member -> members.put(member.id(), member.address()));
         });
-        return members.entrySet().stream()
-                .map(first -> new FirstMember(first.getKey(), first.getValue(), heard.contains(first.getKey())))
-                .toList();
+        return members;
+    }
+
+    /** True if a node has sent a message. */
+    public boolean hasHeard(NodeId node) {
+        return heard.contains(node);
     }
 
     /**

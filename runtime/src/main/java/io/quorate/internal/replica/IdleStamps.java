@@ -77,7 +77,7 @@ final class IdleStamps {
 
     /** Adds a stamp to the log. Returns its index; empty if this replica cannot do so. */
     OptionalLong write() {
-        return epoch.active().map(now -> now.fire(List.of())).orElse(OptionalLong.empty());
+        return epoch.active().map(now -> now.requests().fire(List.of())).orElse(OptionalLong.empty());
     }
 
     /** Lets a closing replica go on. */

@@ -16,12 +16,8 @@ import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
-import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.AdminServer;
-import io.quorate.internal.admin.NodeView;
-import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.ChangeRequest;
-import io.quorate.internal.change.PendingChange;
 import io.quorate.internal.client.PendingRead;
 import io.quorate.internal.client.Proposals;
 import io.quorate.internal.client.Reads;
@@ -32,6 +28,7 @@ import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.lanes.Loop;
 import io.quorate.internal.lanes.Reply;
 import io.quorate.internal.state.Applier;
 import io.quorate.spi.Hello;
@@ -42,7 +39,6 @@ import io.quorate.spi.logging.WarningLimiter;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.ByteBuffer;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -54,7 +50,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * The replica in this process. Passes the calls of clients and of the transport to the loop.
@@ -72,8 +67,9 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     private final ReplicaParts<?> parts;
     private final Application<S> application;
-    private final StatusPublisher publisher;
-    private final ReplicaLoop<?> replicaLoop;
+    private final ReplicaLoop replicaLoop;
+    private final ReplicaAssembly assembly;
+    private final Loop loop;
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
     private final AtomicBoolean closed;
     /** Reads all received frames. Owned by the loop. */
@@ -82,19 +78,19 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     private LocalReplica(ReplicaParts<S> parts, Application<S> application, RecoveredState recovered, Hello me) {
         this.parts = parts;
         this.application = application;
-        this.publisher =
-                new StatusPublisher(me.node(), callbacks(), parts.lanes().loop()::isStalled);
-        this.replicaLoop = new ReplicaLoop<>(parts, application, recovered, me, publisher);
+        this.replicaLoop = new ReplicaLoop(parts, application, recovered, me);
+        this.assembly = replicaLoop.assembly();
+        this.loop = parts.lanes().loop();
         this.closed = new AtomicBoolean();
-        replicaLoop.requests.proposals().callbacks(callbacks());
     }
 
     /** Creates a view for a part of the application. It counts as closed, so {@link #close} does nothing. */
     private LocalReplica(LocalReplica<?> whole, Application<S> part) {
         this.parts = whole.parts;
         this.application = part;
-        this.publisher = whole.publisher;
         this.replicaLoop = whole.replicaLoop;
+        this.assembly = whole.assembly;
+        this.loop = whole.loop;
         this.closed = new AtomicBoolean(true);
     }
 
@@ -113,13 +109,13 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             RecoveredState recovered = RecoveredState.admitted(parts.settings(), parts.storage(), parts.random());
             Hello me = hello(parts, recovered);
             LocalReplica<S> replica = new LocalReplica<>(parts, application, recovered, me);
+            AdminHandler admin = replica.assembly.adminHandler(replica);
             parts.transport()
-                    .receive(new AdminServer(
-                            replica::administer, parts.settings().insecureAdmin()));
+                    .receive(new AdminServer(admin::serve, parts.settings().insecureAdmin()));
             parts.transport().start(me, replica);
             recovered.writeStart(parts.storage());
-            replica.replicaLoop.loop.execute(replica.replicaLoop::begin);
-            parts.lanes().loop().start(replica.replicaLoop::endTurn);
+            replica.loop.execute(replica.replicaLoop::begin);
+            replica.loop.start(replica.replicaLoop::endTurn);
             return replica;
         } catch (IOException e) {
             release(parts);
@@ -161,8 +157,8 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     @Override
     public <R> CompletableFuture<Outcome<R>> propose(Command<S, R> command) {
         // The format of a command follows from its class, also if it belongs to a part.
-        CommandFormat format = replicaLoop.application.commands();
-        Proposals proposals = replicaLoop.requests.proposals();
+        CommandFormat format = assembly.commands;
+        Proposals proposals = assembly.requests.proposals();
         try {
             byte[] encoded = format.encode(command, parts.settings().limits().commandBytes());
             return typed(proposals.propose(encoded, format.version(command)));
@@ -189,7 +185,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @SuppressWarnings("unchecked") // The format of a command follows from its class, also if it belongs to a part.
     private Sessions<S> sessions() {
-        return (Sessions<S>) replicaLoop.requests.sessions();
+        return (Sessions<S>) assembly.requests.sessions();
     }
 
     @Override
@@ -199,16 +195,16 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public <A> CompletableFuture<Outcome<A>> read(Function<? super S, ? extends A> question, Consistency consistency) {
-        Reads reads = replicaLoop.requests.reads();
+        Reads reads = assembly.requests.reads();
         if (callbacks().isFull() || !reads.admit()) {
             long most = parts.settings().limits().waitingReads();
             return CompletableFuture.completedFuture(new Outcome.Overloaded<>(most, most));
         }
         PendingRead<A> read = new PendingRead<>(() -> query(question));
         CompletableFuture<Outcome<A>> reply = Reply.of(read.outcome(), callbacks());
-        replicaLoop.loop.execute(() -> {
+        loop.execute(() -> {
             if (consistency == Consistency.LOCAL) {
-                reads.addLocal(read, replicaLoop.directories::whenOpen);
+                reads.addLocal(read, assembly.directories::whenOpen);
             } else {
                 reads.add(read);
             }
@@ -218,7 +214,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     /** Asks the state machine. Runs on the lane of the applier. */
     private <A> Outcome<A> query(Function<? super S, ? extends A> question) {
-        Applier applier = replicaLoop.pipeline.applier;
+        Applier applier = assembly.applier;
         if (applier.failure().isPresent()) {
             return new Outcome.Dropped<>(applier.failure().get().getMessage());
         }
@@ -227,10 +223,9 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public <A> CompletableFuture<A> await(Function<? super S, Optional<A>> question) {
-        return request(answer -> replicaLoop
-                .requests
+        return request(answer -> assembly.requests
                 .questions()
-                .add(() -> query(question).orThrow(), answer, replicaLoop.directories::whenOpen));
+                .add(() -> query(question).orThrow(), answer, assembly.directories::whenOpen));
     }
 
     /** Lets the loop begin a request with the future for its result, and returns the future for the client. */
@@ -240,7 +235,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         }
         CompletableFuture<T> result = new CompletableFuture<>();
         CompletableFuture<T> reply = Reply.of(result, callbacks());
-        replicaLoop.loop.execute(() -> begin.accept(result));
+        loop.execute(() -> begin.accept(result));
         return reply;
     }
 
@@ -253,7 +248,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         if (after < 0) {
             throw new IllegalArgumentException("commands after index " + after);
         }
-        return replicaLoop.pipeline.subscriptions.open(after, Objects.requireNonNull(subscriber, "subscriber"));
+        return assembly.subscriptions.open(after, Objects.requireNonNull(subscriber, "subscriber"));
     }
 
     @Override
@@ -262,7 +257,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             throw new IllegalArgumentException("entries from " + from + " in " + maxBytes + " bytes");
         }
         int most = (int) Math.min(maxBytes, parts.settings().limits().tailBytes());
-        return request(result -> replicaLoop.logReader.scan(from, most, result));
+        return request(result -> assembly.logReader.scan(from, most, result));
     }
 
     @Override
@@ -272,102 +267,42 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public Change reconfigure(Configuration next) {
-        return change(new ChangeRequest.Reconfigure(next));
+        return assembly.changes.ask(new ChangeRequest.Reconfigure(next));
     }
 
     @Override
     public Change addLearner(NodeId node, boolean waitUntilCaughtUp) {
-        return change(new ChangeRequest.AddLearner(node, waitUntilCaughtUp));
+        return assembly.changes.ask(new ChangeRequest.AddLearner(node, waitUntilCaughtUp));
     }
 
     @Override
     public Change removeLearner(NodeId node) {
-        return change(new ChangeRequest.RemoveLearner(node));
+        return assembly.changes.ask(new ChangeRequest.RemoveLearner(node));
     }
 
     @Override
     public Change transferLeadership(NodeId node) {
-        return change(new ChangeRequest.TransferLeadership(node));
+        return assembly.changes.ask(new ChangeRequest.TransferLeadership(node));
     }
 
     @Override
     public Change updateAddress(NodeId node, String address) {
-        return change(new ChangeRequest.UpdateAddress(node, address));
-    }
-
-    private Change change(ChangeRequest request) {
-        PendingChange asked = new PendingChange(callbacks());
-        replicaLoop.loop.execute(() -> replicaLoop.changes.ask(asked, request, this::waitsFor));
-        return asked;
-    }
-
-    private String waitsFor() {
-        return publisher.status().health().detail();
-    }
-
-    /** Serves a request of an administrator. Reports the progress if it is a change. */
-    private CompletionStage<?> administer(AdminRequest request, Consumer<Change.Progress> listener) {
-        if (request instanceof AdminRequest.Status) {
-            return onLoop(this::look);
-        } else if (request instanceof AdminRequest.Snapshot) {
-            return snapshot();
-        } else if (request instanceof AdminRequest.OfBackup ofBackup) {
-            return new BackupSource(this, replicaLoop).serve(ofBackup);
-        } else if (request instanceof AdminRequest.Change asked) {
-            if (asked.dryRun()) {
-                return onLoop(() -> replicaLoop.changes.dryRun(asked.request(), this::waitsFor));
-            }
-            Change change = change(asked.request());
-            change.onProgress(listener);
-            return change.result();
-        }
-        return check();
-    }
-
-    private <T> CompletionStage<T> onLoop(Supplier<T> view) {
-        return CompletableFuture.supplyAsync(view, replicaLoop.loop);
-    }
-
-    private NodeView look() {
-        Hello me = replicaLoop.me;
-        NodeView view = replicaLoop
-                .changes
-                .look(me, status(), replicaLoop.formation.firstMembers())
-                .certified(parts.transport().certifiedUntil(), Instant.now());
-        NodeView all = replicaLoop.versions.waitsFor().map(view::with).orElse(view);
-        long skipped = replicaLoop.metrics.skipped.sum();
-        return skipped == 0
-                ? all
-                : all.with("skipped " + skipped + " messages of a newer release: upgrade " + me.node());
-    }
-
-    /** Lets all members compute a digest of their state at the same index. */
-    private CompletionStage<StateCheck> check() {
-        return replicaLoop
-                .requests
-                .proposals()
-                .check()
-                .thenComposeAsync(
-                        outcome -> outcome instanceof Outcome.Decided<Object> decided
-                                ? replicaLoop.pipeline.reports.check(decided.index())
-                                : CompletableFuture.failedFuture(
-                                        new IllegalStateException("the check failed: " + outcome)),
-                        replicaLoop.loop);
+        return assembly.changes.ask(new ChangeRequest.UpdateAddress(node, address));
     }
 
     @Override
     public ReplicaStatus status() {
-        return publisher.status();
+        return assembly.publisher.status();
     }
 
     @Override
     public Metrics metrics() {
-        return replicaLoop.metrics;
+        return assembly.metrics;
     }
 
     @Override
     public void onChange(StatusListener listener) {
-        publisher.listen(listener);
+        assembly.publisher.listen(listener);
     }
 
     @Override
@@ -386,10 +321,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         if (closed.compareAndSet(false, true)) {
             release(parts, () -> {
                 farewell.run();
-                replicaLoop.loop.execute(() -> {
-                    replicaLoop.close();
-                    replicaLoop.pipeline.applier.stop();
-                });
+                loop.execute(replicaLoop::close);
             });
         }
     }
@@ -401,7 +333,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
      */
     public CompletionStage<Void> releaseLeadership() {
         CompletableFuture<Void> left = new CompletableFuture<>();
-        replicaLoop.loop.execute(() -> replicaLoop.leave(left));
+        loop.execute(() -> replicaLoop.leave(left));
         return left;
     }
 
@@ -450,34 +382,34 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
      */
     public BufferPeaks peaks() {
         return new BufferPeaks(
-                replicaLoop.requests.proposals().open().bytes().most(),
-                replicaLoop.metrics.inbox.most(),
-                replicaLoop.log.cache().mostBytes());
+                assembly.requests.proposals().open().bytes().most(),
+                assembly.metrics.inbox.most(),
+                assembly.log.cache().mostBytes());
     }
 
     // Calls of the transport
 
     @Override
     public void connected(Hello peer) {
-        replicaLoop.metrics.connected(peer.node());
-        replicaLoop.loop.execute(() -> replicaLoop.router.connected(peer));
+        assembly.metrics.connected(peer.node());
+        loop.execute(() -> assembly.router.connected(peer));
     }
 
     @Override
     public void disconnected(NodeId peer) {
-        replicaLoop.metrics.disconnected(peer);
-        replicaLoop.loop.execute(() -> replicaLoop.router.disconnected(peer));
+        assembly.metrics.disconnected(peer);
+        loop.execute(() -> assembly.router.disconnected(peer));
     }
 
     @Override
     public void received(Hello from, ByteBuffer frame) {
         int size = frame.remaining() + FRAME_OVERHEAD;
-        ReplicaMetrics metrics = replicaLoop.metrics;
+        ReplicaMetrics metrics = assembly.metrics;
         if (!metrics.inbox.take(size, parts.settings().limits().inboxBytes())) {
             metrics.lost.increment();
             return;
         }
-        replicaLoop.loop.execute(() -> {
+        loop.execute(() -> {
             metrics.inbox.release(size);
             readFrame(from, frame);
         });
@@ -486,9 +418,9 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     private void readFrame(Hello from, ByteBuffer frame) {
         try {
             reader.begin(frame);
-            replicaLoop.router.received(from, reader);
+            assembly.router.received(from, reader);
             if (reader.skipped() > 0) {
-                replicaLoop.metrics.skipped.add(reader.skipped());
+                assembly.metrics.skipped.add(reader.skipped());
                 warnings.warn(
                         "skipped " + from.node(),
                         () -> "skipped messages from " + from.node() + " of a kind that this release does not know;"

@@ -1,8 +1,12 @@
 package io.quorate.internal.replica;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.catchup.EntryServer;
+import io.quorate.internal.catchup.SnapshotTransfers;
 import io.quorate.internal.change.AdminHint;
+import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.data.Frame;
+import io.quorate.internal.data.Outbox;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
@@ -12,6 +16,21 @@ import java.util.List;
 /** Passes messages of other replicas to the responsible component. Owned by the loop. */
 final class MessageRouter {
     private final Hello me;
+    private final ReplicaControl control;
+    private final CurrentEpoch epoch;
+    private final Outbox outbox;
+    private final ClusterFormation formation;
+    private final DirectoryCheck directories;
+    private final PeerConnections connections;
+    private final PeerReports peerReports;
+    private final EpochAnnouncer announcer;
+    private final EpochTransition transition;
+    private final ConfigurationChanges changes;
+    private final IdleStamps stamps;
+    private final StateReports reports;
+    private final ReplicaMetrics metrics;
+    private final EntryServer entryServer;
+    private final SnapshotTransfers transfers;
     /** The address of frames from nodes that know only the name of the cluster. */
     private final Frame.Address name;
 
@@ -19,13 +38,41 @@ final class MessageRouter {
     /** The fingerprints of this cluster before its recoveries. */
     private List<Long> former = List.of();
 
-    private final ReplicaLoop<?> replica;
-
-    MessageRouter(ReplicaLoop<?> replica) {
-        this.me = replica.me;
+    MessageRouter(
+            Hello me,
+            ReplicaControl control,
+            CurrentEpoch epoch,
+            Outbox outbox,
+            ClusterFormation formation,
+            DirectoryCheck directories,
+            PeerConnections connections,
+            PeerReports peerReports,
+            EpochAnnouncer announcer,
+            EpochTransition transition,
+            ConfigurationChanges changes,
+            IdleStamps stamps,
+            StateReports reports,
+            ReplicaMetrics metrics,
+            EntryServer entryServer,
+            SnapshotTransfers transfers) {
+        this.me = me;
+        this.control = control;
+        this.epoch = epoch;
+        this.outbox = outbox;
+        this.formation = formation;
+        this.directories = directories;
+        this.connections = connections;
+        this.peerReports = peerReports;
+        this.announcer = announcer;
+        this.transition = transition;
+        this.changes = changes;
+        this.stamps = stamps;
+        this.reports = reports;
+        this.metrics = metrics;
+        this.entryServer = entryServer;
+        this.transfers = transfers;
         this.name = new Frame.Address(InitialCluster.fingerprint(me.cluster()), 0, 0);
         this.home = name;
-        this.replica = replica;
     }
 
     /**
@@ -33,7 +80,7 @@ final class MessageRouter {
      * other clusters with the same name do not count.
      */
     Frame.Address refreshHome() {
-        replica.formation.genesis().ifPresent(genesis -> {
+        formation.genesis().ifPresent(genesis -> {
             home = new Frame.Address(Lineage.fingerprint(me.cluster(), genesis), 0, 0);
             former = Lineage.formerFingerprints(me.cluster(), genesis);
         });
@@ -54,8 +101,7 @@ final class MessageRouter {
                 + " at " + me.address() + " belongs to the recovered cluster. To use " + from.node()
                 + " again, move this directory away, start the node with an empty one, and add it: "
                 + AdminHint.at(me.address(), "reconfigure --voters ...");
-        replica.outbox.reply(
-                from, address, new RuntimeMessage.Refused(from.start().id(), true, reason));
+        outbox.reply(from, address, new RuntimeMessage.Refused(from.start().id(), true, reason));
     }
 
     /**
@@ -63,15 +109,12 @@ final class MessageRouter {
      * directory, and its earlier cluster still exists.
      */
     private void foreign(Hello from) {
-        boolean formedAlone = replica.formation
+        boolean formedAlone = formation
                 .genesis()
                 .filter(first -> first.members().size() == 1 && first.contains(me.node(), me.incarnation()))
                 .isPresent();
         if (formedAlone
-                && replica.epoch
-                        .running()
-                        .filter(now -> now.otherMembers().isEmpty())
-                        .isPresent()) {
+                && epoch.running().filter(now -> now.otherMembers().isEmpty()).isPresent()) {
             throw new IllegalStateException(me.node() + " is the only member of its cluster, but " + from.node()
                     + " at " + from.address() + " belongs to another cluster with the same name. If " + me.node()
                     + " has lost its directory, delete the new one, add " + from.node()
@@ -81,24 +124,24 @@ final class MessageRouter {
     }
 
     void connected(Hello peer) {
-        if (replica.directories.connected(peer)) {
+        if (directories.connected(peer)) {
             joined(peer);
         }
-        replica.changes.release.connected(peer.node());
+        changes.release().connected(peer.node());
     }
 
     /** Handles a new connection to a peer, if its start counts. */
     void joined(Hello peer) {
-        replica.peerReports.answered(peer);
-        replica.outbox.connected(peer.node());
-        replica.epoch.active().ifPresent(now -> now.connected(peer));
+        peerReports.answered(peer);
+        outbox.connected(peer.node());
+        epoch.active().ifPresent(now -> now.connected(peer));
     }
 
     void disconnected(NodeId peer) {
-        replica.directories.disconnected(peer);
-        replica.changes.release.disconnected(peer);
-        if (replica.hears()) {
-            replica.pipeline.stamps.disconnected(peer);
+        directories.disconnected(peer);
+        changes.release().disconnected(peer);
+        if (control.hears()) {
+            stamps.disconnected(peer);
         }
     }
 
@@ -112,22 +155,22 @@ final class MessageRouter {
             }
             return;
         }
-        if (!replica.hears() || !replica.directories.heard(from, frame.writes())) {
+        if (!control.hears() || !directories.heard(from, frame.writes())) {
             return;
         }
-        replica.outbox.heard(from.node(), frame.newest(), frame.clientsWait());
-        if (replica.announcer.heard(from.node(), address.epoch())) {
-            replica.epoch.active().ifPresent(now -> now.connected(from));
+        outbox.heard(from.node(), frame.newest(), frame.clientsWait());
+        if (announcer.heard(from.node(), address.epoch())) {
+            epoch.active().ifPresent(now -> now.connected(from));
         }
-        if (replica.formation.heard(from)) {
-            replica.formation.others().ifPresent(replica.connections::dial);
+        if (formation.heard(from)) {
+            formation.others().ifPresent(connections::dial);
         }
         if (frame.channel() == Channel.RUNTIME) {
             for (Message message : frame.messages(RuntimeMessage.CODEC)) {
                 receivedOfRuntime(from, address.epoch(), (RuntimeMessage) message);
             }
-        } else if (replica.epoch.active().isPresent()) {
-            receivedOfProtocol(replica.epoch.get(), from, frame);
+        } else if (epoch.active().isPresent()) {
+            receivedOfProtocol(epoch.get(), from, frame);
         }
     }
 
@@ -139,26 +182,23 @@ final class MessageRouter {
     }
 
     /** Handles a message of the runtime, from any node. */
-    private void receivedOfRuntime(Hello from, long epoch, RuntimeMessage message) {
+    private void receivedOfRuntime(Hello from, long inEpoch, RuntimeMessage message) {
         if (message instanceof RuntimeMessage.Blank blank) {
-            replica.formation.blank(from, blank);
-            replica.epoch
-                    .running()
-                    .filter(now -> replica.formation.isNewcomer(from))
-                    .ifPresent(now -> replica.announcer.tell(from.node()));
-            replica.connections.blank(from);
+            formation.blank(from, blank);
+            epoch.running().filter(now -> formation.isNewcomer(from)).ifPresent(now -> announcer.tell(from.node()));
+            connections.blank(from);
         } else if (message instanceof RuntimeMessage.Genesis genesis) {
-            replica.formation.genesis(genesis.configuration());
+            formation.genesis(genesis.configuration());
         } else if (message instanceof RuntimeMessage.OfStart ofStart) {
-            replica.directories.received(from, ofStart);
+            directories.received(from, ofStart);
         } else if (message instanceof RuntimeMessage.EpochAnnouncement announcement) {
-            replica.epoch.active().ifPresent(now -> replica.transition.told(now, announcement));
-            replica.formation.told(announcement);
-            replica.formation.others().ifPresent(replica.connections::dial);
+            epoch.active().ifPresent(now -> transition.told(now, announcement));
+            formation.told(announcement);
+            formation.others().ifPresent(connections::dial);
         } else if (message instanceof RuntimeMessage.OfChange ofChange) {
-            replica.changes.received(from, ofChange);
+            changes.received(from, ofChange);
         } else {
-            replica.epoch.active().ifPresent(now -> receivedInEpoch(now, from, epoch, message));
+            epoch.active().ifPresent(now -> receivedInEpoch(now, from, inEpoch, message));
         }
     }
 
@@ -175,26 +215,26 @@ final class MessageRouter {
     /** Passes a message of a member to the parts that outlive an epoch. {@link EpochRun} gets every message, too. */
     private void passToReplica(EpochRun now, Hello from, RuntimeMessage message) {
         if (message instanceof RuntimeMessage.Standing standing) {
-            replica.connections.heard(from, standing);
-            replica.metrics.heard(from.node(), standing.applied(), now.status().decided());
+            connections.heard(from, standing);
+            metrics.heard(from.node(), standing.applied(), now.status().decided());
             if (now.isNewsTo(standing)) {
-                replica.announcer.tell(from.node());
+                announcer.tell(from.node());
             }
         } else if (message instanceof RuntimeMessage.StateReport report) {
-            replica.peerReports.reported(from, report);
-            replica.pipeline.reports.reported(from.node(), report);
+            peerReports.reported(from, report);
+            reports.reported(from.node(), report);
         } else if (message instanceof RuntimeMessage.Want want) {
-            replica.entryServer.want(from.node(), want);
+            entryServer.want(from.node(), want);
         } else if (message instanceof RuntimeMessage.OfSnapshot ofSnapshot) {
-            replica.transfers.received(from.node(), ofSnapshot);
+            transfers.received(from.node(), ofSnapshot);
         }
     }
 
     /** Handles a node that is not a member. It may wait to become one, or have to learn of its removal. */
     private void answerNonMember(EpochRun now, Hello from) {
-        replica.connections.stranger(from);
+        connections.stranger(from);
         if (now.isSettled()) {
-            replica.announcer.tell(from.node());
+            announcer.tell(from.node());
         }
         now.answerNonMember(from.node());
     }

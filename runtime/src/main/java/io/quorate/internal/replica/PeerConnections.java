@@ -7,6 +7,7 @@ import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Transport;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,7 +18,8 @@ import java.util.function.Predicate;
 
 /** Connects this replica to the members, and to the nodes that wait to become members. Owned by the loop. */
 record PeerConnections(
-        ReplicaParts<?> parts,
+        NodeId self,
+        Transport transport,
         Executor loop,
         CurrentEpoch epoch,
         PeerReports peerReports,
@@ -32,9 +34,9 @@ record PeerConnections(
         peerReports.waiting().stream()
                 .filter(node -> !hasReachableNamesake(node))
                 .forEach(node -> others.put(node.id(), node.address()));
-        others.remove(parts.settings().node());
+        others.remove(self);
         entryServer.only(others.keySet());
-        parts.transport().dial(others);
+        transport.dial(others);
     }
 
     /**
@@ -82,7 +84,7 @@ record PeerConnections(
     /** Connects to an address once, and asks which node listens there. Completes on the loop. */
     CompletionStage<Hello> probe(String address) {
         CompletableFuture<Hello> answer = new CompletableFuture<>();
-        parts.transport()
+        transport
                 .probe(address)
                 .whenComplete((there, failure) -> loop.execute(() -> {
                     if (failure == null) {

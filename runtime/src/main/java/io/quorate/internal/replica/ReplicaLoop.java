@@ -3,32 +3,21 @@ package io.quorate.internal.replica;
 import io.quorate.api.Configuration;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.catchup.EntryServer;
-import io.quorate.internal.catchup.SnapshotStoreTasks;
 import io.quorate.internal.catchup.SnapshotTransfers;
-import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.client.ClientRequests;
-import io.quorate.internal.client.ClusterClock;
 import io.quorate.internal.client.KnownLeader;
-import io.quorate.internal.client.OpenQuestions;
-import io.quorate.internal.client.Proposals;
-import io.quorate.internal.client.Reads;
-import io.quorate.internal.client.Sessions;
 import io.quorate.internal.data.Epoch;
-import io.quorate.internal.data.LocalLog;
-import io.quorate.internal.data.LogCache;
 import io.quorate.internal.data.LogWriter;
-import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.Outbox;
-import io.quorate.internal.data.ReplicaLimits;
-import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.lanes.Guard;
-import io.quorate.internal.lanes.Loop;
+import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
-import io.quorate.internal.state.SnapshotCatalog;
+import io.quorate.internal.state.Feeder;
+import io.quorate.internal.state.FetchedSnapshots;
+import io.quorate.internal.state.SnapshotScheduler;
 import io.quorate.internal.state.StartSnapshot;
-import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Ready;
 import io.quorate.spi.Snapshot;
@@ -36,48 +25,52 @@ import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Ticks;
-import io.quorate.spi.wire.MessageCodec;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Runs a replica on its loop: forms or finds the cluster, executes the turns of an epoch, and ends the replica. Owns
- * the parts of the replica, which find each other here. All methods run on the loop unless their comments say
- * otherwise.
- *
- * @param <S> the type of the state
+ * Runs a replica on its loop: begins it, orders the steps of each turn, and ends it. {@link ReplicaAssembly} creates the
+ * parts. They call this class only through {@link ReplicaControl} and the callbacks that the assembly gives them.
  */
-final class ReplicaLoop<S> {
+final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private static final GuardedLogger LOG = new GuardedLogger(ReplicaLoop.class);
 
-    final ReplicaParts<S> parts;
-    final Application<S> application;
-    final RecoveredState recovered;
-    final Hello me;
-    final StatusPublisher publisher;
-    final Loop loop;
-    final LocalLog log;
+    private final ReplicaAssembly assembly;
+    private final ReplicaParts<?> parts;
+    private final RecoveredState recovered;
+    private final Hello me;
+    private final CurrentEpoch epoch;
+    private final StatusPublisher publisher;
     private final LogWriter writer;
-    final Outbox outbox;
-    final ClientRequests<S> requests;
-    final ReplicaMetrics metrics;
-    final DecidedLogReader logReader;
-    final ApplyPipeline<S> pipeline;
-    final SnapshotTransfers transfers;
-    final EntryServer entryServer;
+    private final Outbox outbox;
+    private final MessageRouter router;
+    private final ClientRequests<?> requests;
+    private final ClusterFormation formation;
+    private final DirectoryCheck directories;
+    private final PeerReports peerReports;
+    private final PeerConnections connections;
     private final EpochFactory epochFactory;
-    final EpochTransition transition;
-    final EpochAnnouncer announcer;
-    final ClusterFormation formation;
-    final PeerReports peerReports = new PeerReports();
-    final PeerConnections connections;
-    final ConfigurationChanges changes;
-    final VersionSwitch versions;
-    final DirectoryCheck directories;
-    final MessageRouter router;
-    final HealthMonitor monitor;
-    final CurrentEpoch epoch = new CurrentEpoch();
+    private final EpochTransition transition;
+    private final EpochAnnouncer announcer;
+    private final ConfigurationChanges changes;
+    private final Applier applier;
+    private final ApplyPipeline pipeline;
+    private final Feeder feeder;
+    private final ApplierTasks tasks;
+    private final DueTimers timers;
+    private final IdleStamps stamps;
+    private final Subscriptions subscriptions;
+    private final VersionSwitch versions;
+    private final DecidedLogReader logReader;
+    private final SnapshotScheduler scheduler;
+    private final FetchedSnapshots fetchedSnapshots;
+    private final SnapshotTransfers transfers;
+    private final EntryServer entryServer;
+    private final HealthMonitor monitor;
+    private final StateReports reports;
+    private final BusyLeader busyLeader;
+    private final ReplicaMetrics metrics;
     private final StatusPublisher.Progress progress = new StatusPublisher.Progress();
 
     /** The epoch that this replica opens as soon as the other members accept its start. */
@@ -86,110 +79,60 @@ final class ReplicaLoop<S> {
     private Optional<Health> ended = Optional.empty();
     private boolean silent;
 
-    ReplicaLoop(
-            ReplicaParts<S> parts,
-            Application<S> application,
-            RecoveredState recovered,
-            Hello me,
-            StatusPublisher publisher) {
-        ReplicaLimits limits = parts.settings().limits();
+    ReplicaLoop(ReplicaParts<?> parts, Application<?> application, RecoveredState recovered, Hello me) {
         this.parts = parts;
-        this.application = application;
         this.recovered = recovered;
         this.me = me;
-        this.publisher = publisher;
-        this.loop = parts.lanes().loop();
-        this.writer = new LogWriter(
-                parts.storage(),
-                recovered.identity().start().writes(),
-                parts.lanes().writer(),
-                loop,
-                this::halt);
-        writer.clock(parts.clocks()::nanos);
-        long last = Math.max(
-                recovered.recovery().base().index(), recovered.recovery().log().last());
-        this.log = new LocalLog(new LogCache(last, limits.tailBytes()), recovered.configurations(), writer);
-        this.outbox = new Outbox(parts.transport(), log.entries(), this::codec, limits.messageBytes(), writer::writes);
-        this.requests = createRequests();
-        this.metrics = new ReplicaMetrics(parts, publisher, requests, writer.times());
-        // The order matters: some of these parts read the fields above.
-        this.pipeline = new ApplyPipeline<>(this);
-        TransferSettings bounds = parts.settings().transfers();
-        SnapshotCatalog catalog = pipeline.scheduler.catalog();
-        SnapshotStoreTasks tasks =
-                new SnapshotStoreTasks(catalog.store(), parts.lanes().snapshots(), loop);
-        this.transfers = new SnapshotTransfers(
-                tasks,
-                catalog,
-                bounds,
-                parts.policy().donors(),
-                new SnapshotTransfers.Calls(outbox::tell, pipeline.fetchedSnapshots::add, pipeline.scheduler::wanted));
-        metrics.ofSnapshots(pipeline.scheduler::failures, transfers::failures);
-        this.entryServer =
-                new EntryServer(log.entries(), bounds.chunkBytes(), transfers.rate(), outbox::tell, transfers::offer);
-        AddressSearch search =
-                new AddressSearch(parts.settings().initialCluster().members());
-        this.connections = new PeerConnections(parts, loop, epoch, peerReports, entryServer, search);
-        this.changes = new ConfigurationChanges(parts, me.node(), epoch, peerReports, connections::probe);
-        this.versions = new VersionSwitch(
-                me.node(), Math.min(application.version(), parts.settings().maxVersion()), peerReports);
-        requests.proposals().versions(versions);
-        this.monitor = new HealthMonitor(me, peerReports);
-        this.directories = new DirectoryCheck(this);
-        this.logReader = new DecidedLogReader(log.entries(), pipeline.feeder::decided, this::base);
-        this.epochFactory = new EpochFactory(parts, me, log, outbox, requests);
-        this.formation = new ClusterFormation(me, recovered.identity(), writer, outbox::tell, this::enter);
-        this.announcer =
-                new EpochAnnouncer(to -> epoch.running().ifPresent(now -> formation.announce(to, now.newestEpoch())));
-        this.transition = new EpochTransition(epochFactory, log, epoch, this::continueWith, announcer);
-        this.router = new MessageRouter(this);
+        this.assembly = new ReplicaAssembly(parts, application, recovered, me, this);
+        this.epoch = assembly.epoch;
+        this.publisher = assembly.publisher;
+        this.writer = assembly.writer;
+        this.outbox = assembly.outbox;
+        this.router = assembly.router;
+        this.requests = assembly.requests;
+        this.formation = assembly.formation;
+        this.directories = assembly.directories;
+        this.peerReports = assembly.peerReports;
+        this.connections = assembly.connections;
+        this.epochFactory = assembly.epochFactory;
+        this.transition = assembly.transition;
+        this.announcer = assembly.announcer;
+        this.changes = assembly.changes;
+        this.applier = assembly.applier;
+        this.pipeline = assembly.pipeline;
+        this.feeder = assembly.feeder;
+        this.tasks = assembly.tasks;
+        this.timers = assembly.timers;
+        this.stamps = assembly.stamps;
+        this.subscriptions = assembly.subscriptions;
+        this.versions = assembly.versions;
+        this.logReader = assembly.logReader;
+        this.scheduler = assembly.scheduler;
+        this.fetchedSnapshots = assembly.fetchedSnapshots;
+        this.transfers = assembly.transfers;
+        this.entryServer = assembly.entryServer;
+        this.monitor = assembly.monitor;
+        this.reports = assembly.reports;
+        this.busyLeader = assembly.busyLeader;
+        this.metrics = assembly.metrics;
         outbox.address(router.refreshHome());
-        loop.onFailure(this::halt);
+        parts.lanes().loop().onFailure(this::halt);
     }
 
-    private ClientRequests<S> createRequests() {
-        ReplicaLimits limits = parts.settings().limits();
-        Proposals proposals = new Proposals(me.node(), OriginNumber.of(me), limits, loop);
-        proposals.open().counters().clock(parts.clocks()::nanos);
-        Reads reads = new Reads(
-                limits,
-                parts.lanes().applier(),
-                leader -> limits.forward() || leader.equals(me.node()),
-                me.incarnation().getLeastSignificantBits() >>> 20);
-        Sessions.Context context = new Sessions.Context(
-                me.cluster(),
-                loop,
-                proposals,
-                parts.settings().sessions(),
-                command -> application.commands().encode(command, limits.commandBytes()),
-                application.commands()::version,
-                application.commands()::decodeResult);
-        OpenQuestions questions =
-                new OpenQuestions(limits.waitingReads(), parts.lanes().applier());
-        return new ClientRequests<>(
-                proposals, reads, new Sessions<>(context), questions, new ClusterClock(me.node(), parts.clocks()));
+    /** Returns the parts, for the calls of clients and of the transport. */
+    ReplicaAssembly assembly() {
+        return assembly;
     }
 
     /** Takes a snapshot for a client. */
     void snapshot(CompletableFuture<Long> result) {
         if (epoch.running().isPresent()) {
-            pipeline.scheduler.ask(result);
+            scheduler.ask(result);
         } else {
             Health health = publisher.status().health();
             result.completeExceptionally(new IllegalStateException(
                     "this replica does not take part, so it has no state for a snapshot: " + health.detail()));
         }
-    }
-
-    /** Returns the last index before the log. */
-    long base() {
-        return epoch.running().isPresent() ? epoch.get().compactedTo() : 0;
-    }
-
-    private MessageCodec codec(Channel channel) {
-        return channel == Channel.RUNTIME
-                ? RuntimeMessage.CODEC
-                : epoch.get().core.factory().codec(channel);
     }
 
     // Start
@@ -204,7 +147,7 @@ final class ReplicaLoop<S> {
     }
 
     /** Asks the other members to accept this start before it opens the epoch. Even a new directory can be a copy. */
-    private void enter(Epoch first) {
+    void enter(Epoch first) {
         entering = Optional.of(first);
         directories.begin(recovered.inForce(first));
     }
@@ -215,9 +158,9 @@ final class ReplicaLoop<S> {
                 recovered.recovery().base().index());
         epoch.begin(begun);
         Configuration genesis = formation.genesis().orElseThrow();
-        pipeline.applier.begin(Lineage.first(genesis));
-        pipeline.applier.recoveredAt(Lineage.stopSigns(genesis));
-        pipeline.applier.datedFrom(Lineage.datedFrom(genesis));
+        applier.begin(Lineage.first(genesis));
+        applier.recoveredAt(Lineage.stopSigns(genesis));
+        applier.datedFrom(Lineage.datedFrom(genesis));
         pipeline.begin(recovered, startSnapshot(begun));
         takePart(begun);
         changes.begin();
@@ -225,12 +168,12 @@ final class ReplicaLoop<S> {
     }
 
     /** Continues with the next epoch, or with a learner instead of a protocol core. */
-    private void continueWith(EpochRun next) {
+    void continueWith(EpochRun next) {
         if (ended.isEmpty()) {
             requests.lead(KnownLeader.NONE);
             entryServer.enterEpoch();
             epoch.begin(next);
-            pipeline.fetchedSnapshots.judgeAgain();
+            fetchedSnapshots.judgeAgain();
             takePart(next);
         }
     }
@@ -240,7 +183,8 @@ final class ReplicaLoop<S> {
         parts.observer().opened(begun.number);
         announcer.begun(begun.newestEpoch().number());
         connections.dial(begun.addresses());
-        begun.tellOthers(begun.clocks()); // They answer. Their earlier reports came too early for this replica.
+        begun.tellOthers(
+                begun.requests().clocks()); // They answer. Their earlier reports came too early for this replica.
         LOG.info(
                 "{} takes part in cluster {}, epoch {}, {}",
                 me.node(),
@@ -268,19 +212,13 @@ final class ReplicaLoop<S> {
 
     // End
 
-    /**
-     * Handles the permanent refusal of this directory by other members. The replica ends once the reason is on disk,
-     * where the next start must find it.
-     */
-    void refused(String reason) {
+    @Override
+    public void refused(String reason) {
         formation.refuse(reason, () -> halt(new IllegalStateException(reason)));
     }
 
-    /**
-     * Stops the replica after a failure that makes all promises invalid. Logs the reason, and answers all waiting
-     * clients.
-     */
-    void halt(Throwable cause) {
+    @Override
+    public void halt(Throwable cause) {
         if (ended.isEmpty()) {
             end(new Health(Health.State.HALTED, "halted: " + Guard.reason(cause)), "the replica has halted");
             Guard.run("logging", () -> LOG.error("{} halts", me.node(), cause));
@@ -296,7 +234,7 @@ final class ReplicaLoop<S> {
         requests.proposals().endGathering();
         CompletionStage<Void> saved = CompletableFuture.completedFuture(null);
         if (hears()) {
-            saved = pipeline.stamps.leave();
+            saved = stamps.leave();
             outbox.flush();
         }
         CompletableFuture<Void> released = new CompletableFuture<>();
@@ -309,6 +247,7 @@ final class ReplicaLoop<S> {
         if (ended.isEmpty()) {
             end(new Health(Health.State.CLOSED, "closed"), "the replica was closed");
         }
+        applier.stop();
     }
 
     /**
@@ -325,6 +264,7 @@ final class ReplicaLoop<S> {
         Guard.run("answering early readers", directories::end);
         Guard.run("answering the readers of the log", () -> logReader.close(reason));
         Guard.run("ending the snapshots", () -> pipeline.end(reason));
+        Guard.run("ending the checks of the state", () -> reports.end(reason));
         Guard.run("answering the operators", () -> changes.end(reason));
     }
 
@@ -350,7 +290,12 @@ final class ReplicaLoop<S> {
         requests.tick();
         if (!writer.hangs()) {
             formation.tick();
-            pipeline.tick(transfers.fetched(), peerReports);
+            scheduler.tick(epoch.running()
+                    .map(now -> peerReports.heldByAll(now.others()))
+                    .orElse(0L));
+            reports.tick(feeder.applied(), transfers.fetched(), peerReports);
+            pipeline.tick();
+            busyLeader.tick();
             if (epoch.running().isPresent()) {
                 transfers.tick();
             }
@@ -359,11 +304,11 @@ final class ReplicaLoop<S> {
             connections.tick();
             changes.tick(connections.search().found());
             epoch.running().ifPresent(now -> {
-                monitor.tick(now, pipeline.feeder.applied());
+                monitor.tick(now, feeder.applied());
                 versions.tick(
                         now.configuration().members(),
                         publisher.status().canServe(),
-                        next -> now.isSettled() && now.switchTo(next));
+                        next -> now.isSettled() && now.requests().switchTo(next));
             });
         }
     }
@@ -396,7 +341,8 @@ final class ReplicaLoop<S> {
             outbox.flush(); // The other members need the decision of a stop-sign to open the next epoch.
         } else if (pipeline.isWatched() || entryServer.awaitsDecisions()) {
             epoch.get()
-                    .followed()
+                    .requests()
+                    .leadership()
                     .leader()
                     .filter(leader -> !leader.equals(me.node()))
                     .ifPresent(outbox::awaitDecisions);
@@ -437,9 +383,9 @@ final class ReplicaLoop<S> {
         if (!shouldGather(afterInputs)) {
             requests.proposals().endGathering();
         }
-        monitor.contradictsLeader(pipeline.reports.contradicts(afterInputs.leader()));
+        monitor.contradictsLeader(reports.contradicts(afterInputs.leader()));
         now.route(afterInputs, monitor.isCutOff());
-        pipeline.timers.turn();
+        timers.turn();
         Ready ready = now.turn();
         Status status = now.status();
         parts.observer().turned(status);
@@ -451,8 +397,9 @@ final class ReplicaLoop<S> {
             requests.proposals().beginGathering();
         }
         pipeline.turn(now, status, transfers.keepAfter());
-        entryServer.turn(EpochRun.held(status), now.compactedTo(), now.followed());
-        long applied = pipeline.feeder.applied();
+        entryServer.turn(
+                EpochRun.held(status), now.compactedTo(), now.requests().leadership());
+        long applied = feeder.applied();
         Optional<String> noMoreResults = now.noMoreResultsReason(applied);
         Optional<String> removed = noMoreResults.isPresent() ? noMoreResults : now.removedReason();
         requests.bar(removed, noMoreResults);
@@ -462,11 +409,11 @@ final class ReplicaLoop<S> {
 
     private boolean shouldGather(Status status) {
         return GatheringRule.awaitsWrite(status, writer.lastWriteNanos())
-                || GatheringRule.awaitsResults(status, pipeline.feeder.applied(), pipeline.tasks.nanosPerEntry());
+                || GatheringRule.awaitsResults(status, feeder.applied(), tasks.nanosPerEntry());
     }
 
     private void publish(EpochRun now, Status status, Optional<String> removed) {
-        long applied = pipeline.feeder.applied();
+        long applied = feeder.applied();
         progress.health = monitor.judge(
                 now,
                 new HealthMonitor.Facts(
@@ -474,30 +421,48 @@ final class ReplicaLoop<S> {
                         applied,
                         removed,
                         transfers.note(),
-                        pipeline.tasks.failure(),
-                        pipeline.reports.busy(),
-                        pipeline.scheduler.note(pipeline.reports.alarm())));
+                        tasks.failure(),
+                        reports.busy(),
+                        scheduler.note(reports.alarm())));
         progress.waiting = peerReports.waiting();
         progress.applied = applied;
         progress.base = now.compactedTo();
-        progress.snapshot = pipeline.scheduler.catalog().newestIndex();
+        progress.snapshot = scheduler.catalog().newestIndex();
         progress.version = versions.inForce();
         progress.cutOff = monitor.isCutOff();
         publisher.running(status, now.configuration(), progress);
     }
 
-    /** False if the replica has ended or its disk hangs. Then it ignores all messages. */
-    boolean hears() {
+    @Override
+    public boolean hears() {
         return ended.isEmpty() && !writer.hangs();
     }
 
     // The state machine
 
-    /** Notes that the state machine has failed. The log and the protocol continue. */
-    void degraded(ApplyFailure failure) {
+    @Override
+    public void applied(AppliedChunk chunk) {
+        feeder.done();
+        long index = feeder.applied();
+        versions.applied(chunk.version());
+        requests.reads().applied(index);
+        requests.clock().applied(index, chunk.time());
+        timers.applied(index, chunk.nextTimer());
+        subscriptions.applied(index, chunk.exceptions());
+    }
+
+    @Override
+    public void appliedMeanwhile(long index) {
+        publisher.applied(index);
+    }
+
+    @Override
+    public void degraded(ApplyFailure failure) {
+        pipeline.end(failure.getMessage());
+        reports.end(failure.getMessage());
         LOG.error("{}: {}", me.node(), failure.getMessage(), failure.getCause());
         requests.close(failure.getMessage());
-        changes.release.because("cannot serve clients", failure.index());
+        changes.release().because("cannot serve clients", failure.index());
         parts.observer().degraded(failure.getCause());
     }
 }

@@ -55,13 +55,19 @@ final class ReplicaMetrics implements Metrics {
     private record Report(long applied, long lag, long nanos) {}
 
     ReplicaMetrics(
-            ReplicaParts<?> parts, StatusPublisher publisher, ClientRequests<?> requests, DurationHistogram syncs) {
+            ReplicaParts<?> parts,
+            StatusPublisher publisher,
+            ClientRequests<?> requests,
+            DurationHistogram syncs,
+            DoubleSupplier failedSnapshots,
+            DoubleSupplier failedDownloads) {
         this.parts = parts;
         this.publisher = publisher;
         histograms.put(Metric.FSYNC_DURATION, syncs);
         ofStatus();
         ofClients(requests);
         ofPeers();
+        ofSnapshots(failedSnapshots, failedDownloads);
         ofQueues(requests.proposals().open().bytes());
         value(Metric.DISK_WAIT, () -> diskTicks * Ticks.MILLIS / 1000.0);
         value(Metric.SNAPSHOT_FETCHED, () -> fetched.bytes());
@@ -104,8 +110,7 @@ final class ReplicaMetrics implements Metrics {
         values.put(Metric.QUEUE_LIMIT, () -> queues(limits.pendingBytes(), limits.inboxBytes()));
     }
 
-    /** Adds the counters of failed snapshots. Call it before another thread knows this object. */
-    void ofSnapshots(DoubleSupplier writes, DoubleSupplier fetches) {
+    private void ofSnapshots(DoubleSupplier writes, DoubleSupplier fetches) {
         values.put(
                 Metric.SNAPSHOT_FAILURES,
                 () -> new TreeMap<>(Map.of("write", writes.getAsDouble(), "fetch", fetches.getAsDouble())));

@@ -3,7 +3,6 @@ package io.quorate.internal.replica;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.client.ClusterClock;
 import io.quorate.internal.lanes.Lanes;
-import io.quorate.internal.lanes.ThreadLanes;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy;
@@ -38,16 +37,8 @@ public record ReplicaParts<S>(
         ClusterClock.Source clocks,
         LongSupplier random,
         ReplicaObserver observer) {
-    /** The clocks of the JVM. */
-    public static final ClusterClock.Source CLOCKS = ClusterClock.Source.SYSTEM;
-
     /** Guards the observer. */
     public ReplicaParts {
         observer = new GuardedObserver(observer);
-    }
-
-    /** Starts the threads of a replica. They also work for its transport if that has none. */
-    public static Lanes threads(ReplicaSettings settings, Transport transport) {
-        return new ThreadLanes(settings.node().text(), transport.polled());
     }
 }

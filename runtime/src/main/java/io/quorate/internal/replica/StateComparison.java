@@ -3,7 +3,6 @@ package io.quorate.internal.replica;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.admin.StateCheck;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -113,7 +113,7 @@ final class StateComparison {
     }
 
     /** Returns the digests that members have reported for an entry that requested a check. */
-    StateCheck at(long index, Configuration configuration) {
+    SortedMap<NodeId, String> at(long index, Configuration configuration) {
         Map<NodeId, Snapshot> reported = snapshots.getOrDefault(index, Map.of());
         TreeMap<NodeId, String> digests = new TreeMap<>();
         for (Member member : configuration.members()) {
@@ -124,7 +124,7 @@ final class StateComparison {
                             .map(state -> String.format(Locale.ROOT, "%08x", state.checksum()))
                             .orElse(""));
         }
-        return new StateCheck(index, digests);
+        return digests;
     }
 
     /**

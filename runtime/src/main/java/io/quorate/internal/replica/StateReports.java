@@ -1,7 +1,6 @@
 package io.quorate.internal.replica;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.data.RuntimeMessage.DecidedLog;
 import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -28,12 +28,18 @@ final class StateReports {
     private static final long SHORTEST_TICKS = Ticks.ofMillis(100);
     private static final long CHECK_TICKS = Ticks.ofMillis(10_000);
 
+    private final NodeId self;
     private final Applier applier;
     /** The lane of the applier. */
     private final Executor lane;
 
+    private final Executor loop;
+    private final CurrentEpoch epoch;
+    private final EpochAnnouncer announcer;
     private final SnapshotScheduler scheduler;
-    private final ReplicaLoop<?> replica;
+    private final VersionSwitch versions;
+    private final HealthMonitor monitor;
+    private final ReplicaControl control;
     private final StateComparison comparison;
     private final ApplierWatch watch = new ApplierWatch();
     /** The digest of the log up to a recently applied entry. */
@@ -52,14 +58,30 @@ final class StateReports {
     private boolean soon;
 
     /** A client that waits for the reports of all members, until a deadline. */
-    private record Check(long index, long deadline, CompletableFuture<StateCheck> result) {}
+    private record Check(long index, long deadline, CompletableFuture<SortedMap<NodeId, String>> result) {}
 
-    StateReports(ReplicaLoop<?> replica, Applier applier, SnapshotScheduler scheduler) {
-        this.replica = replica;
+    StateReports(
+            NodeId self,
+            Applier applier,
+            Executor lane,
+            Executor loop,
+            CurrentEpoch epoch,
+            EpochAnnouncer announcer,
+            SnapshotScheduler scheduler,
+            VersionSwitch versions,
+            HealthMonitor monitor,
+            ReplicaControl control) {
+        this.self = self;
         this.applier = applier;
-        this.lane = replica.parts.lanes().applier();
+        this.lane = lane;
+        this.loop = loop;
+        this.epoch = epoch;
+        this.announcer = announcer;
         this.scheduler = scheduler;
-        this.comparison = new StateComparison(replica.me.node());
+        this.versions = versions;
+        this.monitor = monitor;
+        this.control = control;
+        this.comparison = new StateComparison(self);
         applier.atCheck(this::digestState);
     }
 
@@ -73,19 +95,18 @@ final class StateReports {
     void tick(long applied, DownloadProgress fetched, PeerReports peers) {
         comparison.tick();
         watch.tick(applier.current());
-        replica.epoch.running().ifPresent(current -> {
+        epoch.running().ifPresent(current -> {
             checks.removeIf(check -> answer(check, current));
-            soon |= !current.followed().leader().equals(leader);
+            soon |= !current.requests().leadership().leader().equals(leader);
         });
         if (++now - last >= (soon ? SHORTEST_TICKS : PERIOD_TICKS)) {
             last = now;
             soon = false;
-            replica.epoch.running().ifPresent(current -> {
-                leader = current.followed().leader();
+            epoch.running().ifPresent(current -> {
+                leader = current.requests().leadership().leader();
                 comparison.only(current.others());
-                current.tellOthers(
-                        new Standing(current.number, current.held(), applied, fetched, replica.versions.offered()));
-                current.tellOthers(current.clocks());
+                current.tellOthers(new Standing(current.number, current.held(), applied, fetched, versions.offered()));
+                current.tellOthers(current.requests().clocks());
                 for (NodeId other : current.others()) {
                     boolean hears = current.configuration()
                             .member(other)
@@ -94,13 +115,13 @@ final class StateReports {
                     current.tell(other, report(current, digest, newest(), hears));
                     if (!hears && current.isSettled()) {
                         // It may have missed that this node has moved, and then it cannot ask.
-                        replica.announcer.tell(other);
+                        announcer.tell(other);
                     }
                 }
                 if (busy().isEmpty()) {
                     comparison.differences().forEach(this::reportEarlier);
                 }
-                scheduler.catalog().newest().ifPresent(own -> comparison.has(replica.me.node(), own));
+                scheduler.catalog().newest().ifPresent(own -> comparison.has(self, own));
             });
             digestLog();
         }
@@ -115,22 +136,25 @@ final class StateReports {
     /** Computes a digest of the state, at the entry that requests it. Runs on the lane of the applier. */
     private void digestState() {
         Optional<Snapshot> state = scheduler.digest();
-        replica.loop.execute(() -> state.ifPresent(own -> {
+        loop.execute(() -> state.ifPresent(own -> {
             checked = state;
-            comparison.has(replica.me.node(), own);
+            comparison.has(self, own);
         }));
     }
 
-    /** Completes when all members have reported their states at an index, or after 10 seconds. */
-    CompletionStage<StateCheck> check(long index) {
-        CompletableFuture<StateCheck> result = new CompletableFuture<>();
+    /**
+     * Returns the digests of the members' states at an index, when all have reported them, or after 10 seconds. A member
+     * without a report has an empty text.
+     */
+    CompletionStage<SortedMap<NodeId, String>> check(long index) {
+        CompletableFuture<SortedMap<NodeId, String>> result = new CompletableFuture<>();
         checks.add(new Check(index, now + CHECK_TICKS, result));
         return result;
     }
 
     private boolean answer(Check check, EpochRun current) {
-        StateCheck found = comparison.at(check.index, current.configuration());
-        return (found.isComplete() || now >= check.deadline) && check.result.complete(found);
+        SortedMap<NodeId, String> found = comparison.at(check.index, current.configuration());
+        return (!found.containsValue("") || now >= check.deadline) && check.result.complete(found);
     }
 
     /** Computes a digest of the log, unless the applier's lane has not computed the last one yet. */
@@ -141,7 +165,7 @@ final class StateReports {
         watch.asked();
         lane.execute(() -> {
             Optional<DecidedLog> log = decidedLog(applier.applied());
-            replica.loop.execute(() -> {
+            loop.execute(() -> {
                 watch.answered();
                 digest = log.orElse(digest);
             });
@@ -151,7 +175,7 @@ final class StateReports {
     /** Compares the report of another member with the log and the state of this replica. */
     void reported(NodeId from, StateReport report) {
         soon |= !report.hears();
-        if (replica.epoch.running().filter(now -> now.others().contains(from)).isEmpty()) {
+        if (epoch.running().filter(now -> now.others().contains(from)).isEmpty()) {
             return; // A removed node needs no repair.
         }
         report.snapshot().ifPresent(snapshot -> comparison.has(from, snapshot));
@@ -162,7 +186,7 @@ final class StateReports {
             DecidedLog other = report.log();
             decidedLog(other.index()).ifPresent(own -> {
                 int order = own.round().compareTo(other.round());
-                replica.loop.execute(() -> compared(from, other.index(), own.digest() == other.digest(), order));
+                loop.execute(() -> compared(from, other.index(), own.digest() == other.digest(), order));
             });
         });
     }
@@ -191,30 +215,26 @@ final class StateReports {
     /** Reports one decided entry, if its digest is still in memory. Runs on the lane of the applier. */
     private void report(NodeId other, long index) {
         Optional<DecidedLog> log = decidedLog(index);
-        replica.loop.execute(() -> replica.epoch
-                .running()
+        loop.execute(() -> epoch.running()
                 .ifPresent(current ->
                         log.ifPresent(known -> current.tell(other, report(current, known, Optional.empty(), true)))));
     }
 
     private static StateReport report(EpochRun current, DecidedLog log, Optional<Snapshot> snapshot, boolean hears) {
-        return new StateReport(current.followed().leader(), log, snapshot, hears);
+        return new StateReport(current.requests().leadership().leader(), log, snapshot, hears);
     }
 
     private void compared(NodeId from, long index, boolean isEqual, int order) {
         comparison.log(from, index, isEqual, order);
-        if (!isEqual && replica.epoch.running().filter(this::isContradicted).isPresent()) {
-            replica.halt(new IllegalStateException(comparison.alarm().orElseThrow()));
+        if (!isEqual && epoch.running().filter(this::isContradicted).isPresent()) {
+            control.halt(new IllegalStateException(comparison.alarm().orElseThrow()));
         }
     }
 
     private boolean isContradicted(EpochRun current) {
         return comparison.isContradicted(current.configuration())
                 || comparison.isOutdated()
-                || replica.monitor
-                        .reachedLeader()
-                        .filter(comparison::isContradictedBy)
-                        .isPresent();
+                || monitor.reachedLeader().filter(comparison::isContradictedBy).isPresent();
     }
 
     /** True if the decided log of this replica contradicts that of a leader. One of the two will halt. */

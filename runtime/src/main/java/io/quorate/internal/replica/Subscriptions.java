@@ -1,5 +1,6 @@
 package io.quorate.internal.replica;
 
+import io.quorate.api.NodeId;
 import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
 import io.quorate.internal.data.EntryLoader;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * Delivers applied commands to subscribers. Reads them from the log, so a slow subscriber holds only the block that it is
@@ -36,8 +39,15 @@ final class Subscriptions {
     /** The size of a block if the budget is used up. So blocked subscribers cannot stop the others. */
     private static final int LEAST_BYTES = 8 << 10;
 
-    private final ReplicaLoop<?> replica;
+    private final NodeId self;
     private final CommandFormat commands;
+    private final EntryLoader entries;
+    /** Returns the last index before the log. */
+    private final LongSupplier base;
+
+    private final int messageBytes;
+    private final Executor threads;
+    private final Executor loop;
     private final AppliedCommands log = new AppliedCommands();
     private final List<Delivery> open = new ArrayList<>();
     private final Queue<Delivery> waitingForThread = new ArrayDeque<>();
@@ -49,9 +59,21 @@ final class Subscriptions {
     private long applied;
     private long now;
 
-    Subscriptions(ReplicaLoop<?> replica) {
-        this.replica = replica;
-        this.commands = replica.application.commands();
+    Subscriptions(
+            NodeId self,
+            CommandFormat commands,
+            EntryLoader entries,
+            LongSupplier base,
+            int messageBytes,
+            Executor threads,
+            Executor loop) {
+        this.self = self;
+        this.commands = commands;
+        this.entries = entries;
+        this.base = base;
+        this.messageBytes = messageBytes;
+        this.threads = threads;
+        this.loop = loop;
     }
 
     /** The position of a subscriber. It has at most one task on its lane. */
@@ -101,15 +123,15 @@ final class Subscriptions {
         /** Runs a task on a thread of the subscriber. */
         void run(Runnable task) {
             try {
-                replica.parts.lanes().subscribers().execute(() -> {
+                threads.execute(() -> {
                     boolean succeeded = succeeds(task);
-                    replica.loop.execute(() -> done(succeeded));
+                    loop.execute(() -> done(succeeded));
                 });
             } catch (OutOfMemoryError e) { // The system allows no more threads.
                 succeeds(() -> {
                     throw e;
                 });
-                replica.loop.execute(() -> done(false));
+                loop.execute(() -> done(false));
             }
         }
 
@@ -123,7 +145,7 @@ final class Subscriptions {
                         "logging",
                         () -> LOG.warn(
                                 "{}: the subscriber {} failed after index {}; the same call follows again in a second",
-                                replica.me.node(),
+                                self,
                                 subscriber.getClass().getName(),
                                 after,
                                 e));
@@ -157,32 +179,28 @@ final class Subscriptions {
                 run(() -> endBehind(begin));
                 return true;
             }
-            Optional<EntryBlock> cached = entries().cache().readOn(after + 1, applied, blockBudget());
+            Optional<EntryBlock> cached = entries.cache().readOn(after + 1, applied, blockBudget());
             cached.ifPresent(this::loaded);
             return cached.isPresent();
         }
 
-        void loaded(EntryBlock entries) {
+        void loaded(EntryBlock block) {
             long begin = begin();
             if (after < log.begin()) {
                 run(() -> endBehind(begin));
             } else {
                 // A copy, because a part of a larger block would keep all of it in memory.
-                AppliedCommands.Part part = log.of(after + 1, EntryBlock.joined(List.of(entries)));
-                blockBytes = entries.size();
+                AppliedCommands.Part part = log.of(after + 1, EntryBlock.joined(List.of(block)));
+                blockBytes = block.size();
                 heldBytes += blockBytes;
                 run(() -> deliver(part));
             }
         }
     }
 
-    private EntryLoader entries() {
-        return replica.log.entries();
-    }
-
     private int blockBudget() {
         long share = Math.max(LEAST_BYTES, (BUDGET_BYTES - heldBytes) / PARTS_OF_BUDGET);
-        return (int) Math.min(share, replica.parts.settings().limits().messageBytes());
+        return (int) Math.min(share, messageBytes);
     }
 
     /** Begins the tasks for which there is a thread. Only one reads from disk at a time, so writes wait for one read. */
@@ -198,7 +216,7 @@ final class Subscriptions {
             Delivery next = waitingForDisk.remove();
             if (!next.beginsFromMemory()) {
                 readsDisk = true;
-                entries().writer().read(next.after + 1, applied, blockBudget(), block -> {
+                entries.writer().read(next.after + 1, applied, blockBudget(), block -> {
                     readsDisk = false;
                     next.loaded(block);
                     startWaiting();
@@ -209,7 +227,7 @@ final class Subscriptions {
 
     /** Returns the index after which subscribers can get the commands. */
     private long begin() {
-        return Math.max(log.begin(), replica.base());
+        return Math.max(log.begin(), base.getAsLong());
     }
 
     boolean isEmpty() {
@@ -219,7 +237,7 @@ final class Subscriptions {
     /** Creates a subscription. Any thread may call this. */
     Subscription open(long after, Subscriber subscriber) {
         Delivery added = new Delivery(after, subscriber);
-        replica.loop.execute(() -> {
+        loop.execute(() -> {
             if (!ended) {
                 open.add(added);
                 added.next();
@@ -236,7 +254,7 @@ final class Subscriptions {
     /** Notes the progress of the applier. */
     void applied(long index, Map<Long, Optional<byte[]>> exceptions) {
         applied = index;
-        log.add(exceptions, replica.base());
+        log.add(exceptions, base.getAsLong());
         open.forEach(Delivery::next);
     }
 

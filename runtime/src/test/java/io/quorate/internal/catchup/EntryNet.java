@@ -69,9 +69,10 @@ final class EntryNet {
         Giver(NodeId id, long bytesPerSecond) {
             this.id = id;
             this.rate = new RateLimiter(bytesPerSecond);
-            LogWriter writer = new LogWriter(new FakeStorage(), 0, Runnable::run, Runnable::run, failure -> {
-                throw new AssertionError(failure);
-            });
+            LogWriter writer =
+                    new LogWriter(new FakeStorage(), 0, Runnable::run, Runnable::run, System::nanoTime, failure -> {
+                        throw new AssertionError(failure);
+                    });
             this.donor = new EntryServer(
                     new EntryLoader(cache, writer),
                     CHUNK,

@@ -34,7 +34,7 @@ class EntryServerTest {
     private final LogCache cache = new LogCache(0, Long.MAX_VALUE);
     private final FakeStorage storage = new FakeStorage();
     private final Tasks lane = new Tasks();
-    private final LogWriter writer = new LogWriter(storage, 0, lane, Runnable::run, failure -> {
+    private final LogWriter writer = new LogWriter(storage, 0, lane, Runnable::run, System::nanoTime, failure -> {
         throw new AssertionError(failure);
     });
     private final List<Given> given = new ArrayList<>();

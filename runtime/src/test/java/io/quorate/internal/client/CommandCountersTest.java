@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class CommandCountersTest {
     private static final Outcome<Object> DECIDED = new Outcome.Decided<>(1, null);
 
-    private final CommandCounters counters = new CommandCounters();
+    private long now;
+    private final CommandCounters counters = new CommandCounters(() -> now);
 
     @Test
     void eachOutcomeCountsOnce() {
@@ -34,10 +35,9 @@ class CommandCountersTest {
     /** The clock of each command has 32 bits, so it starts again at 0 after 71 minutes. */
     @Test
     void measuresTheTimeAlsoWhenTheClockStartsAgain() {
-        long[] now = {(1L << 32) * 1_000 - Duration.ofSeconds(2).toNanos()};
-        counters.clock(() -> now[0]);
+        now = (1L << 32) * 1_000 - Duration.ofSeconds(2).toNanos();
         int began = counters.began();
-        now[0] += Duration.ofSeconds(5).toNanos();
+        now += Duration.ofSeconds(5).toNanos();
         counters.ended(began, DECIDED);
         assertThat(counters.times().seconds()).isEqualTo(5);
     }

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class OpenCommandsTest {
-    private final OpenCommands open = new OpenCommands();
+    private final OpenCommands open = new OpenCommands(System::nanoTime);
 
     private PendingCommand add() {
         PendingCommand command = new PendingCommand(new byte[0], 1);
@@ -36,7 +36,7 @@ class OpenCommandsTest {
     @Test
     void behavesLikeASortedMap() {
         for (long seed = 1; seed <= 50; seed++) {
-            OpenCommands commands = new OpenCommands();
+            OpenCommands commands = new OpenCommands(System::nanoTime);
             TreeMap<Long, PendingCommand> map = new TreeMap<>();
             Randomness random = new Randomness(seed);
             for (int step = 0; step < 2000; step++) {

@@ -35,7 +35,7 @@ class ProposalsTest {
     private Proposals proposals = with(true);
 
     private Proposals with(boolean forward) {
-        return new Proposals(N1, 1, new ReplicaLimits(forward, DEADLINE, 2_100, 1_000, 10_000, 0, 0, 0), loop);
+        return Requests.proposals(N1, 1, new ReplicaLimits(forward, DEADLINE, 2_100, 1_000, 10_000, 0, 0, 0), loop);
     }
 
     private void lead(KnownLeader next) {
@@ -170,7 +170,7 @@ class ProposalsTest {
     /** More commands than the replica sends without an answer. The leader has all of them. */
     @Test
     void thatTheLeaderHasAreNotSentAgainAfterAReconnect() {
-        proposals = new Proposals(N1, 1, new ReplicaLimits(true, DEADLINE, 100_000, 1_000, 100, 0, 0, 0), loop);
+        proposals = Requests.proposals(N1, 1, new ReplicaLimits(true, DEADLINE, 100_000, 1_000, 100, 0, 0, 0), loop);
         lead(leader(N2, 1));
         for (long sequence = 1; sequence <= 20; sequence++) {
             propose("x".repeat(60));
@@ -304,7 +304,7 @@ class ProposalsTest {
             };
             LeaderIntake intake = new LeaderIntake(protocol, new Origin(N2, 1), new ClusterClock(N2, new FakeClocks()));
             ReplicaLimits limits = new ReplicaLimits(true, 100_000, 100_000, 1_000, 10_000, 0, 0, 0);
-            Proposals lossy = new Proposals(N1, 1, limits, loop);
+            Proposals lossy = Requests.proposals(N1, 1, limits, loop);
             lossy.lead(leader(N2, 1));
             for (int i = 0; i < 40; i++) {
                 lossy.propose(("c" + i).getBytes(StandardCharsets.UTF_8), 1);
@@ -341,7 +341,7 @@ class ProposalsTest {
     @Test
     void commandsWaitBehindOneOfANewerVersion() {
         Rules rules = new Rules();
-        proposals.versions(rules);
+        proposals = Requests.proposals(N1, 1, proposals.limits, loop, rules);
         lead(leader(N2, 1));
         propose("a");
         propose("newer", 2);
@@ -356,7 +356,7 @@ class ProposalsTest {
     @Test
     void aCommandOfANewerVersionIsRefusedWithAReason() {
         Rules rules = new Rules();
-        proposals.versions(rules);
+        proposals = Requests.proposals(N1, 1, proposals.limits, loop, rules);
         CompletableFuture<Outcome<Object>> newer = propose("newer", 2);
         propose("b");
         rules.refusal = Optional.of("n3 is old");

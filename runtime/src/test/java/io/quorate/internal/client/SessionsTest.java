@@ -74,6 +74,11 @@ class SessionsTest {
     private final List<String> applied = new ArrayList<>();
     private final List<byte[]> sent = new ArrayList<>();
     private ReplicaLimits limits = LIMITS;
+    /** The newest version of the application that all members have. */
+    private int inForce = 2;
+    /** True once the replica knows of a member that lacks the next version. */
+    private BooleanSupplier knowsOldMember = () -> false;
+
     private Proposals proposals = proposals();
     private final CommandFormat format = new Application<>(StateMachine.of(Nothing::new)
                     .command(1, Say.class)
@@ -88,12 +93,21 @@ class SessionsTest {
     private long index;
 
     private Proposals proposals() {
-        return new Proposals(N1, 1, limits, loop);
+        return Requests.proposals(N1, 1, limits, loop, new Proposals.Versions() {
+            @Override
+            public boolean isInForce(int version) {
+                return version <= inForce;
+            }
+
+            @Override
+            public Optional<String> refusal(int version) {
+                return knowsOldMember.getAsBoolean() ? Optional.of("n3 is old") : Optional.empty();
+            }
+        });
     }
 
     private Sessions<Nothing> sessions() {
-        return new Sessions<>(new Sessions.Context(
-                "sim", loop, proposals, SessionBounds.DEFAULT, format::encode, format::version, format::decodeResult));
+        return new Sessions<>("sim", loop, proposals, SessionBounds.DEFAULT, format);
     }
 
     private void lead(NodeId leader) {
@@ -279,7 +293,7 @@ class SessionsTest {
         propose(session, "b");
         run(1);
         isSilent = false;
-        proposals = new Proposals(N1, 1, limits, loop);
+        proposals = Requests.proposals(N1, 1, limits, loop);
         sessions = sessions();
         lead(N1);
         Session<Nothing> resumed = sessions.at(token);
@@ -405,17 +419,8 @@ class SessionsTest {
 
     /** Lets the cluster have version 1 of the application, because of a member. */
     private void hasFirstVersion(BooleanSupplier isKnown) {
-        proposals.versions(new Proposals.Versions() {
-            @Override
-            public boolean isInForce(int version) {
-                return version < 2;
-            }
-
-            @Override
-            public Optional<String> refusal(int version) {
-                return isKnown.getAsBoolean() ? Optional.of("n3 is old") : Optional.empty();
-            }
-        });
+        inForce = 1;
+        knowsOldMember = isKnown;
     }
 
     /** Otherwise, this client and all later commands of the session would wait until the member is upgraded. */

@@ -19,7 +19,9 @@ class LogWriterTest {
     private final Tasks disk = new Tasks();
     private final Tasks loop = new Tasks();
     private final List<String> heard = new ArrayList<>();
-    private final LogWriter writer = new LogWriter(storage, 0, disk, loop, e -> heard.add("failed: " + e.getMessage()));
+    private long now;
+    private final LogWriter writer =
+            new LogWriter(storage, 0, disk, loop, () -> now, e -> heard.add("failed: " + e.getMessage()));
 
     private static LogWrite append(long first, String... payloads) {
         return new LogWrite(0, Mark.NONE, first, List.of(Blocks.commands("n1", 1, first, payloads)), Map.of());
@@ -114,15 +116,13 @@ class LogWriterTest {
     /** The first write waits alone, and the next two share a sync. Reads and empty writes need none. */
     @Test
     void theTimeOfEachSyncIsMeasured() {
-        long[] now = {0};
-        writer.clock(() -> now[0]);
         writer.write(append(1, "a"), () -> {});
         writer.write(append(2, "b"), () -> {});
         writer.write(append(3, "c"), () -> {});
         writer.read(1, 1, 1, block -> {});
         writer.write(LogWriter.NOTHING, () -> {});
         for (long seconds : new long[] {1, 2, 4, 8}) {
-            now[0] += TimeUnit.SECONDS.toNanos(seconds);
+            now += TimeUnit.SECONDS.toNanos(seconds);
             disk.runAll();
             loop.runAll();
         }

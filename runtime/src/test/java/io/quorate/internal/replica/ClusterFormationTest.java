@@ -39,7 +39,7 @@ class ClusterFormationTest {
         ClusterFormation formation = new ClusterFormation(
                 me,
                 new Identity("orders", me.node(), DIRECTORY, me.start(), "raft", Optional.empty(), Optional.empty()),
-                new LogWriter(new FakeStorage(), 0, disk, loop, failure -> {}),
+                new LogWriter(new FakeStorage(), 0, disk, loop, System::nanoTime, failure -> {}),
                 (to, message) -> {},
                 opened::add);
         TreeMap<NodeId, String> members = new TreeMap<>();

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.Test;
 
 class DecidedLogReaderTest {
     private final LogCache cache = new LogCache(0, 1_000);
-    private final LogWriter disk = new LogWriter(new FakeStorage(), 0, new Tasks(), new Tasks(), failure -> {});
+    private final LogWriter disk =
+            new LogWriter(new FakeStorage(), 0, new Tasks(), new Tasks(), System::nanoTime, failure -> {});
     private long base;
     private final DecidedLogReader reader = new DecidedLogReader(new EntryLoader(cache, disk), () -> 2, () -> base);
 
@@ -77,7 +78,7 @@ class DecidedLogReaderTest {
                 return Blocks.commands("n1", 1, 1, "a");
             }
         };
-        LogWriter writer = new LogWriter(storage, 0, lanes, lanes, failure -> {});
+        LogWriter writer = new LogWriter(storage, 0, lanes, lanes, System::nanoTime, failure -> {});
         DecidedLogReader cold = new DecidedLogReader(new EntryLoader(cache, writer), () -> 2, () -> 0);
         List<String> order = new ArrayList<>();
         for (int i = 0; i < 3; i++) {

@@ -18,6 +18,7 @@ import io.quorate.internal.client.OpenQuestions;
 import io.quorate.internal.client.PendingRead;
 import io.quorate.internal.client.Proposals;
 import io.quorate.internal.client.Reads;
+import io.quorate.internal.client.Requests;
 import io.quorate.internal.client.Sessions;
 import io.quorate.internal.data.ConfigurationHistory;
 import io.quorate.internal.data.EntryLoader;
@@ -66,20 +67,13 @@ class EpochRunTest {
     private KnownLeader leadership = KnownLeader.NONE;
     private final Tasks loop = new Tasks();
     private final Tasks applier = new Tasks();
-    private final Proposals proposals = new Proposals(
+    private final Proposals proposals = Requests.proposals(
             N1.id(), OriginNumber.of(hello(N1)), new ReplicaLimits(true, 1_000, 1_000, 100, 1_000, 0, 0, 0), loop);
     private final Reads reads = new Reads(ReplicaLimits.DEFAULT, applier, leader -> true, 0);
     private final ClientRequests<Texts> requests = new ClientRequests<>(
             proposals,
             reads,
-            new Sessions<>(new Sessions.Context(
-                    "toy",
-                    loop,
-                    proposals,
-                    SessionBounds.DEFAULT,
-                    command -> new byte[0],
-                    command -> 1,
-                    (command, result) -> "")),
+            new Sessions<>("toy", loop, proposals, SessionBounds.DEFAULT, null),
             new OpenQuestions(1, applier),
             new ClusterClock(N1.id(), ClusterClock.Source.SYSTEM));
 

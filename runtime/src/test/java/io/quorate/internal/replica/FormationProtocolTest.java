@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
-import io.quorate.internal.admin.NodeView.FirstMember;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
@@ -79,13 +78,12 @@ class FormationProtocolTest {
         InitialCluster plan = plan("raft", "n1", "n2", "n3");
         FormationProtocol n1 = forming("n1", plan);
         n1.heard(hello("n3"));
-        assertThat(n1.firstMembers())
-                .containsExactly(
-                        new FirstMember(NodeId.of("n1"), "n1:1", true),
-                        new FirstMember(NodeId.of("n2"), "n2:1", false),
-                        new FirstMember(NodeId.of("n3"), "n3:1", true));
+        assertThat(n1.firstMembers()).isEqualTo(plan.members());
+        assertThat(n1.firstMembers().keySet())
+                .filteredOn(n1::hasHeard)
+                .containsExactly(NodeId.of("n1"), NodeId.of("n3"));
         n1.genesis(plan("raft", "n3").genesis(Map.of(NodeId.of("n3"), incarnation("n3"))));
-        assertThat(n1.firstMembers()).containsExactly(new FirstMember(NodeId.of("n3"), "n3:1", true));
+        assertThat(n1.firstMembers()).isEqualTo(Map.of(NodeId.of("n3"), "n3:1"));
     }
 
     @Test

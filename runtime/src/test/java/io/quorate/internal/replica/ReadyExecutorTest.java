@@ -63,7 +63,7 @@ class ReadyExecutorTest {
                 0,
                 new LocalLog(cache, new ConfigurationHistory(0, GENESIS, new TreeMap<>()), null),
                 null);
-        LogWriter writer = new LogWriter(null, 0, new Tasks(), new Tasks(), failure -> {});
+        LogWriter writer = new LogWriter(null, 0, new Tasks(), new Tasks(), System::nanoTime, failure -> {});
         DecidedLogReader scans =
                 new DecidedLogReader(new EntryLoader(cache, writer), () -> 100L, executor::compactedTo);
         executor.willBeginAfter(100, GENESIS);
@@ -89,7 +89,7 @@ class ReadyExecutorTest {
     });
 
     private ReadyExecutor executor(LogCache cache) {
-        LogWriter writer = new LogWriter(storage, 0, disk, loop, failure -> {});
+        LogWriter writer = new LogWriter(storage, 0, disk, loop, System::nanoTime, failure -> {});
         Outbox outbox =
                 new Outbox(transport, new EntryLoader(cache, writer), channel -> RuntimeMessage.CODEC, 1_000, () -> 0);
         outbox.address(new Frame.Address(1, 0, 0));

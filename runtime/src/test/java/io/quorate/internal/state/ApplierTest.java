@@ -19,6 +19,7 @@ import io.quorate.internal.Texts;
 import io.quorate.internal.client.KnownLeader;
 import io.quorate.internal.client.OpenCommands;
 import io.quorate.internal.client.Proposals;
+import io.quorate.internal.client.Requests;
 import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.ReplicaLimits;
@@ -89,7 +90,7 @@ class ApplierTest {
                     return new Texts();
                 }
             });
-    private final Applier applier = applier(1, new OpenCommands());
+    private final Applier applier = applier(1, new OpenCommands(System::nanoTime));
 
     /** A command that records the entry that the applier reports as current. */
     private record Spoken(ApplierTest test, String text) implements Command<Texts, String> {
@@ -294,7 +295,7 @@ class ApplierTest {
         snapshot.write(1);
         NodeId n2 = NodeId.of("n2");
         Tasks loop = new Tasks();
-        Proposals sent = new Proposals(NodeId.of("n1"), 2, new ReplicaLimits(true, 9, 999, 99, 99, 0, 0, 0), loop);
+        Proposals sent = Requests.proposals(NodeId.of("n1"), 2, new ReplicaLimits(true, 9, 999, 99, 99, 0, 0, 0), loop);
         Applier restarted = applier(2, sent.open());
         sent.lead(new KnownLeader(Optional.of(n2), Ballot.of(1, 0, n2)));
         CompletionStage<Outcome<Object>> outcome = sent.propose(new byte[] {'a'}, 1);
@@ -309,7 +310,7 @@ class ApplierTest {
     @Test
     void resultsOfAnotherStartOrDirectoryOfThisNodeEndNoCommand() {
         Tasks loop = new Tasks();
-        Proposals sent = new Proposals(NodeId.of("n1"), 2, new ReplicaLimits(true, 9, 999, 99, 99, 0, 0, 0), loop);
+        Proposals sent = Requests.proposals(NodeId.of("n1"), 2, new ReplicaLimits(true, 9, 999, 99, 99, 0, 0, 0), loop);
         Applier restarted = applier(2, sent.open());
         CompletionStage<Outcome<Object>> outcome = sent.propose(new byte[] {'a'}, 1);
         loop.runAll();
@@ -380,7 +381,7 @@ class ApplierTest {
                         "the command at index 2, proposed by n2, cannot be read: an unknown kind of text; upgrade this"
                                 + " node to the release that runs on n2");
         assertThat(applier.failure()).map(ApplyFailure::index).contains(2L);
-        Applier other = applier(1, new OpenCommands());
+        Applier other = applier(1, new OpenCommands(System::nanoTime));
         other.begin(GENESIS);
         assertThatThrownBy(() -> other.apply(ofSession(1, new byte[] {99})))
                 .isInstanceOf(ApplyFailure.class)

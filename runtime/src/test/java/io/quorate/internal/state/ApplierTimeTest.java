@@ -68,7 +68,7 @@ class ApplierTimeTest {
     }
 
     private static Applier applier(Application<?> application) {
-        return new Applier(NodeId.of("n1"), OWN, 1, application, new OpenCommands());
+        return new Applier(NodeId.of("n1"), OWN, 1, application, new OpenCommands(System::nanoTime));
     }
 
     @BeforeEach

@@ -67,7 +67,7 @@ class ApplierVersionTest {
     private long sequence;
 
     private static Applier applier(Application<Seen> application) {
-        Applier applier = new Applier(N1.id(), N1.incarnation(), 1, application, new OpenCommands());
+        Applier applier = new Applier(N1.id(), N1.incarnation(), 1, application, new OpenCommands(System::nanoTime));
         applier.begin(Configuration.genesis("toy", List.of(N1, N2)));
         return applier;
     }

@@ -28,7 +28,8 @@ class FeederTest {
     private final List<String> handed = new ArrayList<>();
     private final Feeder feeder = new Feeder(
             1_000,
-            new EntryLoader(new LogCache(DUE, 1_000), new LogWriter(storage, 0, disk, loop, failure -> {})),
+            new EntryLoader(
+                    new LogCache(DUE, 1_000), new LogWriter(storage, 0, disk, loop, System::nanoTime, failure -> {})),
             handed -> DUE,
             chunk -> handed.add("entries from " + chunk.first() + (chunk.due() ? ", then a snapshot" : "")),
             snapshot -> handed.add("the snapshot at " + snapshot.mark().index()));

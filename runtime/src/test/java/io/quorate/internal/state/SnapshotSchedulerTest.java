@@ -50,7 +50,7 @@ class SnapshotSchedulerTest {
     private final Tasks lane = new Tasks();
     private final FakeSnapshots store = new FakeSnapshots();
     private final Applier applier =
-            new Applier(N1, new UUID(0, 1), 1, new Application<>(machine()), new OpenCommands());
+            new Applier(N1, new UUID(0, 1), 1, new Application<>(machine()), new OpenCommands(System::nanoTime));
     private final SnapshotCatalog catalog = new SnapshotCatalog(store, lane);
     private SnapshotScheduler snapshots = snapshots(new SnapshotPolicy(10, 1 << 20, 5, 3, 1 << 20, 100, 1 << 20));
     private final Epoch epoch = new Epoch();

@@ -1,0 +1,288 @@
+package io.quorate.internal.replica;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.internal.catchup.EntryServer;
+import io.quorate.internal.catchup.SnapshotStoreTasks;
+import io.quorate.internal.catchup.SnapshotTransfers;
+import io.quorate.internal.change.PeerReports;
+import io.quorate.internal.client.ClientRequests;
+import io.quorate.internal.client.ClusterClock;
+import io.quorate.internal.client.OpenCommands;
+import io.quorate.internal.client.OpenQuestions;
+import io.quorate.internal.client.Proposals;
+import io.quorate.internal.client.Reads;
+import io.quorate.internal.client.Sessions;
+import io.quorate.internal.data.LocalLog;
+import io.quorate.internal.data.LogCache;
+import io.quorate.internal.data.LogWriter;
+import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.data.Outbox;
+import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.format.Application;
+import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.lanes.Loop;
+import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.Feeder;
+import io.quorate.internal.state.FetchedSnapshots;
+import io.quorate.internal.state.SnapshotCatalog;
+import io.quorate.internal.state.SnapshotScheduler;
+import io.quorate.spi.Channel;
+import io.quorate.spi.Hello;
+import io.quorate.spi.wire.MessageCodec;
+import java.util.List;
+import java.util.OptionalLong;
+
+/**
+ * Creates the parts of a replica in the order of their dependencies, and gives each one its collaborators. No part sees
+ * this class: only {@link ReplicaLoop} and {@link LocalReplica} take parts from it.
+ */
+final class ReplicaAssembly {
+    private final ReplicaParts<?> parts;
+    private final ReplicaSettings settings;
+    private final ReplicaLimits limits;
+    private final Lanes lanes;
+    private final Loop loop;
+    private final Hello me;
+
+    final CurrentEpoch epoch = new CurrentEpoch();
+    final PeerReports peerReports = new PeerReports();
+    final StatusPublisher publisher;
+    final CommandFormat commands;
+    final LogWriter writer;
+    final LocalLog log;
+    final Outbox outbox;
+    final VersionSwitch versions;
+    final ClientRequests<?> requests;
+
+    final Applier applier;
+    final SnapshotScheduler scheduler;
+    final FetchedSnapshots fetchedSnapshots;
+    final SnapshotTransfers transfers;
+    final EntryServer entryServer;
+
+    final Subscriptions subscriptions;
+    final ApplierTasks tasks;
+    final Feeder feeder;
+    final DueTimers timers;
+    final IdleStamps stamps;
+    final ApplyPipeline pipeline;
+    final DecidedLogReader logReader;
+
+    final PeerConnections connections;
+    final ConfigurationChanges changes;
+    final ClusterFormation formation;
+    final DirectoryCheck directories;
+    final EpochFactory epochFactory;
+    final EpochAnnouncer announcer;
+    final EpochTransition transition;
+
+    final HealthMonitor monitor;
+    final StateReports reports;
+    final BusyLeader busyLeader;
+    final ReplicaMetrics metrics;
+    final MessageRouter router;
+
+    /** Creates all parts. None of them calls the replica before its first task. */
+    ReplicaAssembly(
+            ReplicaParts<?> parts,
+            Application<?> application,
+            RecoveredState recovered,
+            Hello me,
+            ReplicaLoop replica) {
+        this.parts = parts;
+        this.me = me;
+        settings = parts.settings();
+        limits = settings.limits();
+        lanes = parts.lanes();
+        loop = lanes.loop();
+
+        publisher = new StatusPublisher(me.node(), lanes.callbacks(), loop::isStalled);
+        commands = application.commands();
+        writer = logWriter(recovered, replica);
+        log = localLog(recovered);
+        outbox = new Outbox(parts.transport(), log.entries(), this::codec, limits.messageBytes(), writer::writes);
+        versions = new VersionSwitch(me.node(), Math.min(application.version(), settings.maxVersion()), peerReports);
+        requests = clientRequests();
+
+        applier = applier(application);
+        SnapshotCatalog catalog = new SnapshotCatalog(parts.storage().snapshots(), lanes.snapshots());
+        scheduler = new SnapshotScheduler(settings.snapshots(), catalog, applier, lanes, loop);
+        fetchedSnapshots = new FetchedSnapshots(catalog, lanes.snapshots(), loop);
+        transfers = snapshotTransfers(catalog);
+        entryServer = entryServer();
+
+        subscriptions = subscriptions();
+        tasks = applierTasks(replica);
+        feeder = new Feeder(limits.messageBytes(), log.entries(), scheduler::nextDue, tasks::apply, tasks::load);
+        timers = new DueTimers(requests.clock(), applier.timers(), lanes.applier(), loop, this::appendTimers);
+        stamps = new IdleStamps(epoch, requests.clock());
+        pipeline =
+                new ApplyPipeline(feeder, tasks, scheduler, fetchedSnapshots, timers, stamps, subscriptions, requests);
+        logReader = new DecidedLogReader(log.entries(), feeder::decided, epoch::base);
+
+        AddressSearch search = new AddressSearch(settings.initialCluster().members());
+        connections = new PeerConnections(me.node(), parts.transport(), loop, epoch, peerReports, entryServer, search);
+        changes = new ConfigurationChanges(parts, me.node(), epoch, peerReports, connections::probe, this::health);
+        formation = new ClusterFormation(me, recovered.identity(), writer, outbox::tell, replica::enter);
+        directories = directoryCheck(recovered, replica);
+        epochFactory = new EpochFactory(parts, me, log, outbox, requests);
+        announcer = new EpochAnnouncer(this::announce);
+        transition = new EpochTransition(epochFactory, log, epoch, replica::continueWith, announcer);
+
+        monitor = new HealthMonitor(me, peerReports);
+        reports = stateReports(replica);
+        busyLeader = new BusyLeader(reports, changes.release(), applier, feeder, epoch, stamps);
+        metrics = new ReplicaMetrics(
+                parts, publisher, requests, writer.times(), scheduler::failures, transfers::failures);
+        router = messageRouter(replica);
+    }
+
+    private LogWriter logWriter(RecoveredState recovered, ReplicaControl control) {
+        long writes = recovered.identity().start().writes();
+        return new LogWriter(parts.storage(), writes, lanes.writer(), loop, parts.clocks()::nanos, control::halt);
+    }
+
+    private LocalLog localLog(RecoveredState recovered) {
+        long last = Math.max(
+                recovered.recovery().base().index(), recovered.recovery().log().last());
+        return new LocalLog(new LogCache(last, limits.tailBytes()), recovered.configurations(), writer);
+    }
+
+    private ClientRequests<?> clientRequests() {
+        OpenCommands open = new OpenCommands(parts.clocks()::nanos);
+        Proposals proposals =
+                new Proposals(me.node(), OriginNumber.of(me), limits, open, versions, loop, lanes.callbacks());
+        Reads reads = new Reads(
+                limits,
+                lanes.applier(),
+                leader -> limits.forward() || leader.equals(me.node()),
+                me.incarnation().getLeastSignificantBits() >>> 20);
+        return new ClientRequests<>(
+                proposals,
+                reads,
+                new Sessions<>(me.cluster(), loop, proposals, settings.sessions(), commands),
+                new OpenQuestions(limits.waitingReads(), lanes.applier()),
+                new ClusterClock(me.node(), parts.clocks()));
+    }
+
+    private Applier applier(Application<?> application) {
+        return new Applier(
+                me.node(),
+                me.incarnation(),
+                OriginNumber.of(me),
+                application,
+                requests.proposals().open());
+    }
+
+    private SnapshotTransfers snapshotTransfers(SnapshotCatalog catalog) {
+        return new SnapshotTransfers(
+                new SnapshotStoreTasks(catalog.store(), lanes.snapshots(), loop),
+                catalog,
+                settings.transfers(),
+                parts.policy().donors(),
+                new SnapshotTransfers.Calls(outbox::tell, fetchedSnapshots::add, scheduler::wanted));
+    }
+
+    private EntryServer entryServer() {
+        return new EntryServer(
+                log.entries(), settings.transfers().chunkBytes(), transfers.rate(), outbox::tell, transfers::offer);
+    }
+
+    private Subscriptions subscriptions() {
+        return new Subscriptions(
+                me.node(), commands, log.entries(), epoch::base, limits.messageBytes(), lanes.subscribers(), loop);
+    }
+
+    private ApplierTasks applierTasks(ReplicaLoop replica) {
+        return new ApplierTasks(
+                applier,
+                lanes,
+                parts.clocks()::nanos,
+                epoch,
+                scheduler,
+                subscriptions,
+                requests.questions(),
+                parts.observer(),
+                replica,
+                replica);
+    }
+
+    private DirectoryCheck directoryCheck(RecoveredState recovered, ReplicaControl control) {
+        return new DirectoryCheck(
+                me,
+                settings.initialCluster().members(),
+                recovered.knownStarts(),
+                epoch,
+                outbox,
+                writer,
+                connections,
+                control,
+                start -> router.joined(start)); // The router does not exist yet.
+    }
+
+    private StateReports stateReports(ReplicaControl control) {
+        return new StateReports(
+                me.node(), applier, lanes.applier(), loop, epoch, announcer, scheduler, versions, monitor, control);
+    }
+
+    private MessageRouter messageRouter(ReplicaControl control) {
+        return new MessageRouter(
+                me,
+                control,
+                epoch,
+                outbox,
+                formation,
+                directories,
+                connections,
+                peerReports,
+                announcer,
+                transition,
+                changes,
+                stamps,
+                reports,
+                metrics,
+                entryServer,
+                transfers);
+    }
+
+    /** Creates the handler for administrators, who also use the API of the replica. */
+    AdminHandler adminHandler(Replica<?> api) {
+        BackupSource backups = new BackupSource(api, scheduler.catalog(), lanes);
+        return new AdminHandler(
+                me,
+                api,
+                loop,
+                parts.transport(),
+                backups,
+                changes,
+                formation,
+                peerReports,
+                versions,
+                metrics,
+                requests.proposals(),
+                reports);
+    }
+
+    // Callbacks from a part to a later one
+
+    private MessageCodec codec(Channel channel) {
+        return channel == Channel.RUNTIME
+                ? RuntimeMessage.CODEC
+                : epoch.get().core.factory().codec(channel);
+    }
+
+    private OptionalLong appendTimers(List<Long> due) {
+        return epoch.running().map(now -> now.requests().fire(due)).orElse(OptionalLong.empty());
+    }
+
+    private void announce(NodeId to) {
+        epoch.running().ifPresent(now -> formation.announce(to, now.newestEpoch()));
+    }
+
+    private String health() {
+        return publisher.status().health().detail();
+    }
+}
