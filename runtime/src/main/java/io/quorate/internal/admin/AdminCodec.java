@@ -39,7 +39,7 @@ final class AdminCodec {
 
     private static final int MAX_ITEMS = 1_024;
 
-    private static final Codec<ChangeRequest> CHANGES = new KryoCodec<ChangeRequest>(Reception.MAX_REQUEST_BYTES)
+    private static final Codec<ChangeRequest> CHANGES = new TaggedCodec<ChangeRequest>(Reception.MAX_REQUEST_BYTES)
             .add(
                     1,
                     Reconfigure.class,
@@ -50,7 +50,7 @@ final class AdminCodec {
             .add(4, UpdateAddress.class, AdminCodec::write, in -> new UpdateAddress(in.node(), text(in)))
             .add(5, TransferLeadership.class, (it, out) -> out.node(it.to()), in -> new TransferLeadership(in.node()));
 
-    static final Codec<AdminRequest> REQUESTS = new KryoCodec<AdminRequest>(Reception.MAX_REQUEST_BYTES)
+    static final Codec<AdminRequest> REQUESTS = new TaggedCodec<AdminRequest>(Reception.MAX_REQUEST_BYTES)
             .add(1, AdminRequest.Status.class, (it, out) -> {}, in -> new AdminRequest.Status())
             .add(2, AdminRequest.Snapshot.class, (it, out) -> {}, in -> new AdminRequest.Snapshot())
             .add(3, AdminRequest.Check.class, (it, out) -> {}, in -> new AdminRequest.Check())
@@ -67,7 +67,7 @@ final class AdminCodec {
                     in -> new AdminRequest.Part(mark(in), in.number()));
 
     /** The answers. All except {@link Progress} end a request. {@link Refused} is also the answer to a bad request. */
-    static final Codec<Object> ANSWERS = new KryoCodec<>(Reception.MAX_ANSWER_BYTES)
+    static final Codec<Object> ANSWERS = new TaggedCodec<>(Reception.MAX_ANSWER_BYTES)
             .add(1, NodeView.class, AdminCodec::write, AdminCodec::view)
             .add(2, StateCheck.class, AdminCodec::write, AdminCodec::check)
             .add(3, Long.class, (index, out) -> out.bits(index), WireInput::bits)

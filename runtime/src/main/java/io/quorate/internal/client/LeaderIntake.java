@@ -3,7 +3,7 @@ package io.quorate.internal.client;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.OriginNumber;
-import io.quorate.internal.session.SessionEntry;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.spi.Admission;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
@@ -105,8 +105,8 @@ public final class LeaderIntake {
     boolean appendStamp(List<Long> timers) {
         return clock.write(stamp -> {
             EntryBlock.Builder all = new EntryBlock.Builder()
-                    .addOfSession(self, SessionEntry.OF_LEADER, SessionEntry.stamp(stamp.encode()));
-            timers.forEach(timer -> all.addOfSession(self, SessionEntry.OF_LEADER, SessionEntry.due(timer)));
+                    .addOfSession(self, SystemEntry.OF_LEADER, SystemEntry.stamp(stamp.encode()));
+            timers.forEach(timer -> all.addOfSession(self, SystemEntry.OF_LEADER, SystemEntry.due(timer)));
             return propose.apply(EntryRange.of(0, all.build())) == Admission.ACCEPTED;
         });
     }
@@ -119,7 +119,7 @@ public final class LeaderIntake {
      */
     boolean switchTo(int version) {
         EntryBlock entry = new EntryBlock.Builder()
-                .addOfSession(self, SessionEntry.OF_LEADER, SessionEntry.switchTo(version))
+                .addOfSession(self, SystemEntry.OF_LEADER, SystemEntry.switchTo(version))
                 .build();
         return propose.apply(EntryRange.of(0, entry)) == Admission.ACCEPTED;
     }

@@ -5,8 +5,8 @@ import io.quorate.api.Outcome;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.data.RuntimeMessage.Forward;
 import io.quorate.internal.data.RuntimeMessage.Taken;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.lanes.Callbacks;
-import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.Origin;
@@ -123,7 +123,7 @@ public final class Proposals {
      * @return decided, with that index, if the computation has begun
      */
     public CompletableFuture<Outcome<Object>> check() {
-        return offer(new SessionProposal(new byte[] {SessionEntry.CHECK}, 1));
+        return offer(new SessionProposal(new byte[] {SystemEntry.CHECK}, 1));
     }
 
     /**

@@ -264,7 +264,7 @@ public final class Outbox {
      */
     public void reply(Hello to, Frame.Address known, RuntimeMessage message) {
         Frame.Writer frame =
-                new Frame.Writer(Release.PRESENT.oldest(), known, Channel.RUNTIME, RuntimeMessage.CODEC, head);
+                new Frame.Writer(Release.PRESENT.oldest(), known, Channel.RUNTIME, RuntimeCodec.CODEC, head);
         frame.add(message);
         transport.reply(to, frame.take(writes.getAsLong(), ownClientsWait));
     }

@@ -103,8 +103,8 @@ final class DecidedLogReader {
         if (!block.isOfSession(position)) {
             return new DecidedEntry(index, block.kind(position), block.payload(position));
         }
-        return SessionEntry.parse(block.payload(position)) instanceof SessionEntry.Command command
-                ? new DecidedEntry(index, EntryKind.COMMAND, command.command())
-                : new DecidedEntry(index, EntryKind.NOOP, ByteBuffer.allocate(0));
+        return SessionEntry.commandIn(block.payload(position))
+                .map(command -> new DecidedEntry(index, EntryKind.COMMAND, command))
+                .orElseGet(() -> new DecidedEntry(index, EntryKind.NOOP, ByteBuffer.allocate(0)));
     }
 }

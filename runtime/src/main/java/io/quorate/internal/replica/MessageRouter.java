@@ -7,6 +7,7 @@ import io.quorate.internal.change.AdminHint;
 import io.quorate.internal.change.PeerReports;
 import io.quorate.internal.data.Frame;
 import io.quorate.internal.data.Outbox;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
@@ -166,7 +167,7 @@ final class MessageRouter {
             formation.others().ifPresent(connections::dial);
         }
         if (frame.channel() == Channel.RUNTIME) {
-            for (Message message : frame.messages(RuntimeMessage.CODEC)) {
+            for (Message message : frame.messages(RuntimeCodec.CODEC)) {
                 receivedOfRuntime(from, address.epoch(), (RuntimeMessage) message);
             }
         } else if (epoch.active().isPresent()) {

@@ -19,7 +19,7 @@ import io.quorate.internal.data.LogWriter;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.Outbox;
 import io.quorate.internal.data.ReplicaLimits;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.lanes.Lanes;
@@ -270,7 +270,7 @@ final class ReplicaAssembly {
 
     private MessageCodec codec(Channel channel) {
         return channel == Channel.RUNTIME
-                ? RuntimeMessage.CODEC
+                ? RuntimeCodec.CODEC
                 : epoch.get().core.factory().codec(channel);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.internal.session;
 
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.spi.MalformedException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -10,10 +11,6 @@ import java.util.Optional;
  * <pre>
  * opening: byte 1 | int sessions | long bytes
  * command: byte 2 | long session | long sequence | long settled | command
- * check: byte 3
- * stamp: byte 4 | encoded time
- * timer: byte 5 | long number
- * switch: byte 6 | int version
  * </pre>
  */
 public sealed interface SessionEntry {
@@ -28,48 +25,6 @@ public sealed interface SessionEntry {
 
     /** The first byte of a command. */
     byte COMMAND = 2;
-
-    /** The only byte of a check. */
-    byte CHECK = 3;
-
-    /** The first byte of a stamp. */
-    byte STAMP = 4;
-
-    /** The first byte of a due timer. */
-    byte TIMER = 5;
-
-    /** The first byte of a switch. */
-    byte SWITCH = 6;
-
-    /**
-     * The sequence of the leader's own entries. Commands begin with 1, and a leader refuses others. So no client can
-     * write such an entry.
-     */
-    long OF_LEADER = 0;
-
-    /**
-     * Sets the time for the next commands. Belongs to no session.
-     *
-     * @param time the encoded time of the leader
-     */
-    record Stamp(ByteBuffer time) implements SessionEntry {}
-
-    /**
-     * Applies the command of a timer, if the timer still exists. Belongs to no session.
-     *
-     * @param number the number of the timer
-     */
-    record Due(long number) implements SessionEntry {}
-
-    /**
-     * Switches to a newer version of the application. All members have it. Belongs to no session.
-     *
-     * @param version the version from this index on
-     */
-    record Switch(int version) implements SessionEntry {}
-
-    /** Lets all replicas compute a digest of their state at this index. Belongs to no session and changes nothing. */
-    record Check() implements SessionEntry {}
 
     /**
      * Opens a session. Its number follows from the index of the entry.
@@ -128,39 +83,6 @@ public sealed interface SessionEntry {
     }
 
     /**
-     * Encodes a stamp.
-     *
-     * @param time the time of the leader
-     * @return the bytes
-     */
-    static byte[] stamp(byte[] time) {
-        return ByteBuffer.allocate(1 + time.length).put(STAMP).put(time).array();
-    }
-
-    /**
-     * Encodes a due timer.
-     *
-     * @param number the number of the timer
-     * @return the bytes
-     */
-    static byte[] due(long number) {
-        return ByteBuffer.allocate(1 + Long.BYTES).put(TIMER).putLong(number).array();
-    }
-
-    /**
-     * Encodes a switch.
-     *
-     * @param version the new version of the application
-     * @return the bytes
-     */
-    static byte[] switchTo(int version) {
-        return ByteBuffer.allocate(1 + Integer.BYTES)
-                .put(SWITCH)
-                .putInt(version)
-                .array();
-    }
-
-    /**
      * Decodes a session entry.
      *
      * @param bytes the payload of the entry
@@ -180,23 +102,19 @@ public sealed interface SessionEntry {
                 return command;
             }
         }
-        if (type == CHECK && !rest.hasRemaining()) {
-            return new Check();
-        }
-        return ofLeader(type, rest)
-                .orElseThrow(() -> new MalformedException(
-                        "not an entry of a session: type " + type + ", " + bytes.remaining() + " bytes"));
+        throw new MalformedException("not an entry of a session: type " + type + ", " + bytes.remaining() + " bytes");
     }
 
-    private static Optional<SessionEntry> ofLeader(byte type, ByteBuffer rest) {
-        if (type == STAMP) {
-            return Optional.of(new Stamp(rest.slice()));
-        }
-        if (type == SWITCH && rest.remaining() == Integer.BYTES) {
-            return Optional.of(new Switch(rest.getInt()));
-        }
-        return type == TIMER && rest.remaining() == Long.BYTES
-                ? Optional.of(new Due(rest.getLong()))
+    /**
+     * Returns the command of the application in an entry that is marked as one of a session.
+     *
+     * @param bytes the payload of the entry
+     * @return empty for an opening, and for a {@link SystemEntry}
+     * @throws MalformedException if the bytes are invalid
+     */
+    static Optional<ByteBuffer> commandIn(ByteBuffer bytes) {
+        return SystemEntry.find(bytes).isEmpty() && parse(bytes) instanceof Command asked
+                ? Optional.of(asked.command())
                 : Optional.empty();
     }
 

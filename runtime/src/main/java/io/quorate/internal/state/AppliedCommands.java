@@ -122,9 +122,7 @@ public final class AppliedCommands {
             } else if (!entries.isOfSession(position)) {
                 return Optional.of(entries.payload(position));
             }
-            return SessionEntry.parse(entries.payload(position)) instanceof SessionEntry.Command asked
-                    ? Optional.of(asked.command())
-                    : Optional.empty();
+            return SessionEntry.commandIn(entries.payload(position));
         }
 
         /** Returns the index of the last entry. */

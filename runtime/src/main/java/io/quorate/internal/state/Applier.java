@@ -8,6 +8,7 @@ import io.quorate.api.SnapshotFormat;
 import io.quorate.internal.client.OpenCommands;
 import io.quorate.internal.data.EpochRound;
 import io.quorate.internal.data.LogTime;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.session.SessionEntry;
@@ -136,8 +137,8 @@ public final class Applier {
             current.lazySet(context.index);
             switch (kind) {
                 case COMMAND -> {
-                    if (block.sequence(i) == SessionEntry.OF_LEADER) {
-                        applyOfLeader(entry(block.payload(i)));
+                    if (block.sequence(i) == SystemEntry.OF_LEADER) {
+                        applyOfLeader(block.payload(i));
                     } else {
                         findOrigin(block, i);
                         applyOnce(block, i, payloads);
@@ -179,7 +180,7 @@ public final class Applier {
             return;
         }
         if (block.isOfSession(position)) {
-            applyOfSession(entry(block.payload(position)), sequence);
+            applyOfSession(block.payload(position), sequence);
             return;
         }
         Object result = execute(command(block.payload(position, payloads)));
@@ -188,15 +189,21 @@ public final class Applier {
         }
     }
 
-    private void applyOfLeader(SessionEntry entry) {
-        if (entry instanceof SessionEntry.Stamp stamp) {
+    private void applyOfLeader(ByteBuffer payload) {
+        Optional<SystemEntry> found = SystemEntry.find(payload);
+        if (found.isEmpty()) {
+            entry(payload); // Fails for the entry of a newer release.
+            return;
+        }
+        SystemEntry entry = found.get();
+        if (entry instanceof SystemEntry.Stamp stamp) {
             context.time = context.time.then(stamped(stamp.time()));
-        } else if (entry instanceof SessionEntry.Due due) {
+        } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
                 exceptions.put(context.index, Optional.of(command));
                 execute(ofTimer(due.number(), command));
             });
-        } else if (entry instanceof SessionEntry.Switch next) {
+        } else if (entry instanceof SystemEntry.Switch next) {
             try {
                 adopt(next.version());
             } catch (MalformedException e) {
@@ -214,18 +221,18 @@ public final class Applier {
         context.version = Math.max(context.version, next);
     }
 
-    private void applyOfSession(SessionEntry entry, long sequence) {
-        if (entry instanceof SessionEntry.Check) {
+    /** Only the leader may write other entries of the runtime than a check, so they have no effect here. */
+    private void applyOfSession(ByteBuffer payload, long sequence) {
+        Optional<SystemEntry> ofRuntime = SystemEntry.find(payload);
+        if (ofRuntime.isEmpty()) {
+            SessionVerdict verdict = judged(entry(payload));
+            if (isOwn()) {
+                open.judged(sequence, context.index, verdict);
+            }
+        } else if (ofRuntime.get() instanceof SystemEntry.Check) {
             atCheck.run();
             if (isOwn()) {
                 open.applied(sequence, context.index, null);
-            }
-            return;
-        }
-        if (entry instanceof SessionEntry.Opening || entry instanceof SessionEntry.Command) {
-            SessionVerdict verdict = judged(entry);
-            if (isOwn()) {
-                open.judged(sequence, context.index, verdict);
             }
         }
     }

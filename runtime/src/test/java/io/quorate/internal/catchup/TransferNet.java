@@ -1,7 +1,7 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage.Fetch;
 import io.quorate.internal.data.RuntimeMessage.OfSnapshot;
 import io.quorate.spi.EntryRange;
@@ -99,8 +99,8 @@ final class TransferNet {
 
     private static OfSnapshot throughTheWire(OfSnapshot message) {
         WireOutput out = new WireOutput(2 << 20);
-        RuntimeMessage.CODEC.write(message, out);
-        return (OfSnapshot) RuntimeMessage.CODEC.read(new WireInput(out.toBytes()), EntryRange.EMPTY);
+        RuntimeCodec.CODEC.write(message, out);
+        return (OfSnapshot) RuntimeCodec.CODEC.read(new WireInput(out.toBytes()), EntryRange.EMPTY);
     }
 
     /**

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.internal.Blocks;
-import io.quorate.internal.session.SessionEntry;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.spi.Admission;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
@@ -91,7 +91,7 @@ class LeaderIntakeTest {
     void commandsOfOthersAndOtherKindsAreRefused() {
         EntryRange foreign = EntryRange.of(0, Blocks.commands("n3", 1, 1, "x"));
         assertThatThrownBy(() -> intake.take(N2, 1, 0, foreign)).isInstanceOf(MalformedException.class);
-        EntryRange ofLeader = EntryRange.of(0, Blocks.commands("n2", 1, SessionEntry.OF_LEADER, "x"));
+        EntryRange ofLeader = EntryRange.of(0, Blocks.commands("n2", 1, SystemEntry.OF_LEADER, "x"));
         assertThatThrownBy(() -> intake.take(N2, 1, 0, ofLeader)).isInstanceOf(MalformedException.class);
         EntryRange noop = EntryRange.of(0, EntryBlock.of(EntryKind.STOP_SIGN, 0, new byte[0]));
         assertThatThrownBy(() -> intake.take(N2, 1, 0, noop)).isInstanceOf(MalformedException.class);

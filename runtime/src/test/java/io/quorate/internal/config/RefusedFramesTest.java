@@ -9,6 +9,7 @@ import io.quorate.api.Metric;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.internal.data.Frame;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.replica.InitialCluster;
 import io.quorate.internal.replica.LocalReplica;
@@ -99,13 +100,13 @@ class RefusedFramesTest extends ConfCase {
             public void send(NodeId to, List<ByteBuffer> parts) {
                 ByteBuffer frame = ByteBuffer.allocate(1 << 16);
                 parts.forEach(frame::put);
-                sent.addAll(new Frame.Reader(frame.flip()).messages(RuntimeMessage.CODEC));
+                sent.addAll(new Frame.Reader(frame.flip()).messages(RuntimeCodec.CODEC));
             }
         };
         plugins.set(1, FakePlugin.none(transport));
         try (Replica<Sum> replica = start(withLines())) {
             replica.propose(new Add(1)).join();
-            ByteBuffer request = frame(RuntimeMessage.CODEC, new RuntimeMessage.Transfer(1, SENDER.node()));
+            ByteBuffer request = frame(RuntimeCodec.CODEC, new RuntimeMessage.Transfer(1, SENDER.node()));
             transport.receiver.orElseThrow().received(SENDER, request);
             replica.propose(new Add(1)).join();
             replica.propose(new Add(1)).join();

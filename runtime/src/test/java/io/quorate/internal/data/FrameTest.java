@@ -35,7 +35,7 @@ class FrameTest {
             new RuntimeMessage.Transfer(4, NodeId.of("n2")));
 
     private static byte[] frame() {
-        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeMessage.CODEC, new WireOutput(1000));
+        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeCodec.CODEC, new WireOutput(1000));
         MESSAGES.forEach(writer::add);
         ByteBuffer whole = ByteBuffer.allocate(writer.size());
         writer.take(12, true).forEach(whole::put);
@@ -49,14 +49,14 @@ class FrameTest {
         assertThat(reader.address()).isEqualTo(ADDRESS);
         assertThat(reader.writes()).isEqualTo(12);
         assertThat(reader.channel()).isEqualTo(Channel.RUNTIME);
-        List<Message> read = reader.messages(RuntimeMessage.CODEC);
+        List<Message> read = reader.messages(RuntimeCodec.CODEC);
         assertThat(read).isEqualTo(MESSAGES);
         assertThat(Blocks.payloads(read.get(2).entries().block().orElseThrow())).containsExactly("a", "b");
     }
 
     @Test
     void aFrameOfTooManyMessagesIsRefused() {
-        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeMessage.CODEC, new WireOutput(1000));
+        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeCodec.CODEC, new WireOutput(1000));
         while (!writer.isFull(Integer.MAX_VALUE)) {
             writer.add(new RuntimeMessage.Taken(1, 3, 2));
         }
@@ -70,7 +70,7 @@ class FrameTest {
     /** Such a number would stay in the log or on disk, and halt the nodes again after each start. */
     @Test
     void aNumberThatNoClusterReachesIsRefused() {
-        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeMessage.CODEC, new WireOutput(1000));
+        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeCodec.CODEC, new WireOutput(1000));
         writer.add(new RuntimeMessage.Taken(1, 1L << 60, 2));
         assertThatThrownBy(() -> messages(writer)).isInstanceOf(MalformedException.class);
     }
@@ -78,13 +78,13 @@ class FrameTest {
     private static List<Message> messages(Frame.Writer writer) {
         ByteBuffer whole = ByteBuffer.allocate(writer.size());
         writer.take(0, true).forEach(part -> whole.put(part.duplicate()));
-        return new Frame.Reader(whole.flip()).messages(RuntimeMessage.CODEC);
+        return new Frame.Reader(whole.flip()).messages(RuntimeCodec.CODEC);
     }
 
     @Test
     void everyMessageCanBeWritten() {
         List<Class<?>> kinds = kinds(RuntimeMessage.class);
-        assertThat(kinds).hasSizeGreaterThan(15).allMatch(RuntimeMessage.CODEC::knows);
+        assertThat(kinds).hasSizeGreaterThan(15).allMatch(RuntimeCodec.CODEC::knows);
     }
 
     private static List<Class<?>> kinds(Class<?> type) {
@@ -105,7 +105,7 @@ class FrameTest {
                 bytes[(int) random.below(bytes.length)] = (byte) random.nextLong();
             }
             try {
-                new Frame.Reader(ByteBuffer.wrap(bytes)).messages(RuntimeMessage.CODEC);
+                new Frame.Reader(ByteBuffer.wrap(bytes)).messages(RuntimeCodec.CODEC);
             } catch (MalformedException e) {
                 assertThat(e.getMessage()).as("seed %d", seed).isNotEmpty();
             }

@@ -29,6 +29,7 @@ import io.quorate.internal.data.LogCache;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.Outbox;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.spi.Admission;
@@ -81,7 +82,7 @@ class EpochRunTest {
     private final Outbox outbox = new Outbox(
             stub(Transport.class, transportCalls::add),
             new EntryLoader(new LogCache(5, 1_000), null),
-            channel -> RuntimeMessage.CODEC,
+            channel -> RuntimeCodec.CODEC,
             1_000,
             () -> 0);
 
@@ -135,7 +136,7 @@ class EpochRunTest {
 
     /** Opens the second epoch on n1. */
     private EpochRun second(Protocol core) {
-        ProtocolFactory factory = stub(ProtocolFactory.class, method -> RuntimeMessage.CODEC);
+        ProtocolFactory factory = stub(ProtocolFactory.class, method -> RuntimeCodec.CODEC);
         outbox.address(new Frame.Address(1, 0, 1));
         ReadyExecutor executor =
                 new ReadyExecutor(core, new Epoch(5, SECOND), 5, new LocalLog(null, null, null), outbox);
@@ -181,7 +182,7 @@ class EpochRunTest {
 
     private static Frame.Reader frame(long epoch) {
         Frame.Writer frame = new Frame.Writer(
-                new Frame.Address(1, 0, epoch), Channel.PROTOCOL, RuntimeMessage.CODEC, new WireOutput(100));
+                new Frame.Address(1, 0, epoch), Channel.PROTOCOL, RuntimeCodec.CODEC, new WireOutput(100));
         frame.add(new RuntimeMessage.Entering());
         ByteBuffer bytes = ByteBuffer.allocate(frame.size());
         frame.take(0, true).forEach(bytes::put);

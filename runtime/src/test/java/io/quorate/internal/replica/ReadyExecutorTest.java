@@ -19,6 +19,7 @@ import io.quorate.internal.data.LocalLog;
 import io.quorate.internal.data.LogCache;
 import io.quorate.internal.data.LogWriter;
 import io.quorate.internal.data.Outbox;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Channel;
@@ -91,7 +92,7 @@ class ReadyExecutorTest {
     private ReadyExecutor executor(LogCache cache) {
         LogWriter writer = new LogWriter(storage, 0, disk, loop, System::nanoTime, failure -> {});
         Outbox outbox =
-                new Outbox(transport, new EntryLoader(cache, writer), channel -> RuntimeMessage.CODEC, 1_000, () -> 0);
+                new Outbox(transport, new EntryLoader(cache, writer), channel -> RuntimeCodec.CODEC, 1_000, () -> 0);
         outbox.address(new Frame.Address(1, 0, 0));
         return new ReadyExecutor(
                 stub(Protocol.class, call -> call == null ? STATUS : null),

@@ -10,7 +10,7 @@ import io.quorate.internal.data.Frame;
 import io.quorate.internal.data.IdentityFormat;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.data.Outbox;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage.Refused;
 import io.quorate.spi.Hello;
 import io.quorate.spi.LogWrite.Cell;
@@ -42,7 +42,7 @@ class StartGuardTest implements Transport {
     private Runnable whileAsked = () -> {};
 
     private final Outbox outbox =
-            new Outbox(this, new EntryLoader(null, null), channel -> RuntimeMessage.CODEC, 1_000, () -> 0);
+            new Outbox(this, new EntryLoader(null, null), channel -> RuntimeCodec.CODEC, 1_000, () -> 0);
     private KnownMembers members = new KnownMembers(N2, Map.of(N1, "a:1"), new CurrentEpoch());
     private StartGuard guard = guard();
 
@@ -100,7 +100,7 @@ class StartGuardTest implements Transport {
     private static String reason(List<ByteBuffer> frame) {
         ByteBuffer whole = ByteBuffer.allocate(MAX_REPLY_BYTES);
         frame.forEach(whole::put);
-        List<Message> messages = new Frame.Reader(whole.flip()).messages(RuntimeMessage.CODEC);
+        List<Message> messages = new Frame.Reader(whole.flip()).messages(RuntimeCodec.CODEC);
         return ((Refused) messages.get(0)).reason();
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.internal.Blocks;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.EntryBlock;
@@ -42,7 +43,7 @@ class AppliedCommandsTest {
         EntryBlock sessions = new EntryBlock.Builder()
                 .addOfSession(n1, 1, SessionEntry.opening(SessionBounds.DEFAULT))
                 .addOfSession(n1, 2, SessionEntry.command(1, 1, 0, "x".getBytes(StandardCharsets.UTF_8)))
-                .addOfSession(n1, SessionEntry.OF_LEADER, SessionEntry.due(3))
+                .addOfSession(n1, SystemEntry.OF_LEADER, SystemEntry.due(3))
                 .build();
         EntryBlock begin = EntryBlock.of(EntryKind.NOOP, 1, new byte[0]);
         assertThat(found(1, EntryBlock.joined(List.of(begin, sessions)))).containsExactly("3x");

@@ -23,6 +23,7 @@ import io.quorate.internal.client.Requests;
 import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.session.SessionEntry;
@@ -159,7 +160,7 @@ class ApplierTest {
     void theCommandsOfTimersAreKnown() {
         apply(commands("n2", 1, 1, "timer"));
         EntryBlock due = new EntryBlock.Builder()
-                .addOfSession(new Origin(NodeId.of("n2"), 1), SessionEntry.OF_LEADER, SessionEntry.due(1))
+                .addOfSession(new Origin(NodeId.of("n2"), 1), SystemEntry.OF_LEADER, SystemEntry.due(1))
                 .build();
         apply(due);
         apply(due);

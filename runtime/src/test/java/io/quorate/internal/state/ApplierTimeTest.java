@@ -12,9 +12,9 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.client.OpenCommands;
 import io.quorate.internal.data.LeaderRound;
 import io.quorate.internal.data.LeaderTime;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.Application;
-import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
@@ -87,15 +87,15 @@ class ApplierTimeTest {
 
     private static byte[] stamp(long running, long calendar) {
         LeaderRound round = new LeaderRound(0, Ballot.of(1, 0, N2.node()));
-        return SessionEntry.stamp(new TimeStamp(round, LeaderTime.NONE, running, calendar).encode());
+        return SystemEntry.stamp(new TimeStamp(round, LeaderTime.NONE, running, calendar).encode());
     }
 
     private void pass(long running) {
-        applier.apply(ofLeader(SessionEntry.OF_LEADER, stamp(running, 0)));
+        applier.apply(ofLeader(SystemEntry.OF_LEADER, stamp(running, 0)));
     }
 
     private void fire(long timer) {
-        applier.apply(ofLeader(SessionEntry.OF_LEADER, SessionEntry.due(timer)));
+        applier.apply(ofLeader(SystemEntry.OF_LEADER, SystemEntry.due(timer)));
     }
 
     private List<String> rung() {
@@ -137,8 +137,8 @@ class ApplierTimeTest {
 
     @Test
     void theTimeNeverGoesBack() {
-        applier.apply(ofLeader(SessionEntry.OF_LEADER, stamp(100, 5_000)));
-        applier.apply(ofLeader(SessionEntry.OF_LEADER, stamp(90, 4_000)));
+        applier.apply(ofLeader(SystemEntry.OF_LEADER, stamp(100, 5_000)));
+        applier.apply(ofLeader(SystemEntry.OF_LEADER, stamp(90, 4_000)));
         assertThat(applier.time().time().running()).isEqualTo(100);
         assertThat(Instant.ofEpochMilli(applier.time().time().calendar())).isEqualTo(Instant.ofEpochSecond(5));
     }
@@ -148,7 +148,7 @@ class ApplierTimeTest {
     void aClientCannotSetTheTime() {
         propose(new Wait(0));
         applier.apply(ofLeader(++sequence, stamp(100, 0)));
-        applier.apply(ofLeader(++sequence, SessionEntry.due(1)));
+        applier.apply(ofLeader(++sequence, SystemEntry.due(1)));
         assertThat(applier.time().time().running()).isZero();
         assertThat(rung()).isEmpty();
     }
@@ -160,7 +160,7 @@ class ApplierTimeTest {
         Applier later = applier(new Application<>(StateMachine.of(Bells::new).command(1, Wait.class)));
         later.begin(GENESIS);
         later.load(new Mark(1, 1), new ByteArrayInputStream(snapshot));
-        assertThatThrownBy(() -> later.apply(ofLeader(SessionEntry.OF_LEADER, SessionEntry.due(1))))
+        assertThatThrownBy(() -> later.apply(ofLeader(SystemEntry.OF_LEADER, SystemEntry.due(1))))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("the command of timer 1, which fired at index 2, cannot be read")
                 .hasMessageEndingWith("start a release that knows this command");

@@ -10,8 +10,8 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.client.OpenCommands;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.format.Application;
-import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Origin;
@@ -79,7 +79,7 @@ class ApplierVersionTest {
 
     private static EntryBlock switchTo(int version) {
         return new EntryBlock.Builder()
-                .addOfSession(ORIGIN, SessionEntry.OF_LEADER, SessionEntry.switchTo(version))
+                .addOfSession(ORIGIN, SystemEntry.OF_LEADER, SystemEntry.switchTo(version))
                 .build();
     }
 

@@ -3,6 +3,7 @@ package io.quorate.system.tcp;
 import io.quorate.api.NodeId;
 import io.quorate.benchmarks.cluster.CountedTransport;
 import io.quorate.internal.data.Frame;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Channel;
@@ -45,7 +46,7 @@ final class DamagedTransport extends CountedTransport {
 
     /** Sends a message that the replica would not send. */
     void say(NodeId to, RuntimeMessage message) {
-        super.send(to, written(address, Channel.RUNTIME, RuntimeMessage.CODEC, List.of(message), 0));
+        super.send(to, written(address, Channel.RUNTIME, RuntimeCodec.CODEC, List.of(message), 0));
     }
 
     @Override

@@ -2,7 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.Frame;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.spi.Channel;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.ProtocolFactory;
@@ -15,7 +15,7 @@ record SimFrames(Collection<ProtocolFactory> protocols) {
     static boolean holds(ByteBuffer bytes, Class<?> kind) {
         Frame.Reader frame = new Frame.Reader(bytes.duplicate());
         return frame.channel() == Channel.RUNTIME
-                && frame.messages(RuntimeMessage.CODEC).stream().anyMatch(kind::isInstance);
+                && frame.messages(RuntimeCodec.CODEC).stream().anyMatch(kind::isInstance);
     }
 
     String text(NodeId from, NodeId to, ByteBuffer bytes) {
@@ -23,7 +23,7 @@ record SimFrames(Collection<ProtocolFactory> protocols) {
         for (ProtocolFactory protocol : protocols) {
             try {
                 Frame.Reader frame = new Frame.Reader(bytes.duplicate());
-                var codec = frame.channel() == Channel.RUNTIME ? RuntimeMessage.CODEC : protocol.codec(frame.channel());
+                var codec = frame.channel() == Channel.RUNTIME ? RuntimeCodec.CODEC : protocol.codec(frame.channel());
                 return from + " -> " + to + " " + frame.messages(codec);
             } catch (MalformedException e) {
                 problem = e.getMessage();

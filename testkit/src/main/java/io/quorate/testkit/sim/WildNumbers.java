@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.internal.data.Frame;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Message;
@@ -40,7 +41,7 @@ final class WildNumbers {
         if (reader.channel() != Channel.RUNTIME) {
             return frame;
         }
-        List<Message> messages = reader.messages(RuntimeMessage.CODEC);
+        List<Message> messages = reader.messages(RuntimeCodec.CODEC);
         if (isHit(Frame.Address.class)) {
             return with(messages, messages.size(), reader);
         }
@@ -66,7 +67,7 @@ final class WildNumbers {
         Frame.Writer writer = new Frame.Writer(
                 chosen == messages.size() ? address.in(wild(address.epoch())) : address,
                 Channel.RUNTIME,
-                RuntimeMessage.CODEC,
+                RuntimeCodec.CODEC,
                 new WireOutput(Frame.MAX_HEAD));
         for (int i = 0; i < messages.size(); i++) {
             writer.add(i == chosen ? wild(messages.get(i)) : messages.get(i));

@@ -7,6 +7,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.quorate.internal.data.Frame;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.EntryRange;
@@ -61,7 +62,7 @@ final class ConnectionSamples {
 
     private static byte[] writeFrame(Content content) {
         Frame.Writer writer =
-                new Frame.Writer(content.address(), content.channel(), RuntimeMessage.CODEC, new WireOutput(1024));
+                new Frame.Writer(content.address(), content.channel(), RuntimeCodec.CODEC, new WireOutput(1024));
         content.messages().forEach(writer::add);
         return Values.joined(writer.take(content.writes(), content.clientsWait()));
     }
@@ -73,7 +74,7 @@ final class ConnectionSamples {
                 reader.channel(),
                 reader.writes(),
                 reader.clientsWait(),
-                reader.messages(RuntimeMessage.CODEC));
+                reader.messages(RuntimeCodec.CODEC));
     }
 
     private static List<Sample<?>> tcp() {

@@ -14,6 +14,7 @@ import io.quorate.api.Quorums;
 import io.quorate.internal.client.OpenCommands;
 import io.quorate.internal.data.LeaderRound;
 import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
@@ -79,15 +80,15 @@ final class LogSamples {
         byte[] withoutResult = format.encode(new SampleState.Schedule());
         EntryBlock block = new EntryBlock.Builder()
                 .add(EntryKind.NOOP, Optional.empty(), new byte[0])
-                .addOfSession(ORIGIN, SessionEntry.OF_LEADER, stamp(100))
+                .addOfSession(ORIGIN, SystemEntry.OF_LEADER, stamp(100))
                 .addOfSession(ORIGIN, 1, SessionEntry.opening(new SessionBounds(500, 70_000)))
                 .addOfSession(ORIGIN, 2, SessionEntry.command(SESSION, 1, 0, withResult))
                 .addOfSession(ORIGIN, 3, SessionEntry.command(SESSION, 2, 1, withResult))
                 .addOfSession(ORIGIN, 4, SessionEntry.command(SESSION, 3, 1, withoutResult))
-                .addOfSession(ORIGIN, 5, new byte[] {SessionEntry.CHECK})
-                .addOfSession(ORIGIN, SessionEntry.OF_LEADER, SessionEntry.switchTo(2))
-                .addOfSession(ORIGIN, SessionEntry.OF_LEADER, stamp(200))
-                .addOfSession(ORIGIN, SessionEntry.OF_LEADER, SessionEntry.due(1))
+                .addOfSession(ORIGIN, 5, new byte[] {SystemEntry.CHECK})
+                .addOfSession(ORIGIN, SystemEntry.OF_LEADER, SystemEntry.switchTo(2))
+                .addOfSession(ORIGIN, SystemEntry.OF_LEADER, stamp(200))
+                .addOfSession(ORIGIN, SystemEntry.OF_LEADER, SystemEntry.due(1))
                 .add(ORIGIN, 6, format.encode(new SampleState.Custom("plain")))
                 .build();
         block.stamp(ROUND);
@@ -95,7 +96,7 @@ final class LogSamples {
     }
 
     private static byte[] stamp(long passed) {
-        return SessionEntry.stamp(
+        return SystemEntry.stamp(
                 new TimeStamp(new LeaderRound(2, BALLOT), LEADER_TIME, passed, 1_700_000_000_000L + passed).encode());
     }
 
@@ -107,7 +108,7 @@ final class LogSamples {
         Origin other = new Origin(N2, 1);
         EntryBlock block = new EntryBlock.Builder()
                 .add(EntryKind.CONFIGURATION, Optional.empty(), ConfigurationFormat.encode(CONFIGURATION))
-                .addOfSession(other, 1, new byte[] {SessionEntry.CHECK})
+                .addOfSession(other, 1, new byte[] {SystemEntry.CHECK})
                 .add(EntryKind.STOP_SIGN, Optional.empty(), ConfigurationFormat.encode(next))
                 .build();
         block.stamp(ROUND);

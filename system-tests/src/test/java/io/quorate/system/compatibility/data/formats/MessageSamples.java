@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.ble.HeartbeatReply;
 import io.quorate.ble.HeartbeatRequest;
 import io.quorate.internal.data.EpochRound;
+import io.quorate.internal.data.RuntimeCodec;
 import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.omnipaxos.PaxosMessage;
 import io.quorate.spi.Admission;
@@ -38,7 +39,7 @@ final class MessageSamples {
 
     static Stream<Sample<?>> all() {
         return Stream.of(
-                        samples("runtime", RuntimeMessage.CODEC, runtime(), withConfigurations()),
+                        samples("runtime", RuntimeCodec.CODEC, runtime(), withConfigurations()),
                         samples("raft", codec("io.quorate.raft.RaftCodec"), raft(), List.of()),
                         samples("omnipaxos", codec("io.quorate.omnipaxos.PaxosCodec"), omniPaxos(), List.of()),
                         samples("ble", codec("io.quorate.ble.BleCodec"), election(), List.of()))

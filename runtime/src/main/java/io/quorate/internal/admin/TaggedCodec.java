@@ -12,17 +12,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /**
- * Encodes the requests and answers of {@code admin}. Every type has a number, an explicit writer and an explicit reader.
- * The codec uses no reflection, and encoded bytes never name a class. Every length is checked against the available
- * bytes. Thread-safe once all types are added, if its readers and writers are.
- *
- * <p>An administrator's program and a node may run different releases, so never change the meaning of a number or its
- * reader. Give a changed type a new number, and keep the old reader. A type may have several numbers; the last added
- * one is used for writing.
+ * Encodes the requests and answers of {@code admin}: the number of a type, and then its fields. Releases must understand
+ * each other, so a changed type gets a new number and keeps its old reader; the last added number is written.
  *
  * @param <C> the type of all messages
  */
-final class KryoCodec<C> implements Codec<C> {
+final class TaggedCodec<C> implements Codec<C> {
     private final Map<Class<?>, Kind<? extends C>> byType = new HashMap<>();
     private final Map<Integer, Kind<? extends C>> byNumber = new TreeMap<>();
     private final int maxBytes;
@@ -34,7 +29,7 @@ final class KryoCodec<C> implements Codec<C> {
     }
 
     /** Creates a codec without types, with a limit on the size of a message. */
-    KryoCodec(int maxBytes) {
+    TaggedCodec(int maxBytes) {
         this.maxBytes = maxBytes;
     }
 
@@ -47,7 +42,7 @@ final class KryoCodec<C> implements Codec<C> {
      * @param reader reads them in the same order
      * @throws IllegalArgumentException if the number is negative or taken
      */
-    <T extends C> KryoCodec<C> add(
+    <T extends C> TaggedCodec<C> add(
             int number, Class<T> type, BiConsumer<T, WireOutput> writer, Function<WireInput, T> reader) {
         if (number < 0 || byNumber.containsKey(number)) {
             throw new IllegalArgumentException(

@@ -12,7 +12,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Encodes and decodes commands. */
-class KryoCodecTest {
+class TaggedCodecTest {
     sealed interface Command {}
 
     record Put(String key, byte[] value, long lease) implements Command {
@@ -40,7 +40,7 @@ class KryoCodecTest {
 
     record Stranger() implements Command {}
 
-    private static final Codec<Command> CODEC = new KryoCodec<Command>(2048)
+    private static final Codec<Command> CODEC = new TaggedCodec<Command>(2048)
             .add(
                     1,
                     Put.class,
@@ -112,7 +112,7 @@ class KryoCodecTest {
 
     @Test
     void aNumberStandsForOneType() {
-        KryoCodec<Command> codec = new KryoCodec<Command>(2048)
+        TaggedCodec<Command> codec = new TaggedCodec<Command>(2048)
                 .add(1, Remove.class, (remove, out) -> out.text(remove.key), in -> new Remove(in.text(64)));
         assertThatThrownBy(() -> codec.add(1, Stranger.class, (stranger, out) -> {}, in -> new Stranger()))
                 .hasMessage("number 1 is taken");
@@ -122,7 +122,7 @@ class KryoCodecTest {
 
     @Test
     void aTypeThatChangedIsStillReadUnderItsOldNumber() {
-        Codec<Command> newer = new KryoCodec<Command>(2048)
+        Codec<Command> newer = new TaggedCodec<Command>(2048)
                 .add(300, Remove.class, (remove, out) -> out.text(remove.key), in -> new Remove(in.text(64)))
                 .add(301, Remove.class, (remove, out) -> out.flag(true).text(remove.key), in -> {
                     in.flag();
