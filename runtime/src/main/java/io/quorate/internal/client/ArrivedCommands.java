@@ -13,15 +13,17 @@ import java.util.function.Consumer;
  * <p>Each batch costs frames, syncs and wake-ups on all replicas. So a busy loop may <i>gather</i> commands: they wait
  * here until the loop takes them, or until a new command finds the batch large or old enough.
  */
-final class ArrivedCommands {
-    /** The size from which the fixed cost of a batch hardly matters. Includes the overhead of each command. */
-    static final long ENOUGH_BYTES = 96 << 10;
-
-    /** The age from which a batch should leave. Checked only when a command arrives. */
-    static final int ENOUGH_MICROS = 500;
-
+public final class ArrivedCommands {
     /** The limit on the commands of one task. Clients may add commands as fast as the loop refuses them. */
     static final int MOST_PER_TASK = 8_192;
+
+    /**
+     * A batch that is worth sending.
+     *
+     * @param bytes its size, including the overhead of each command
+     * @param micros or its age; checked only when a command arrives
+     */
+    public record Batch(long bytes, int micros) {}
 
     private final Executor loop;
     private final Consumer<PendingCommand> receiver;
@@ -33,7 +35,8 @@ final class ArrivedCommands {
     private final AtomicBoolean takeScheduled = new AtomicBoolean();
 
     private final AtomicLong gatheredBytes = new AtomicLong();
-    private volatile boolean isGathering;
+    /** The batch for which commands wait; null if they do not wait. */
+    private volatile Batch awaited;
 
     /** Creates an empty queue. The receiver gets each command on the loop. */
     ArrivedCommands(Executor loop, Consumer<PendingCommand> receiver) {
@@ -49,31 +52,34 @@ final class ArrivedCommands {
         if (takeScheduled.get()) {
             return;
         }
-        boolean isDue =
-                !isGathering || gatheredBytes.addAndGet(command.bytes()) >= ENOUGH_BYTES || isOldAt(command.began);
+        Batch enough = awaited;
+        boolean isDue = enough == null
+                || gatheredBytes.addAndGet(command.bytes()) >= enough.bytes
+                || ageAt(command.began) >= enough.micros;
         if (isDue && takeScheduled.compareAndSet(false, true)) {
             loop.execute(takeAll);
         }
     }
 
-    private boolean isOldAt(int micros) {
+    private int ageAt(int micros) {
         PendingCommand oldest = waiting.peek();
-        return oldest != null && micros - oldest.began >= ENOUGH_MICROS;
+        return oldest == null ? 0 : micros - oldest.began;
     }
 
-    /** Lets new commands wait until {@link #endGathering}. Called on the loop. */
-    void beginGathering() {
-        isGathering = true;
+    /** Lets new commands wait until {@link #endGathering}, or until they are enough. Called on the loop. */
+    public void beginGathering(Batch enough) {
+        awaited = enough;
     }
 
-    boolean isGathering() {
-        return isGathering;
+    /** True from {@link #beginGathering} until {@link #endGathering}. */
+    public boolean isGathering() {
+        return awaited != null;
     }
 
     /** Takes the gathered commands, and lets each new one wake the loop again. Called on the loop. */
-    void endGathering() {
-        if (isGathering) {
-            isGathering = false;
+    public void endGathering() {
+        if (isGathering()) {
+            awaited = null;
             takeAll();
         }
     }

@@ -38,6 +38,11 @@ public final class OpenCommands {
         return new ArrayList<>(Collections.nCopies(count, null));
     }
 
+    /** True if another command than the newest one is open. */
+    public synchronized boolean hasSeveral() {
+        return next - first > 1;
+    }
+
     /** Adds a command with the next sequence. */
     synchronized void add(PendingCommand command) {
         if (next - first == ring.size()) {

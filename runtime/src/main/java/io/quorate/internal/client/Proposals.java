@@ -166,28 +166,9 @@ public final class Proposals {
         }
     }
 
-    /**
-     * Lets new commands wait for a larger batch: until {@link #endGathering}, or the next tick at the latest. Does
-     * nothing if only the newest command is open. So a client that is alone and awaits each result is never delayed.
-     */
-    public void beginGathering() {
-        if (open.first() < open.last()) {
-            arrived.beginGathering();
-        }
-    }
-
-    /**
-     * True while new commands wait for a larger batch.
-     *
-     * @return true from {@link #beginGathering} until {@link #endGathering}
-     */
-    public boolean isGathering() {
-        return arrived.isGathering();
-    }
-
-    /** Takes the gathered commands, so that {@link #next} returns them. */
-    public void endGathering() {
-        arrived.endGathering();
+    /** Returns the commands that the loop has not taken yet. Each tick takes them. */
+    public ArrivedCommands arrived() {
+        return arrived;
     }
 
     /**
@@ -244,7 +225,7 @@ public final class Proposals {
 
     /** Advances the logical time by one tick. Ends expired commands, and sends commands again to a silent leader. */
     public void tick() {
-        endGathering();
+        arrived.endGathering();
         now++;
         hold = false;
         PendingCommand oldest = open.get(open.first());
@@ -369,7 +350,7 @@ public final class Proposals {
     public void close(String reason) {
         closed = Optional.of(reason);
         open.settleAll(reason);
-        loop.execute(this::endGathering); // Later, because a client may answer each refusal with a new command.
+        loop.execute(arrived::endGathering); // Later, because a client may answer each refusal with a new command.
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.quorate.internal.replica;
 
-import io.quorate.internal.client.ClientRequests;
 import io.quorate.internal.state.Feeder;
 import io.quorate.internal.state.FetchedSnapshots;
 import io.quorate.internal.state.SnapshotCatalog;
@@ -25,7 +24,6 @@ final class ApplyPipeline {
     private final DueTimers timers;
     private final IdleStamps stamps;
     private final Subscriptions subscriptions;
-    private final ClientRequests<?> requests;
     private final SnapshotCatalog catalog;
 
     ApplyPipeline(
@@ -35,8 +33,7 @@ final class ApplyPipeline {
             FetchedSnapshots fetchedSnapshots,
             DueTimers timers,
             IdleStamps stamps,
-            Subscriptions subscriptions,
-            ClientRequests<?> requests) {
+            Subscriptions subscriptions) {
         this.feeder = feeder;
         this.tasks = tasks;
         this.scheduler = scheduler;
@@ -44,7 +41,6 @@ final class ApplyPipeline {
         this.timers = timers;
         this.stamps = stamps;
         this.subscriptions = subscriptions;
-        this.requests = requests;
         this.catalog = scheduler.catalog();
     }
 
@@ -96,41 +92,15 @@ final class ApplyPipeline {
     }
 
     /**
-     * Handles the end of a turn, after the work of the protocol. Applies decided entries, and takes due snapshots. The
-     * log keeps the entries after {@code keepAfter} for other replicas.
+     * Takes due snapshots and shortens the log, at the end of a turn. The log keeps the entries after {@code keepAfter} for
+     * other replicas.
      */
-    void turn(EpochRun epoch, Status status, long keepAfter) {
-        feeder.turn(status.decided(), clientsWait() || timers.areFiring());
-        tasks.wakeLoopWhenDone(loopAwaitsApplier());
+    void compact(EpochRun epoch, Status status, long keepAfter) {
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
         OptionalLong unneeded = scheduler.turn(status, feeder.settled(), epoch.snapshotMarks);
         if (unneeded.isPresent()) {
             epoch.compact(unneeded.getAsLong());
         }
-    }
-
-    /** True if clients of this replica wait until further entries are applied. */
-    boolean clientsWait() {
-        return requests.proposals().open().bytes().now() > 0
-                || !requests.questions().isEmpty()
-                || hasReadsOrSubscriptions();
-    }
-
-    /** True if questions or subscriptions wait. Unlike commands and reads, they send nothing to the leader. */
-    boolean isWatched() {
-        return !requests.questions().isEmpty() || !subscriptions.isEmpty();
-    }
-
-    /** True if a read or a subscription is open. The loop serves these clients; the applier serves the others. */
-    private boolean hasReadsOrSubscriptions() {
-        return requests.reads().open() > 0 || !subscriptions.isEmpty();
-    }
-
-    private boolean loopAwaitsApplier() {
-        return feeder.awaitsApplier()
-                || timers.areFiring()
-                || hasReadsOrSubscriptions()
-                || requests.proposals().isGathering();
     }
 
     /** Ends the pipeline, because the replica has ended or its state machine has failed. */

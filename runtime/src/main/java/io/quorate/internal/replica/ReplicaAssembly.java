@@ -83,6 +83,7 @@ final class ReplicaAssembly {
     final StateReports reports;
     final BusyLeader busyLeader;
     final ReplicaMetrics metrics;
+    final Pacing pacing;
     final MessageRouter router;
 
     /** Creates all parts. None of them calls the replica before its first task. */
@@ -119,8 +120,7 @@ final class ReplicaAssembly {
         feeder = new Feeder(limits.messageBytes(), log.entries(), scheduler::nextDue, tasks::apply, tasks::load);
         timers = new DueTimers(requests.clock(), applier.timers(), lanes.applier(), loop, this::appendTimers);
         stamps = new IdleStamps(epoch, requests.clock());
-        pipeline =
-                new ApplyPipeline(feeder, tasks, scheduler, fetchedSnapshots, timers, stamps, subscriptions, requests);
+        pipeline = new ApplyPipeline(feeder, tasks, scheduler, fetchedSnapshots, timers, stamps, subscriptions);
         logReader = new DecidedLogReader(log.entries(), feeder::decided, epoch::base);
 
         AddressSearch search = new AddressSearch(settings.initialCluster().members());
@@ -137,6 +137,7 @@ final class ReplicaAssembly {
         busyLeader = new BusyLeader(reports, changes.release(), applier, feeder, epoch, stamps);
         metrics = new ReplicaMetrics(
                 parts, publisher, requests, writer.times(), scheduler::failures, transfers::failures);
+        pacing = pacing();
         router = messageRouter(replica);
     }
 
@@ -226,6 +227,11 @@ final class ReplicaAssembly {
     private StateReports stateReports(ReplicaControl control) {
         return new StateReports(
                 me.node(), applier, lanes.applier(), loop, epoch, announcer, scheduler, versions, monitor, control);
+    }
+
+    private Pacing pacing() {
+        return new Pacing(
+                me.node(), epoch, requests, writer, outbox, feeder, tasks, timers, subscriptions, entryServer);
     }
 
     private MessageRouter messageRouter(ReplicaControl control) {

@@ -71,6 +71,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private final StateReports reports;
     private final BusyLeader busyLeader;
     private final ReplicaMetrics metrics;
+    private final Pacing pacing;
     private final StatusPublisher.Progress progress = new StatusPublisher.Progress();
 
     /** The epoch that this replica opens as soon as the other members accept its start. */
@@ -115,6 +116,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         this.reports = assembly.reports;
         this.busyLeader = assembly.busyLeader;
         this.metrics = assembly.metrics;
+        this.pacing = assembly.pacing;
         outbox.address(router.refreshHome());
         parts.lanes().loop().onFailure(this::halt);
     }
@@ -231,7 +233,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
      * leadership.
      */
     void leave(CompletableFuture<Void> left) {
-        requests.proposals().endGathering();
+        requests.proposals().arrived().endGathering();
         CompletionStage<Void> saved = CompletableFuture.completedFuture(null);
         if (hears()) {
             saved = stamps.leave();
@@ -332,21 +334,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         if (missing.isPresent()) {
             publisher.forming(missing.get());
         }
-        sendFrames();
-    }
-
-    private void sendFrames() {
-        outbox.endTurn(pipeline.clientsWait());
-        if (epoch.active().isEmpty()) {
-            outbox.flush(); // The other members need the decision of a stop-sign to open the next epoch.
-        } else if (pipeline.isWatched() || entryServer.awaitsDecisions()) {
-            epoch.get()
-                    .requests()
-                    .leadership()
-                    .leader()
-                    .filter(leader -> !leader.equals(me.node()))
-                    .ifPresent(outbox::awaitDecisions);
-        }
+        pacing.sendFrames();
     }
 
     /**
@@ -380,9 +368,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         if (now.follow(afterInputs.configuration())) {
             connections.dial(now.addresses());
         }
-        if (!shouldGather(afterInputs)) {
-            requests.proposals().endGathering();
-        }
+        pacing.releaseCommands(afterInputs);
         monitor.contradictsLeader(reports.contradicts(afterInputs.leader()));
         now.route(afterInputs, monitor.isCutOff());
         timers.turn();
@@ -393,10 +379,9 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         if (!ready.behind().isEmpty()) {
             ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
         }
-        if (shouldGather(status)) { // Before the pipeline decides if the applier must wake the loop.
-            requests.proposals().beginGathering();
-        }
-        pipeline.turn(now, status, transfers.keepAfter());
+        pacing.gatherCommands(status);
+        pacing.feedApplier(status);
+        pipeline.compact(now, status, transfers.keepAfter());
         entryServer.turn(
                 EpochRun.held(status), now.compactedTo(), now.requests().leadership());
         long applied = feeder.applied();
@@ -405,11 +390,6 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         requests.bar(removed, noMoreResults);
         publish(now, status, removed);
         transition.turn(now, status);
-    }
-
-    private boolean shouldGather(Status status) {
-        return GatheringRule.awaitsWrite(status, writer.lastWriteNanos())
-                || GatheringRule.awaitsResults(status, feeder.applied(), tasks.nanosPerEntry());
     }
 
     private void publish(EpochRun now, Status status, Optional<String> removed) {

@@ -12,6 +12,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ArrivedCommandsTest {
+    private static final ArrivedCommands.Batch ENOUGH = new ArrivedCommands.Batch(96 << 10, 500);
+
     private final Tasks loop = new Tasks();
     private final List<PendingCommand> taken = new ArrayList<>();
     private final ArrivedCommands arrived = new ArrivedCommands(loop, taken::add);
@@ -26,7 +28,7 @@ class ArrivedCommandsTest {
 
     @Test
     void gatheredCommandsWaitForTheLoopAndKeepTheirOrder() {
-        arrived.beginGathering();
+        arrived.beginGathering(ENOUGH);
         PendingCommand first = add(1, 0);
         PendingCommand second = add(1, 0);
         assertThat(taken).isEmpty();
@@ -38,11 +40,11 @@ class ArrivedCommandsTest {
 
     @Test
     void eachLargeBatchWakesTheLoop() {
-        arrived.beginGathering();
+        arrived.beginGathering(ENOUGH);
         for (int batch = 0; batch < 2; batch++) {
-            add(ArrivedCommands.ENOUGH_BYTES / 2, 0);
+            add(ENOUGH.bytes() / 2, 0);
             assertThat(taken).hasSize(2 * batch);
-            add(ArrivedCommands.ENOUGH_BYTES / 2, 0);
+            add(ENOUGH.bytes() / 2, 0);
             assertThat(taken).hasSize(2 * batch + 2);
         }
     }
@@ -66,11 +68,11 @@ class ArrivedCommandsTest {
     @ParameterizedTest
     @ValueSource(ints = {0, Integer.MAX_VALUE})
     void anOldBatchWakesTheLoopEvenIfTheClockWrapsAround(int micros) {
-        arrived.beginGathering();
+        arrived.beginGathering(ENOUGH);
         add(1, micros);
-        add(1, micros + ArrivedCommands.ENOUGH_MICROS - 1);
+        add(1, micros + ENOUGH.micros() - 1);
         assertThat(taken).isEmpty();
-        add(1, micros + ArrivedCommands.ENOUGH_MICROS);
+        add(1, micros + ENOUGH.micros());
         assertThat(taken).hasSize(3);
     }
 }

@@ -79,11 +79,17 @@ class ProposalsTest {
         }
     }
 
+    private void gather() {
+        proposals.arrived().beginGathering(new ArrivedCommands.Batch(Long.MAX_VALUE, Integer.MAX_VALUE));
+    }
+
     @Test
     void commandsAreGatheredOnlyAfterSeveralOpenOnesAndUntilTheNextTick() {
         lead(leader(N2, 1));
         for (String command : List.of("a", "b", "c")) {
-            proposals.beginGathering();
+            if (proposals.open().hasSeveral()) {
+                gather();
+            }
             assertThat(propose(command)).isNotDone();
             route();
         }
@@ -95,7 +101,7 @@ class ProposalsTest {
     @Test
     void closingAnswersGatheredAndLaterCommands() {
         assertThat(List.of(propose("a"), propose("b"))).noneMatch(CompletableFuture::isDone);
-        proposals.beginGathering();
+        gather();
         CompletableFuture<Outcome<Object>> gathered = propose("c");
         proposals.close("closed");
         loop.runAll();

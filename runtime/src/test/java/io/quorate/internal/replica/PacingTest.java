@@ -14,7 +14,7 @@ import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class GatheringRuleTest {
+class PacingTest {
     private static final Configuration ONE =
             Configuration.genesis("toy", List.of(new Member(NodeId.of("n1"), new UUID(0, 1), "h:1")));
 
@@ -32,14 +32,14 @@ class GatheringRuleTest {
     })
     void onlyAShortWriteOfUndecidedEntriesDelaysTheLeader(
             Role role, long durable, long decided, long micros, boolean waits) {
-        assertThat(GatheringRule.awaitsWrite(status(role, durable, decided), 1_000 * micros))
+        assertThat(Pacing.awaitsWrite(status(role, durable, decided), 1_000 * micros))
                 .isEqualTo(waits);
     }
 
     @ParameterizedTest
     @CsvSource({"8, 10, true", "9, 10, false", "8, 200, false"})
     void onlyAFastStateMachineDelaysCommands(long applied, long micros, boolean waits) {
-        assertThat(GatheringRule.awaitsResults(status(Role.FOLLOWER, 9, 9), applied, 1_000 * micros))
+        assertThat(Pacing.awaitsResults(status(Role.FOLLOWER, 9, 9), applied, 1_000 * micros))
                 .isEqualTo(waits);
     }
 }

@@ -1,0 +1,159 @@
+package io.quorate.internal.replica;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Role;
+import io.quorate.internal.catchup.EntryServer;
+import io.quorate.internal.client.ArrivedCommands;
+import io.quorate.internal.client.ClientRequests;
+import io.quorate.internal.client.OpenCommands;
+import io.quorate.internal.data.LogWriter;
+import io.quorate.internal.data.Outbox;
+import io.quorate.internal.state.Feeder;
+import io.quorate.spi.Status;
+
+/**
+ * Decides when a replica lets work wait, and when it wakes a thread or another node. Waking costs more than a small
+ * command, so a busy replica delays four steps:
+ *
+ * <table>
+ * <caption>The delayed steps</caption>
+ * <tr><th>step</th><th>waits for</th><th>unless</th><th>waits in</th></tr>
+ * <tr><td>the loop takes new commands</td><td>a short write of the leader, or a short task of the applier</td>
+ *     <td>only one command is open, or the batch is large or old</td><td>{@link ArrivedCommands}</td></tr>
+ * <tr><td>the leader announces a decision</td><td>its next frame to this follower</td>
+ *     <td>clients or learners wait there</td><td>{@link Outbox}</td></tr>
+ * <tr><td>the applier gets decided entries</td><td>an eighth of {@code limits.message-bytes}</td>
+ *     <td>clients wait, or timers fire</td><td>{@link Feeder}</td></tr>
+ * <tr><td>the loop learns of applied entries</td><td>the next turn</td>
+ *     <td>it has work that depends on them</td><td>{@link ApplierTasks}</td></tr>
+ * </table>
+ *
+ * <p>The next tick ends each delay, and the first decision of a tick is never delayed. Neither are writes and
+ * acknowledgements. {@code SimulatedCostsTest} counts what the delays save. Owned by the loop.
+ */
+final class Pacing {
+    /** With a slower disk or state machine, an early start of the replication is worth more than a large batch. */
+    private static final long SLOW_WRITE_NANOS = 1_500_000;
+
+    private static final long SLOW_ENTRY_NANOS = 100_000;
+    /** From this size on, the fixed cost of a batch hardly matters. The age limits what the first command loses. */
+    private static final ArrivedCommands.Batch ENOUGH = new ArrivedCommands.Batch(96 << 10, 500);
+
+    private final NodeId self;
+    private final CurrentEpoch epoch;
+    private final ClientRequests<?> requests;
+    private final LogWriter writer;
+    private final Outbox outbox;
+    private final Feeder feeder;
+    private final ApplierTasks tasks;
+    private final DueTimers timers;
+    private final Subscriptions subscriptions;
+    private final EntryServer entryServer;
+    private final ArrivedCommands arrived;
+    private final OpenCommands open;
+
+    Pacing(
+            NodeId self,
+            CurrentEpoch epoch,
+            ClientRequests<?> requests,
+            LogWriter writer,
+            Outbox outbox,
+            Feeder feeder,
+            ApplierTasks tasks,
+            DueTimers timers,
+            Subscriptions subscriptions,
+            EntryServer entryServer) {
+        this.self = self;
+        this.epoch = epoch;
+        this.requests = requests;
+        this.writer = writer;
+        this.outbox = outbox;
+        this.feeder = feeder;
+        this.tasks = tasks;
+        this.timers = timers;
+        this.subscriptions = subscriptions;
+        this.entryServer = entryServer;
+        this.arrived = requests.proposals().arrived();
+        this.open = requests.proposals().open();
+    }
+
+    // New commands. Without gathering, the first client that gets its result would begin a batch of one command, and
+    // all
+    // other clients would wait for its sync.
+
+    /** Takes the gathered commands, unless their reason to wait still holds. Call this before they are routed. */
+    void releaseCommands(Status status) {
+        if (!shouldGather(status)) {
+            arrived.endGathering();
+        }
+    }
+
+    /** Lets new commands wait for a larger batch. A client that is alone and awaits each result is never delayed. */
+    void gatherCommands(Status status) {
+        if (shouldGather(status) && open.hasSeveral()) {
+            arrived.beginGathering(ENOUGH);
+        }
+    }
+
+    private boolean shouldGather(Status status) {
+        return awaitsWrite(status, writer.lastWriteNanos())
+                || awaitsResults(status, feeder.applied(), tasks.nanosPerEntry());
+    }
+
+    /** True while a leader writes undecided entries. Its followers write them, too, and could not begin a new batch. */
+    static boolean awaitsWrite(Status status, long lastWriteNanos) {
+        return status.role() == Role.LEADER
+                && status.durable() < status.last()
+                && status.decided() < status.last()
+                && lastWriteNanos < SLOW_WRITE_NANOS;
+    }
+
+    /** True while decided entries are not applied yet. Clients often answer their results with new commands. */
+    static boolean awaitsResults(Status status, long applied, long nanosPerEntry) {
+        return applied < status.decided() && nanosPerEntry < SLOW_ENTRY_NANOS;
+    }
+
+    // The applier
+
+    /**
+     * Passes decided entries to the applier, and decides if it wakes the loop afterwards. Call this after
+     * {@link #gatherCommands}, because gathered commands wait for that wake-up.
+     */
+    void feedApplier(Status status) {
+        feeder.turn(status.decided(), clientsWait() || timers.areFiring());
+        tasks.wakeLoopWhenDone(
+                feeder.awaitsApplier() || timers.areFiring() || hasReadsOrSubscriptions() || arrived.isGathering());
+    }
+
+    // Other nodes
+
+    /** Sends the frames of a turn, and tells the leader if it must not delay its decisions. */
+    void sendFrames() {
+        outbox.endTurn(clientsWait());
+        if (epoch.active().isEmpty()) {
+            outbox.flush(); // The other members need the decision of a stop-sign to open the next epoch.
+        } else if (isWatched() || entryServer.awaitsDecisions()) {
+            epoch.get()
+                    .requests()
+                    .leadership()
+                    .leader()
+                    .filter(leader -> !leader.equals(self))
+                    .ifPresent(outbox::awaitDecisions);
+        }
+    }
+
+    /** True if clients of this replica wait until further entries are applied. */
+    private boolean clientsWait() {
+        return open.bytes().now() > 0 || !requests.questions().isEmpty() || hasReadsOrSubscriptions();
+    }
+
+    /** True if questions or subscriptions wait. Unlike commands and reads, they send nothing to the leader. */
+    private boolean isWatched() {
+        return !requests.questions().isEmpty() || !subscriptions.isEmpty();
+    }
+
+    /** True if a read or a subscription is open. The loop serves these clients; the applier serves the others. */
+    private boolean hasReadsOrSubscriptions() {
+        return requests.reads().open() > 0 || !subscriptions.isEmpty();
+    }
+}
