@@ -3,7 +3,7 @@ package io.quorate.cli;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.change.AdminHint;
+import io.quorate.internal.data.AdminHint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

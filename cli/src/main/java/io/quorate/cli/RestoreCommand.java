@@ -4,7 +4,7 @@ import io.quorate.Quorate;
 import io.quorate.api.Configuration;
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.admin.BackupFile;
-import io.quorate.internal.replica.RestoredDirectory;
+import io.quorate.internal.recovery.RestoredDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

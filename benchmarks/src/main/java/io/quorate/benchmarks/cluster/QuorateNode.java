@@ -7,7 +7,7 @@ import io.quorate.benchmarks.trial.Completion;
 import io.quorate.benchmarks.trial.Counter;
 import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
-import io.quorate.internal.replica.BufferPeaks;
+import io.quorate.internal.health.BufferPeaks;
 import io.quorate.internal.replica.LocalReplica;
 import io.quorate.spi.Transport;
 import io.quorate.transport.tcp.TcpCounters;

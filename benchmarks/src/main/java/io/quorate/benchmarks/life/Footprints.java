@@ -3,7 +3,7 @@ package io.quorate.benchmarks.life;
 import io.quorate.api.NodeId;
 import io.quorate.benchmarks.cluster.CountedStorage;
 import io.quorate.benchmarks.cluster.CountedTransport;
-import io.quorate.internal.data.Frame;
+import io.quorate.internal.wire.Frame;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
 import io.quorate.spi.LogStorage;

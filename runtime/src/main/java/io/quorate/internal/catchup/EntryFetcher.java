@@ -1,8 +1,8 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage.Ranges;
-import io.quorate.internal.data.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.Ranges;
+import io.quorate.internal.wire.RuntimeMessage.Want;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import java.util.Collection;

@@ -1,11 +1,11 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.client.KnownLeader;
-import io.quorate.internal.data.EntryLoader;
-import io.quorate.internal.data.RuntimeMessage;
-import io.quorate.internal.data.RuntimeMessage.Ranges;
-import io.quorate.internal.data.RuntimeMessage.Want;
+import io.quorate.internal.data.KnownLeader;
+import io.quorate.internal.log.EntryLoader;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.Ranges;
+import io.quorate.internal.wire.RuntimeMessage.Want;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.logging.GuardedLogger;
 import java.util.Collection;

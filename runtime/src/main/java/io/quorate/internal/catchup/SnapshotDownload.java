@@ -1,11 +1,11 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage.Ask;
-import io.quorate.internal.data.RuntimeMessage.Chunk;
-import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.data.RuntimeMessage.Fetch;
 import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.wire.RuntimeMessage.Ask;
+import io.quorate.internal.wire.RuntimeMessage.Chunk;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Fetch;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;

@@ -1,11 +1,11 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage.Chunk;
-import io.quorate.internal.data.RuntimeMessage.Done;
-import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.data.RuntimeMessage.Gone;
-import io.quorate.internal.data.RuntimeMessage.Offer;
+import io.quorate.internal.wire.RuntimeMessage.Chunk;
+import io.quorate.internal.wire.RuntimeMessage.Done;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Gone;
+import io.quorate.internal.wire.RuntimeMessage.Offer;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;

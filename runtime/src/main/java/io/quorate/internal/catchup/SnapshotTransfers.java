@@ -1,16 +1,16 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage;
-import io.quorate.internal.data.RuntimeMessage.Ask;
-import io.quorate.internal.data.RuntimeMessage.Chunk;
-import io.quorate.internal.data.RuntimeMessage.Done;
-import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.data.RuntimeMessage.Fetch;
-import io.quorate.internal.data.RuntimeMessage.Gone;
-import io.quorate.internal.data.RuntimeMessage.OfSnapshot;
-import io.quorate.internal.data.RuntimeMessage.Offer;
-import io.quorate.internal.state.SnapshotCatalog;
+import io.quorate.internal.snapshot.SnapshotCatalog;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.Ask;
+import io.quorate.internal.wire.RuntimeMessage.Chunk;
+import io.quorate.internal.wire.RuntimeMessage.Done;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Fetch;
+import io.quorate.internal.wire.RuntimeMessage.Gone;
+import io.quorate.internal.wire.RuntimeMessage.OfSnapshot;
+import io.quorate.internal.wire.RuntimeMessage.Offer;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;
 import java.util.Collection;

@@ -1,6 +1,6 @@
 package io.quorate.internal.catchup;
 
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.support.Ticks;
 
 /**

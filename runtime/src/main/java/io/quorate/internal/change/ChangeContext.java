@@ -2,8 +2,9 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage;
-import io.quorate.internal.data.RuntimeMessage.OfChange;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.OfChange;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Protocol;

@@ -5,7 +5,7 @@ import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage.ConfigurationRequest;
+import io.quorate.internal.wire.RuntimeMessage.ConfigurationRequest;
 import io.quorate.spi.Admission;
 import java.util.List;
 import java.util.Locale;

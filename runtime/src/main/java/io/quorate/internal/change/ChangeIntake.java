@@ -2,9 +2,9 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
-import io.quorate.internal.data.RuntimeMessage.ConfigurationRequest;
-import io.quorate.internal.data.RuntimeMessage.OfChange;
-import io.quorate.internal.data.RuntimeMessage.Transfer;
+import io.quorate.internal.wire.RuntimeMessage.ConfigurationRequest;
+import io.quorate.internal.wire.RuntimeMessage.OfChange;
+import io.quorate.internal.wire.RuntimeMessage.Transfer;
 import io.quorate.spi.Admission;
 import io.quorate.spi.ConfigurationFormat;
 

@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
+import io.quorate.internal.data.AdminHint;
 import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy.Capabilities;

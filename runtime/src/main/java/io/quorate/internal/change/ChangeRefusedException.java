@@ -1,6 +1,7 @@
 package io.quorate.internal.change;
 
 import io.quorate.api.Change.Result;
+import io.quorate.internal.peers.PeerReports;
 import io.quorate.spi.support.Ticks;
 
 /** The reason why a change does not begin, with advice for the operator. */

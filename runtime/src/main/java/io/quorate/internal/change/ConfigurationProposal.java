@@ -3,7 +3,7 @@ package io.quorate.internal.change;
 import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
-import io.quorate.internal.data.RuntimeMessage.ConfigurationRequest;
+import io.quorate.internal.wire.RuntimeMessage.ConfigurationRequest;
 import io.quorate.spi.Admission;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;

@@ -2,6 +2,7 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.peers.CatchUpProgress;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;

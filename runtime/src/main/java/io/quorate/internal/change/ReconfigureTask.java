@@ -6,7 +6,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.change.ChangePlanner.Planned;
-import io.quorate.internal.data.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package io.quorate.internal.config;
 
-import io.quorate.internal.replica.ReplicaSettings;
+import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.spi.Transport;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.quorate.internal.config;
 import com.typesafe.config.Config;
 import io.quorate.api.NodeId;
 import io.quorate.api.Problem;
-import io.quorate.internal.replica.InitialCluster;
+import io.quorate.internal.data.InitialCluster;
 import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.Credentials;

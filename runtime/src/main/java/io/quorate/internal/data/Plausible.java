@@ -9,30 +9,30 @@ import io.quorate.spi.wire.WireInput;
  * Limits for numbers from other nodes. A flipped bit or a defective node can produce an index, an epoch or a start that
  * no cluster reaches. If such a number were stored, the receiver could never work again.
  */
-final class Plausible {
+public final class Plausible {
     /** More than a million entries per second for 200 years. */
-    static final long MAX_NUMBER = 1L << 53;
+    public static final long MAX_NUMBER = 1L << 53;
 
     private Plausible() {}
 
     /** Reads a number. */
-    static long number(WireInput in) {
+    public static long number(WireInput in) {
         return checked(in.number());
     }
 
-    static long checked(long number) {
+    public static long checked(long number) {
         if (number < 0 || number > MAX_NUMBER) {
             throw new MalformedException("number " + number + " is too high for a cluster");
         }
         return number;
     }
 
-    static Ballot checked(Ballot round) {
+    public static Ballot checked(Ballot round) {
         checked(round.number());
         return round;
     }
 
-    static Configuration checked(Configuration configuration) {
+    public static Configuration checked(Configuration configuration) {
         checked(configuration.id());
         checked(configuration.epoch());
         return configuration;
@@ -42,7 +42,7 @@ final class Plausible {
      * Checks an epoch that has begun. Its configuration must not be older than the previous stop-sign, and that of the
      * donors must be older.
      */
-    static Epoch begun(Epoch epoch) {
+    public static Epoch begun(Epoch epoch) {
         checked(epoch.seal().round());
         checked(epoch.configuration());
         epoch.donors().ifPresent(Plausible::checked);

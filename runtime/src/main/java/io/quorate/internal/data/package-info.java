@@ -1,2 +1,2 @@
-/** The data of a replica: its log and its identity on disk, and the messages that it sends. */
+/** Values that several packages share, with their stored forms. */
 package io.quorate.internal.data;

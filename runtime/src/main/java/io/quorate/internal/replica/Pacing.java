@@ -2,13 +2,17 @@ package io.quorate.internal.replica;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
+import io.quorate.internal.apply.ApplierTasks;
+import io.quorate.internal.apply.DueTimers;
+import io.quorate.internal.apply.Feeder;
+import io.quorate.internal.apply.Subscriptions;
 import io.quorate.internal.catchup.EntryServer;
-import io.quorate.internal.client.ArrivedCommands;
-import io.quorate.internal.client.ClientRequests;
-import io.quorate.internal.client.OpenCommands;
-import io.quorate.internal.data.LogWriter;
-import io.quorate.internal.data.Outbox;
-import io.quorate.internal.state.Feeder;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.log.LogWriter;
+import io.quorate.internal.request.ArrivedCommands;
+import io.quorate.internal.request.ClientRequests;
+import io.quorate.internal.request.OpenCommands;
+import io.quorate.internal.wire.Outbox;
 import io.quorate.spi.Status;
 
 /**

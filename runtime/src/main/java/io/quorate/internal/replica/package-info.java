@@ -1,2 +1,2 @@
-/** One replica: its loop and its epochs, how it forms or joins a cluster, and its status. */
+/** Assembles the parts of a replica, and runs them in turns. */
 package io.quorate.internal.replica;

@@ -5,12 +5,12 @@ import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotFormat;
-import io.quorate.internal.client.OpenCommands;
 import io.quorate.internal.data.EpochRound;
 import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.Application;
+import io.quorate.internal.request.OpenCommands;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionSnapshot;
 import io.quorate.internal.session.SessionTable;
@@ -350,7 +350,7 @@ public final class Applier {
      * @param mark the end of the snapshot: the last applied entry
      * @return the part that precedes the application's part
      */
-    SnapshotPreface preface(Mark mark) {
+    public SnapshotPreface preface(Mark mark) {
         failure.ifPresent(wrong -> {
             throw wrong;
         });

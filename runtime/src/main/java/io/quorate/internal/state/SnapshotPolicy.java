@@ -7,7 +7,7 @@ package io.quorate.internal.state;
  * @param entries a snapshot is due at each multiple of this log index, rounded up to a multiple of {@code step}
  * @param bytes a snapshot is due after this number of bytes, even if there are fewer entries
  * @param step due snapshots end at a multiple of this index, so that replicas with the same log take equal
- *     snapshots. Large entries do not wait for it: see {@link #mostBytes}
+ *     snapshots. Large entries do not wait for it if they exceed {@code bytes} by a sixteenth
  * @param margin the number of entries before the newest snapshot that stay in the log for slightly lagging replicas
  *     ({@code margin-entries})
  * @param marginBytes the same limit in bytes of entries that this process has applied; the lower limit counts
@@ -37,40 +37,5 @@ public record SnapshotPolicy(
             throw new IllegalArgumentException("a log of at most " + maxEntries + " entries and " + maxBytes
                     + " bytes, with a margin of " + margin + " and snapshots every " + entries);
         }
-    }
-
-    /**
-     * Returns the index at which the next snapshot is due because of the number of entries. All replicas return the
-     * same index, even if their snapshots differ.
-     *
-     * @param newest the index of the newest snapshot, or 0 if there is none
-     * @return a multiple of the step, above {@code newest}
-     */
-    long dueAfter(long newest) {
-        long period = stepFrom(entries);
-        return (newest / period + 1) * period;
-    }
-
-    /** Returns the size at which a due snapshot ends at once, and not at a multiple of the step: a sixteenth too much. */
-    long mostBytes() {
-        return bytes + bytes / 16;
-    }
-
-    /**
-     * Returns the size from which entries are applied one by one. Replicas cut the log into different chunks, but must
-     * reach {@link #mostBytes} at the same index. Small entries reach a multiple of the step before this size.
-     */
-    long nearlyMostBytes() {
-        return bytes + bytes / 32;
-    }
-
-    /**
-     * Returns the first index at which a due snapshot may end.
-     *
-     * @param index the lowest index to consider, at least 1
-     * @return a multiple of the step, at least {@code index}
-     */
-    long stepFrom(long index) {
-        return (index + step - 1) / step * step;
     }
 }

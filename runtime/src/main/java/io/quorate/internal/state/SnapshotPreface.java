@@ -11,8 +11,8 @@ import java.io.OutputStream;
  * @param sessions the client sessions
  * @param timers the timers of the application
  */
-record SnapshotPreface(SnapshotHead head, SessionSnapshot sessions, Timers.Kept timers) {
-    void write(OutputStream to) throws IOException {
+public record SnapshotPreface(SnapshotHead head, SessionSnapshot sessions, Timers.Kept timers) {
+    public void write(OutputStream to) throws IOException {
         head.write(to);
         sessions.write(to);
         timers.write(to);

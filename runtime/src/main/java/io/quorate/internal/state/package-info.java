@@ -1,2 +1,2 @@
-/** The replicated state: applies decided entries to the state machine, and takes and installs snapshots. */
+/** The replicated state: applies decided entries to the state machine, equally on all replicas. */
 package io.quorate.internal.state;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage.Ranges;
-import io.quorate.internal.data.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.Ranges;
+import io.quorate.internal.wire.RuntimeMessage.Want;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.ReconfigurationPolicy.Donors;

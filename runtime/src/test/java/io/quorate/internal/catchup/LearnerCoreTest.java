@@ -6,7 +6,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.Epoch;
-import io.quorate.internal.data.RuntimeMessage.Want;
+import io.quorate.internal.wire.RuntimeMessage.Want;
 import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.catchup.TransferNet.Sent;
-import io.quorate.internal.data.RuntimeMessage.Ask;
-import io.quorate.internal.data.RuntimeMessage.Chunk;
-import io.quorate.internal.data.RuntimeMessage.Done;
-import io.quorate.internal.data.RuntimeMessage.Fetch;
-import io.quorate.internal.data.RuntimeMessage.Gone;
-import io.quorate.internal.data.RuntimeMessage.Offer;
+import io.quorate.internal.wire.RuntimeMessage.Ask;
+import io.quorate.internal.wire.RuntimeMessage.Chunk;
+import io.quorate.internal.wire.RuntimeMessage.Done;
+import io.quorate.internal.wire.RuntimeMessage.Fetch;
+import io.quorate.internal.wire.RuntimeMessage.Gone;
+import io.quorate.internal.wire.RuntimeMessage.Offer;
 import io.quorate.spi.Mark;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;

@@ -1,9 +1,9 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeCodec;
-import io.quorate.internal.data.RuntimeMessage.Fetch;
-import io.quorate.internal.data.RuntimeMessage.OfSnapshot;
+import io.quorate.internal.wire.RuntimeCodec;
+import io.quorate.internal.wire.RuntimeMessage.Fetch;
+import io.quorate.internal.wire.RuntimeMessage.OfSnapshot;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Snapshot;

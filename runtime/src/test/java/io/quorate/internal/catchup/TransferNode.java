@@ -2,9 +2,9 @@ package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.Tasks;
-import io.quorate.internal.data.FakeSnapshots;
-import io.quorate.internal.data.RuntimeMessage.OfSnapshot;
-import io.quorate.internal.state.SnapshotCatalog;
+import io.quorate.internal.log.FakeSnapshots;
+import io.quorate.internal.snapshot.SnapshotCatalog;
+import io.quorate.internal.wire.RuntimeMessage.OfSnapshot;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore.Published;

@@ -7,6 +7,7 @@ import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.Nodes;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Hello;
 import java.io.IOException;
@@ -44,12 +45,12 @@ class AddressCheckTest {
     }
 
     private static Member moved() {
-        return new Member(N2, FakeChangeContext.member("n2").incarnation(), THERE);
+        return new Member(N2, Nodes.member("n2").incarnation(), THERE);
     }
 
     @Test
     void aMemberThatAnswersAtItsNewAddressIsDialledThere() {
-        answers(FakeChangeContext.hello(FakeChangeContext.member("n2")));
+        answers(Nodes.hello(Nodes.member("n2")));
         changes.begin(change, new ChangeRequest.UpdateAddress(N2, THERE));
         assertThat(replica.probes).containsExactly(THERE);
         Configuration asked = replica.lastWish().next();
@@ -63,14 +64,14 @@ class AddressCheckTest {
 
     @Test
     void theAddressOfAStrangerIsRefusedAndItsNameIsTold() {
-        answers(FakeChangeContext.hello(FakeChangeContext.member("n9")));
+        answers(Nodes.hello(Nodes.member("n9")));
         changes.begin(change, new ChangeRequest.UpdateAddress(N2, THERE));
         assertThat(refusal()).contains("n9 answers at there:7400, not n2", "at which n2 listens");
     }
 
     @Test
     void aNamesakeWithAnotherDirectoryIsAStranger() {
-        answers(FakeChangeContext.hello(FakeChangeContext.member("n2", 7)));
+        answers(Nodes.hello(Nodes.member("n2", 7)));
         changes.begin(change, new ChangeRequest.UpdateAddress(N2, THERE));
         assertThat(refusal()).contains("not with the directory of the member", "remove n2 from the members");
     }
@@ -100,14 +101,14 @@ class AddressCheckTest {
         nobodyAnswers(THERE);
         changes.begin(change, new ChangeRequest.UpdateAddress(N2, THERE));
         ticks(100);
-        answers(FakeChangeContext.hello(FakeChangeContext.member("n2")));
+        answers(Nodes.hello(Nodes.member("n2")));
         ticks(100);
         assertThat(replica.lastWish().next().member(N2)).contains(moved());
     }
 
     @Test
     void anotherAddressWithinALargerChangeIsDialledAsWell() {
-        answers(FakeChangeContext.hello(FakeChangeContext.member("n9")));
+        answers(Nodes.hello(Nodes.member("n9")));
         replica.stands("n2", 1);
         replica.stands("n3", 1);
         changes.begin(
@@ -118,8 +119,8 @@ class AddressCheckTest {
 
     @Test
     void aNewcomerThatCannotBeReachedAtItsOwnAddressIsRefused() {
-        Member n4 = FakeChangeContext.member("n4");
-        replica.peerReports.waits(FakeChangeContext.hello(n4));
+        Member n4 = Nodes.member("n4");
+        replica.peerReports.waits(Nodes.hello(n4));
         nobodyAnswers(n4.address());
         changes.begin(change, new ChangeRequest.AddLearner(n4.id(), false));
         ticks(A_WHILE);
@@ -168,8 +169,8 @@ class AddressCheckTest {
         ticks(150);
         assertThat(change.isOpen()).isTrue();
         assertThat(change.progress().detail()).contains("no node named n4 waits");
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n4")));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n4")));
         ticks(1);
-        assertThat(replica.lastWish().next().learners()).containsExactly(FakeChangeContext.member("n4"));
+        assertThat(replica.lastWish().next().learners()).containsExactly(Nodes.member("n4"));
     }
 }

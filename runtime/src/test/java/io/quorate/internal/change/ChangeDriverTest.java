@@ -8,8 +8,9 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
-import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.data.RuntimeMessage.Standing;
+import io.quorate.internal.Nodes;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
 import io.quorate.spi.support.BuiltInPolicy;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
@@ -26,7 +27,7 @@ class ChangeDriverTest {
     private final PendingChange change = new PendingChange();
 
     private void waits(String name) {
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member(name)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member(name)));
     }
 
     private void begin(ChangeRequest request) {
@@ -68,7 +69,7 @@ class ChangeDriverTest {
 
         Configuration learners = replica.lastWish().next();
         assertThat(learners.voters()).isEqualTo(before.voters());
-        assertThat(learners.learners()).containsExactly(FakeChangeContext.member("n4"));
+        assertThat(learners.learners()).containsExactly(Nodes.member("n4"));
         assertThat(learners.id()).isEqualTo(before.id());
         answer(Admission.ACCEPTED);
         replica.inForce(learners);
@@ -131,7 +132,7 @@ class ChangeDriverTest {
         replica.inForce(joint(asked, before));
         ticks(1);
         assertThat(result()).isNull();
-        replica.inForce(ConfigurationProposal.withLearners(asked, List.of(FakeChangeContext.member("n3"))));
+        replica.inForce(ConfigurationProposal.withLearners(asked, List.of(Nodes.member("n3"))));
         ticks(1);
         assertThat(result()).isInstanceOf(Result.Done.class);
     }
@@ -177,7 +178,7 @@ class ChangeDriverTest {
 
     @Test
     void aMemberIsReplacedUnderItsOwnNameByFirstLeavingItOut() {
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         reconfigure(replica.newest.withReplaced("n3"));
         assertThat(replica.lastWish().next().voterIds())
                 .extracting(NodeId::text)
@@ -186,16 +187,16 @@ class ChangeDriverTest {
         replica.inForce(replica.lastWish().next());
         ticks(2);
         Configuration learns = replica.lastWish().next();
-        assertThat(learns.learners()).containsExactly(FakeChangeContext.member("n3", 7));
+        assertThat(learns.learners()).containsExactly(Nodes.member("n3", 7));
         assertThat(learns.id()).isEqualTo(replica.newest.id());
         answer(Admission.ACCEPTED);
         replica.inForce(learns);
         replica.peerReports.heard(
-                FakeChangeContext.hello(FakeChangeContext.member("n3", 7)),
+                Nodes.hello(Nodes.member("n3", 7)),
                 new Standing(0, replica.decided, replica.decided, DownloadProgress.NOTHING));
         ticks(2);
         Configuration votes = replica.lastWish().next();
-        assertThat(votes.voters()).contains(FakeChangeContext.member("n3", 7)).hasSize(3);
+        assertThat(votes.voters()).contains(Nodes.member("n3", 7)).hasSize(3);
         answer(Admission.ACCEPTED);
         replica.inForce(votes);
         ticks(1);
@@ -205,7 +206,7 @@ class ChangeDriverTest {
     @Test
     void whoStillRunsIsNotReplaced() {
         replica.stands("n3", 5);
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         reconfigure(replica.newest.withReplaced("n3"));
         ticks(A_WHILE);
         assertThat(refusal()).contains("n3 still runs with its directory as a member; stop it");
@@ -227,7 +228,7 @@ class ChangeDriverTest {
         reconfigure(replica.newest.withReplaced("n3"));
         for (int i = 0; i < A_WHILE && replica.wishes.isEmpty(); i++) {
             replica.peerReports.tick();
-            replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+            replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
             ticks(1);
         }
         assertThat(result()).isNull();
@@ -236,7 +237,7 @@ class ChangeDriverTest {
 
     @Test
     void aReplacementThatEndsHalfWaySaysWhatIsLeft() {
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         reconfigure(replica.newest.withReplaced("n3"));
         answer(Admission.ACCEPTED);
         replica.inForce(replica.lastWish().next());
@@ -248,20 +249,16 @@ class ChangeDriverTest {
 
     @Test
     void anAddressOfAnotherMemberIsRefused() {
-        Member moved =
-                new Member(NodeId.of("n3"), FakeChangeContext.member("n3").incarnation(), "n2:7400");
+        Member moved = new Member(NodeId.of("n3"), Nodes.member("n3").incarnation(), "n2:7400");
         reconfigure(replica.newest.withMember(moved));
         assertThat(refusal()).contains("n2 and n3 cannot both listen at n2:7400");
     }
 
     @Test
     void aProtocolThatAVoterCannotLoadIsRefusedNamingTheVoter() {
+        replica.peerReports.heard(Nodes.hello(Nodes.member("n2")), new Standing(0, 1, 1, DownloadProgress.NOTHING));
         replica.peerReports.heard(
-                FakeChangeContext.hello(FakeChangeContext.member("n2")),
-                new Standing(0, 1, 1, DownloadProgress.NOTHING));
-        replica.peerReports.heard(
-                FakeChangeContext.hello(FakeChangeContext.member("n3"), "raft"),
-                new Standing(0, 1, 1, DownloadProgress.NOTHING));
+                Nodes.hello(Nodes.member("n3"), "raft"), new Standing(0, 1, 1, DownloadProgress.NOTHING));
         reconfigure(replica.newest.withProtocol("omnipaxos"));
         assertThat(refusal()).contains("n3 cannot load protocol omnipaxos, only [raft]");
     }
@@ -458,7 +455,7 @@ class ChangeDriverTest {
     void aReplacementKeepsAChangeThatCameBetweenItsSteps() {
         replica.newest = replica.newest.withProtocol("omnipaxos");
         replica.stands("n2", 10_000);
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         reconfigure(replica.newest.withReplaced("n3"));
         answer(Admission.ACCEPTED);
         replica.epoch = 1;
@@ -507,7 +504,7 @@ class ChangeDriverTest {
     @Test
     void aVoterBecomesALearnerByBeingRetained() {
         Configuration demoting =
-                replica.newest.withVoters("n1", "n2").withLearners("n3").withMember(FakeChangeContext.member("n3"));
+                replica.newest.withVoters("n1", "n2").withLearners("n3").withMember(Nodes.member("n3"));
         reconfigure(demoting);
         assertThat(refusal()).contains("[n3] are voters", "retained", "reconfigure --voters n1,n2 --retain");
     }

@@ -1,6 +1,6 @@
 package io.quorate.internal.change;
 
-import static io.quorate.internal.change.FakeChangeContext.member;
+import static io.quorate.internal.Nodes.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Configuration;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Change.Result.Refused;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
+import io.quorate.internal.Nodes;
 import io.quorate.spi.ReconfigurationPolicy;
 import io.quorate.spi.support.BuiltInPolicy;
 import java.util.List;
@@ -68,12 +69,12 @@ class DryRunTest {
     void aLearnerIsAddedAndRemovedOnce() {
         NodeId n4 = NodeId.of("n4");
         assertThat(steps(new ChangeRequest.RemoveLearner(n4))).containsExactly("nothing changes");
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n4")));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n4")));
         assertThat(steps(new ChangeRequest.AddLearner(n4, true)))
                 .containsExactly(
                         "connect to the new addresses: n4 at n4:7400",
                         "change the configuration by one entry: learners [n4]; addresses n4 at n4:7400");
-        replica.inForce(replica.newest.withLearners("n4").withMember(FakeChangeContext.member("n4")));
+        replica.inForce(replica.newest.withLearners("n4").withMember(Nodes.member("n4")));
         assertThat(steps(new ChangeRequest.AddLearner(n4, true))).containsExactly("nothing changes");
         assertThat(steps(new ChangeRequest.RemoveLearner(n4)))
                 .containsExactly("change the configuration by one entry: learners []");
@@ -98,7 +99,7 @@ class DryRunTest {
 
     @Test
     void theDryRunSaysWhatWouldBeDoneAndDoesNothing() {
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n4")));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n4")));
         DryRun dryRun = dryRun(replica.newest.withVoters("n1", "n2", "n4"));
         assertThat(dryRun.possible()).isTrue();
         assertThat(dryRun.steps())
@@ -114,7 +115,7 @@ class DryRunTest {
     @Test
     void theDryRunOfAReplacementHasTwoChanges() {
         assertThat(dryRun(replica.newest.withReplaced("n3")).steps().get(0)).contains("no node named n3 waits");
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         DryRun dryRun = dryRun(replica.newest.withReplaced("n3"));
         assertThat(dryRun.possible()).isTrue();
         assertThat(dryRun.steps())
@@ -131,7 +132,7 @@ class DryRunTest {
     /** The policy judges the result of both changes, not the two voters in between. */
     @Test
     void aPolicyForThreeVotersAllowsAReplacement() {
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         ChangeDriver careful =
                 new ChangeDriver(replica.context(new ThreeVoters(new BuiltInPolicy(BuiltInPolicy.Voters.AUTOMATIC))));
         ChangeRequest replacement = new ChangeRequest.Reconfigure(replica.newest.withReplaced("n3"));
@@ -143,14 +144,10 @@ class DryRunTest {
 
     @Test
     void aReplacementUnderAHandOverOpensTwoEpochs() {
-        replica.newest = Configuration.genesis(
-                "omnipaxos",
-                List.of(
-                        FakeChangeContext.member("n1"),
-                        FakeChangeContext.member("n2"),
-                        FakeChangeContext.member("n3")));
+        replica.newest =
+                Configuration.genesis("omnipaxos", List.of(Nodes.member("n1"), Nodes.member("n2"), Nodes.member("n3")));
         replica.stands("n2", 10_000);
-        replica.peerReports.waits(FakeChangeContext.hello(FakeChangeContext.member("n3", 7)));
+        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
         assertThat(dryRun(replica.newest.withReplaced("n3")).steps())
                 .contains(
                         "first change: open epoch 1 under omnipaxos with voters [n1, n2]",

@@ -1,11 +1,15 @@
 package io.quorate.internal.change;
 
+import static io.quorate.internal.Nodes.hello;
+import static io.quorate.internal.Nodes.member;
+
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
-import io.quorate.internal.data.RuntimeMessage;
-import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.data.RuntimeMessage.Standing;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
@@ -22,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -53,24 +56,6 @@ final class FakeChangeContext {
             context(new BuiltInPolicy(Voters.AUTOMATIC, 100, BuiltInPolicy.Donors.ALL, false, 10_000));
 
     record ConfigurationRequest(NodeId leader, long number, Configuration next) {}
-
-    static Member member(String name) {
-        return member(name, 1);
-    }
-
-    static Member member(String name, long incarnation) {
-        return new Member(NodeId.of(name), new UUID(incarnation, name.hashCode()), name + ":7400");
-    }
-
-    static Hello hello(Member member, String... protocols) {
-        return new Hello(
-                "c",
-                member.id(),
-                member.incarnation(),
-                new Hello.Start(1, 1, 1),
-                member.address(),
-                protocols.length == 0 ? List.of("omnipaxos", "raft") : List.of(protocols));
-    }
 
     void stands(String name, long held) {
         peerReports.heard(hello(member(name)), new Standing(epoch, held, held, DownloadProgress.NOTHING));

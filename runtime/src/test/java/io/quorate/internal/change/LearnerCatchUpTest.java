@@ -4,15 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Member;
-import io.quorate.internal.data.RuntimeMessage.DownloadProgress;
-import io.quorate.internal.data.RuntimeMessage.Standing;
+import io.quorate.internal.Nodes;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LearnerCatchUpTest {
-    private static final Member N4 = FakeChangeContext.member("n4");
+    private static final Member N4 = Nodes.member("n4");
     private static final long MIB = 1 << 20;
     private static final long SECOND = Ticks.ofMillis(1_000);
 
@@ -34,7 +35,7 @@ class LearnerCatchUpTest {
     }
 
     private void stands(long held, DownloadProgress fetched) {
-        replica.peerReports.heard(FakeChangeContext.hello(N4), new Standing(0, held, held, fetched));
+        replica.peerReports.heard(Nodes.hello(N4), new Standing(0, held, held, fetched));
     }
 
     @Test
@@ -56,8 +57,7 @@ class LearnerCatchUpTest {
 
     @Test
     void aLearnerInAnotherEpochHasNotCaughtUp() throws ChangeRefusedException {
-        replica.peerReports.heard(
-                FakeChangeContext.hello(N4), new Standing(1, 10_000, 10_000, DownloadProgress.NOTHING));
+        replica.peerReports.heard(Nodes.hello(N4), new Standing(1, 10_000, 10_000, DownloadProgress.NOTHING));
         assertThat(tick(1)).isFalse();
         stands(10_000, DownloadProgress.NOTHING);
         assertThat(tick(1)).isTrue();

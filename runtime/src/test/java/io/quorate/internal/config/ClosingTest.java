@@ -9,7 +9,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
-import io.quorate.internal.data.FakeStorage;
+import io.quorate.internal.log.FakeStorage;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

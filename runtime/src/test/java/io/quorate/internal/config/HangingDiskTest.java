@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
-import io.quorate.internal.data.FakeStorage;
+import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;
 import java.util.concurrent.CompletionStage;

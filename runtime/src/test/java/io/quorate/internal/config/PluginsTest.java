@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorate.api.ConfigurationException;
-import io.quorate.internal.data.FakeStorage;
+import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.plugin.Plugin;
 import io.quorate.spi.plugin.Plugin.Role;

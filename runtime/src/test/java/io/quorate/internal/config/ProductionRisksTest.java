@@ -6,7 +6,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
-import io.quorate.internal.replica.InitialCluster;
+import io.quorate.internal.data.InitialCluster;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StartException;
-import io.quorate.internal.data.FakeSnapshots;
+import io.quorate.internal.log.FakeSnapshots;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.LogStorage;

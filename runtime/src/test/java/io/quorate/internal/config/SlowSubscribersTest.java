@@ -8,7 +8,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
-import io.quorate.internal.data.FakeStorage;
+import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;

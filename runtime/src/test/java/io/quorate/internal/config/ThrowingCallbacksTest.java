@@ -6,7 +6,7 @@ import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
-import io.quorate.internal.data.FakeStorage;
+import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.ReplicaObserver;

@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
 class ForeignCodeTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    private final Logger statusLog = (Logger) LoggerFactory.getLogger("io.quorate.internal.replica.StatusPublisher");
+    private final Logger statusLog = (Logger) LoggerFactory.getLogger("io.quorate.internal.health.StatusPublisher");
     private final List<Host> hosts = new ArrayList<>();
 
     @TempDir

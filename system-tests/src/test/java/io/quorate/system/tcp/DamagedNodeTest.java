@@ -15,7 +15,7 @@ import io.quorate.benchmarks.cluster.CountedStorage;
 import io.quorate.benchmarks.cluster.HashMachine;
 import io.quorate.benchmarks.cluster.Quorates;
 import io.quorate.benchmarks.trial.NodeSpec;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.Transport;

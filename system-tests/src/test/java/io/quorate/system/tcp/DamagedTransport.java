@@ -2,9 +2,9 @@ package io.quorate.system.tcp;
 
 import io.quorate.api.NodeId;
 import io.quorate.benchmarks.cluster.CountedTransport;
-import io.quorate.internal.data.Frame;
-import io.quorate.internal.data.RuntimeCodec;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.wire.Frame;
+import io.quorate.internal.wire.RuntimeCodec;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Message;

@@ -2,8 +2,8 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Configuration;
 import io.quorate.internal.catchup.TransferSettings;
-import io.quorate.internal.data.RuntimeMessage;
 import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.LaneSpeeds.Lane;

@@ -1,6 +1,6 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.internal.client.ClusterClock;
+import io.quorate.internal.request.ClusterClock;
 import java.util.function.LongConsumer;
 
 /**

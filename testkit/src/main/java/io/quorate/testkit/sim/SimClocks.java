@@ -1,7 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.client.ClusterClock;
+import io.quorate.internal.request.ClusterClock;
 import io.quorate.spi.support.Randomness;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -7,7 +7,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.api.StateMachine;
-import io.quorate.internal.replica.InitialCluster;
+import io.quorate.internal.data.InitialCluster;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Randomness;
 import java.util.ArrayList;

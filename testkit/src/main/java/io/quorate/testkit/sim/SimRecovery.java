@@ -1,6 +1,6 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.internal.replica.SurvivingDirectory;
+import io.quorate.internal.recovery.SurvivingDirectory;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import java.io.IOException;

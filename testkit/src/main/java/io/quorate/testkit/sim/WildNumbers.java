@@ -1,8 +1,8 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.internal.data.Frame;
-import io.quorate.internal.data.RuntimeCodec;
-import io.quorate.internal.data.RuntimeMessage;
+import io.quorate.internal.wire.Frame;
+import io.quorate.internal.wire.RuntimeCodec;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Message;
 import io.quorate.spi.support.Randomness;

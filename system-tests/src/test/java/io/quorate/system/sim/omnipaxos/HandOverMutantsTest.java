@@ -29,22 +29,22 @@ class HandOverMutantsTest {
         return Stream.of(
                 Mutant.of(
                         "opens an epoch before it holds everything up to the stop-sign",
-                        "replica/EpochTransition.java",
+                        "epoch/EpochTransition.java",
                         "if (held >= goal.get().stopSignIndex()) {",
                         "if (held >= 0) {"),
                 Mutant.of(
                         "leaves in the log what stands behind where an epoch begins",
-                        "replica/EpochTransition.java",
+                        "epoch/EpochTransition.java",
                         "long truncateFrom = log.cache().last() > last ? last + 1 : 0;",
                         "long truncateFrom = 0;"),
                 Mutant.of(
                         "heeds what it is told of the next epoch in the midst of a turn",
-                        "replica/EpochTransition.java",
+                        "epoch/EpochTransition.java",
                         "isNews(known, epoch)).isEmpty()) {\n            announced = Optional.of(epoch);",
                         "isNews(known, epoch)).isEmpty()) {\n            handle(now, epoch);"),
                 Mutant.of(
                         "accepts a copy beside the original",
-                        "replica/StartGuard.java",
+                        "join/StartGuard.java",
                         "refuse(directory, claim, copyOf(former, claim.start, directory.isMissing(claim)));",
                         "accept(directory, claim);"));
     }

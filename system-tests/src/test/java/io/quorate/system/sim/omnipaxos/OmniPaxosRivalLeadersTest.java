@@ -26,7 +26,7 @@ class OmniPaxosRivalLeadersTest {
             "learned = setup.opened() ? setup.configuration().id() : state.learned();");
     private static final Mutant ANY_STOP_SIGN = Mutant.of(
             "takes any stop-sign at the index of the decided one for it",
-            "replica/EpochTransition.java",
+            "epoch/EpochTransition.java",
             "if (found.round(0) == told.seal().round()) {",
             "if (found.round(0) > 0) {");
 

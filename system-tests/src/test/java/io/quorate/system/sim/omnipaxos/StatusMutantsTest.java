@@ -23,7 +23,7 @@ class StatusMutantsTest {
     static Stream<Mutant> mutants() {
         return Stream.of(Mutant.of(
                 "serves clients without a quorum",
-                "replica/HealthMonitor.java",
+                "health/HealthMonitor.java",
                 "if (cutOff || !facts.hasLeader) {",
                 "if (false) {"));
     }

@@ -19,9 +19,9 @@ import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
+import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.data.OriginNumber;
-import io.quorate.internal.replica.InitialCluster;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.ConfigurationFormat;
 import java.io.ByteArrayInputStream;
@@ -105,7 +105,7 @@ final class RecordSamples {
         BackupFile backup = new BackupFile("orders", N1, Instant.ofEpochMilli(1_700_000_000_123L), SNAPSHOT);
         InitialCluster plan =
                 new InitialCluster("orders", "raft", new TreeMap<>(Map.of(N1, "h:1", N2, "h:2")), new Quorums(2, 1));
-        Class<?> lineage = Internals.type("io.quorate.internal.replica.Lineage");
+        Class<?> lineage = Internals.type("io.quorate.internal.join.Lineage");
         Configuration recovered = (Configuration) Internals.call(lineage, "recovered", GENESIS, 200, INCARNATION);
         return List.of(
                 configuration("configuration/joint", CONFIGURATION),

@@ -1,0 +1,111 @@
+package io.quorate.internal.admin;
+
+import io.quorate.api.Change;
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.internal.apply.VersionSwitch;
+import io.quorate.internal.change.ConfigurationChanges;
+import io.quorate.internal.health.ReplicaMetrics;
+import io.quorate.internal.health.StateReports;
+import io.quorate.internal.join.ClusterFormation;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.request.Proposals;
+import io.quorate.spi.Hello;
+import io.quorate.spi.Transport;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+/** Carries out the requests that {@link AdminServer} has admitted. Any thread may call it. */
+public final class AdminHandler {
+    private final Hello me;
+    private final Replica<?> api;
+    private final Executor loop;
+    private final Transport transport;
+    private final BackupSource backups;
+    private final ConfigurationChanges changes;
+    private final ClusterFormation formation;
+    private final PeerReports peerReports;
+    private final VersionSwitch versions;
+    private final ReplicaMetrics metrics;
+    private final Proposals proposals;
+    private final StateReports reports;
+
+    public AdminHandler(
+            Hello me,
+            Replica<?> api,
+            Executor loop,
+            Transport transport,
+            BackupSource backups,
+            ConfigurationChanges changes,
+            ClusterFormation formation,
+            PeerReports peerReports,
+            VersionSwitch versions,
+            ReplicaMetrics metrics,
+            Proposals proposals,
+            StateReports reports) {
+        this.me = me;
+        this.api = api;
+        this.loop = loop;
+        this.transport = transport;
+        this.backups = backups;
+        this.changes = changes;
+        this.formation = formation;
+        this.peerReports = peerReports;
+        this.versions = versions;
+        this.metrics = metrics;
+        this.proposals = proposals;
+        this.reports = reports;
+    }
+
+    /** Serves a request. Reports the progress if it is a change. */
+    public CompletionStage<?> serve(AdminRequest request, Consumer<Change.Progress> listener) {
+        if (request instanceof AdminRequest.Status) {
+            return CompletableFuture.supplyAsync(this::look, loop);
+        } else if (request instanceof AdminRequest.Snapshot) {
+            return api.snapshot();
+        } else if (request instanceof AdminRequest.OfBackup ofBackup) {
+            return backups.serve(ofBackup);
+        } else if (request instanceof AdminRequest.Change asked) {
+            if (asked.dryRun()) {
+                return CompletableFuture.supplyAsync(() -> changes.dryRun(asked.request()), loop);
+            }
+            Change change = changes.ask(asked.request());
+            change.onProgress(listener);
+            return change.result();
+        }
+        return check();
+    }
+
+    /** Returns the diagnostics of this node. Runs on the loop. */
+    private NodeView look() {
+        NodeView view = NodeDiagnostics.look(me, api.status(), peerReports, firstMembers(), changes.waitsFor())
+                .certified(transport.certifiedUntil(), Instant.now());
+        NodeView all = versions.waitsFor().map(view::with).orElse(view);
+        long skipped = metrics.skipped.sum();
+        return skipped == 0
+                ? all
+                : all.with("skipped " + skipped + " messages of a newer release: upgrade " + me.node());
+    }
+
+    private List<NodeView.FirstMember> firstMembers() {
+        return formation.firstMembers().entrySet().stream()
+                .map(first ->
+                        new NodeView.FirstMember(first.getKey(), first.getValue(), formation.hasHeard(first.getKey())))
+                .toList();
+    }
+
+    /** Lets all members compute a digest of their state at the same index. */
+    private CompletionStage<StateCheck> check() {
+        return proposals.check().thenComposeAsync(this::digests, loop);
+    }
+
+    private CompletionStage<StateCheck> digests(Outcome<Object> outcome) {
+        return outcome instanceof Outcome.Decided<Object> decided
+                ? reports.check(decided.index()).thenApply(digests -> new StateCheck(decided.index(), digests))
+                : CompletableFuture.failedFuture(new IllegalStateException("the check failed: " + outcome));
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.internal.admin;
+
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.snapshot.SnapshotCatalog;
+import io.quorate.spi.Snapshot;
+import io.quorate.spi.SnapshotStore;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Gives administrators the snapshot of a backup in parts. Any thread may call it. */
+public record BackupSource(Replica<?> api, SnapshotCatalog catalog, Lanes lanes) {
+    CompletionStage<?> serve(AdminRequest.OfBackup request) {
+        if (request instanceof AdminRequest.Backup backup) {
+            CompletionStage<Long> taken = backup.local() ? api.snapshot() : currentSnapshot();
+            return taken.thenApplyAsync(index -> pinned(), lanes.loop());
+        } else if (request instanceof AdminRequest.EndOfBackup end) {
+            return CompletableFuture.runAsync(() -> catalog.unpin(end.mark()), lanes.loop());
+        }
+        AdminRequest.Part part = (AdminRequest.Part) request;
+        return CompletableFuture.supplyAsync(() -> read(catalog.store(), part), lanes.snapshots());
+    }
+
+    /** Takes a snapshot after a linearizable read. So it contains all writes that were acknowledged before. */
+    private CompletionStage<Long> currentSnapshot() {
+        return api.read(state -> true).thenCompose(outcome -> {
+            if (outcome instanceof Outcome.Decided) {
+                return api.snapshot();
+            }
+            throw new IllegalStateException(
+                    api.status().node() + " cannot confirm that it has all acknowledged writes: " + outcome
+                            + ". Ask another node, or copy the state of this one with --local");
+        });
+    }
+
+    /** Keeps the newest snapshot until the administrator has copied it. */
+    private Snapshot pinned() {
+        Snapshot newest = catalog.newest()
+                .orElseThrow(() -> new IllegalStateException("the cluster is empty, so there is nothing to back up"));
+        catalog.pin(newest.mark());
+        return newest;
+    }
+
+    private static byte[] read(SnapshotStore store, AdminRequest.Part part) {
+        ByteBuffer bytes = ByteBuffer.allocate(AdminRequest.Part.MAX_BYTES);
+        try {
+            int count = 0;
+            while (count >= 0 && bytes.hasRemaining()) {
+                count = store.read(part.mark(), part.offset() + bytes.position(), bytes);
+            }
+            return Arrays.copyOf(bytes.array(), bytes.position());
+        } catch (IOException e) {
+            throw new UncheckedIOException("the snapshot cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package io.quorate.internal.apply;
+
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.request.OpenQuestions;
+import io.quorate.internal.setup.ReplicaControl;
+import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.internal.snapshot.StoredStream;
+import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.ApplyFailure;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.ReplicaObserver;
+import io.quorate.spi.Snapshot;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/**
+ * Passes the chunks and snapshots of {@link Feeder} to the applier on its lane, and handles failures there. Owned by the
+ * loop.
+ */
+public final class ApplierTasks {
+    /** Receives the results of the tasks. */
+    public interface Results {
+        /** Handles the end of a task. Called on the loop. */
+        void applied(AppliedChunk chunk);
+
+        /** Shows clients the applied index while the loop sleeps. Called on the lane of the applier. */
+        void appliedMeanwhile(long index);
+    }
+
+    private final Applier applier;
+    private final Lanes lanes;
+    private final LongSupplier nanos;
+    private final CurrentEpoch epoch;
+    private final SnapshotScheduler scheduler;
+    private final Subscriptions subscriptions;
+    private final OpenQuestions questions;
+    private final ReplicaObserver observer;
+    private final ReplicaControl control;
+    private final Results results;
+    private Optional<ApplyFailure> failure = Optional.empty();
+
+    /**
+     * The applier adds its result to the tasks of the loop, and then reads this flag. The loop sets this flag, and then
+     * checks its tasks before it sleeps. So no wake-up is lost.
+     */
+    private volatile boolean wakesLoop;
+
+    private volatile long nanosPerEntry;
+
+    public ApplierTasks(
+            Applier applier,
+            Lanes lanes,
+            LongSupplier nanos,
+            CurrentEpoch epoch,
+            SnapshotScheduler scheduler,
+            Subscriptions subscriptions,
+            OpenQuestions questions,
+            ReplicaObserver observer,
+            ReplicaControl control,
+            Results results) {
+        this.applier = applier;
+        this.lanes = lanes;
+        this.nanos = nanos;
+        this.epoch = epoch;
+        this.scheduler = scheduler;
+        this.subscriptions = subscriptions;
+        this.questions = questions;
+        this.observer = observer;
+        this.control = control;
+        this.results = results;
+    }
+
+    /** Notes if the loop has work as soon as the current task is done. Otherwise it learns of that in its next turn. */
+    public void wakeLoopWhenDone(boolean wake) {
+        wakesLoop = wake;
+    }
+
+    public void apply(Feeder.Chunk chunk) {
+        long next = chunk.first();
+        long size = 0;
+        for (int i = 0; i < chunk.entries().size(); i++) {
+            EntryBlock block = chunk.entries().get(i);
+            observer.decided(next, block);
+            next += block.count();
+            size += block.size();
+        }
+        run(() -> chunk.entries().forEach(applier::apply), true);
+        // This comes second, because a due snapshot must follow the chunk on the lane of the applier.
+        scheduler.handed(next - 1, size, chunk.due(), epoch.get().snapshotMarks);
+    }
+
+    /** Returns the average time for an entry of the last chunk, including the callbacks of clients. */
+    public long nanosPerEntry() {
+        return nanosPerEntry;
+    }
+
+    /** Loads a pinned snapshot, and then unpins it. */
+    public void load(Snapshot snapshot) {
+        scheduler.jumped(snapshot.mark().index());
+        subscriptions.jumped(snapshot.mark().index());
+        run(
+                () -> {
+                    read(snapshot);
+                    lanes.loop().execute(() -> scheduler.catalog().unpin(snapshot.mark()));
+                },
+                false);
+    }
+
+    /** Runs on the lane of the applier. A damaged snapshot is not a defect of the state machine. */
+    private void read(Snapshot snapshot) throws IOException {
+        StoredStream in = new StoredStream(scheduler.catalog().store(), snapshot);
+        try {
+            applier.load(snapshot.mark(), in);
+        } catch (ApplyFailure e) {
+            in.verify();
+            throw e;
+        }
+    }
+
+    /** A task that may block. */
+    private interface Work {
+        void run() throws IOException;
+    }
+
+    /** Runs a task on the lane of the applier. The feeder continues at the end of the turn. */
+    private void run(Work work, boolean isTimed) {
+        lanes.applier().execute(() -> {
+            try {
+                long before = applier.applied();
+                long began = nanos.getAsLong();
+                work.run();
+                questions.askAll();
+                // The callbacks come first: their commands belong to the batch that the report lets the loop send.
+                lanes.afterCallbacks(() -> report(isTimed ? applier.applied() - before : 0, began));
+            } catch (ApplyFailure e) {
+                lanes.loop().execute(() -> degrade(e));
+            } catch (Throwable e) {
+                lanes.loop().execute(() -> control.halt(e));
+            }
+        });
+    }
+
+    /** Tells the loop that a task has ended, which applied a number of entries. Runs on the lane of the applier. */
+    private void report(long entries, long began) {
+        try {
+            if (entries > 0) {
+                nanosPerEntry = (nanos.getAsLong() - began) / entries;
+            }
+            AppliedChunk chunk = new AppliedChunk(
+                    applier.time(), applier.timers().nextDue(), applier.version(), applier.takeExceptions());
+            lanes.loop().executeInNextTurn(() -> results.applied(chunk));
+            if (wakesLoop) {
+                lanes.loop().execute(() -> {}); // Only wakes the loop.
+            } else {
+                results.appliedMeanwhile(applier.applied());
+            }
+        } catch (Throwable e) {
+            lanes.loop().execute(() -> control.halt(e));
+        }
+    }
+
+    private void degrade(ApplyFailure e) {
+        failure = Optional.of(e);
+        control.degraded(e);
+    }
+
+    /** Returns the reason why no more entries are applied. */
+    public Optional<ApplyFailure> failure() {
+        return failure;
+    }
+}

@@ -1,0 +1,114 @@
+package io.quorate.internal.apply;
+
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.setup.RecoveredState;
+import io.quorate.internal.snapshot.FetchedSnapshots;
+import io.quorate.internal.snapshot.SnapshotCatalog;
+import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.spi.Snapshot;
+import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Passes decided entries to the state machine, and takes and installs snapshots. {@link Feeder} decides about the next
+ * step of the state machine, and {@link ApplierTasks} runs it. Owned by the loop.
+ */
+public final class ApplyPipeline {
+    private static final GuardedLogger LOG = new GuardedLogger(ApplyPipeline.class);
+
+    private final Feeder feeder;
+    private final ApplierTasks tasks;
+    private final SnapshotScheduler scheduler;
+    private final FetchedSnapshots fetchedSnapshots;
+    private final DueTimers timers;
+    private final IdleStamps stamps;
+    private final Subscriptions subscriptions;
+    private final SnapshotCatalog catalog;
+
+    public ApplyPipeline(
+            Feeder feeder,
+            ApplierTasks tasks,
+            SnapshotScheduler scheduler,
+            FetchedSnapshots fetchedSnapshots,
+            DueTimers timers,
+            IdleStamps stamps,
+            Subscriptions subscriptions) {
+        this.feeder = feeder;
+        this.tasks = tasks;
+        this.scheduler = scheduler;
+        this.fetchedSnapshots = fetchedSnapshots;
+        this.timers = timers;
+        this.stamps = stamps;
+        this.subscriptions = subscriptions;
+        this.catalog = scheduler.catalog();
+    }
+
+    /**
+     * Begins the first epoch with a snapshot or an empty state, before any entry is applied. The snapshot is the first task
+     * of the applier's lane that uses the state, so no client sees an older one.
+     */
+    public void begin(RecoveredState recovered, Optional<Snapshot> from) {
+        scheduler.base(recovered.recovery().base().index());
+        catalog.begin(recovered.snapshots().all(), from);
+        from.ifPresent(this::loadNext);
+        feeder.turn(0, false);
+    }
+
+    /**
+     * Lets the protocol continue from a downloaded snapshot, if it needs it. Call this at the end of a turn, before the
+     * work of the protocol is taken.
+     */
+    public void install(EpochRun now) {
+        if (!fetchedSnapshots.awaitsJudgement()) {
+            return;
+        }
+        fetchedSnapshots
+                .judge(now.number, now.status().decided(), now::continueFrom)
+                .ifPresent(snapshot -> {
+                    LOG.info(
+                            "the snapshot at index {} ({} bytes) replaces the log up to this index",
+                            snapshot.mark().index(),
+                            snapshot.length());
+                    scheduler.base(snapshot.mark().index());
+                    if (tasks.failure().isEmpty()) {
+                        loadNext(snapshot);
+                    }
+                });
+    }
+
+    /** Lets the state machine load a snapshot: now, or after the current chunk of entries. It is pinned until then. */
+    private void loadNext(Snapshot snapshot) {
+        catalog.pin(snapshot.mark());
+        feeder.jump(snapshot).ifPresent(replaced -> catalog.unpin(replaced.mark()));
+    }
+
+    /** Advances time by one tick. */
+    public void tick() {
+        feeder.tick();
+        timers.tick();
+        stamps.tick(timers.awaitTime());
+        subscriptions.tick();
+    }
+
+    /**
+     * Takes due snapshots and shortens the log, at the end of a turn. The log keeps the entries after {@code keepAfter} for
+     * other replicas.
+     */
+    public void compact(EpochRun epoch, Status status, long keepAfter) {
+        scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
+        OptionalLong unneeded = scheduler.turn(status, feeder.settled(), epoch.snapshotMarks);
+        if (unneeded.isPresent()) {
+            epoch.compact(unneeded.getAsLong());
+        }
+    }
+
+    /** Ends the pipeline, because the replica has ended or its state machine has failed. */
+    public void end(String reason) {
+        feeder.stop();
+        scheduler.end(reason);
+        stamps.end();
+        subscriptions.end();
+    }
+}

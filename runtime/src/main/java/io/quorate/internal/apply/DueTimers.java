@@ -1,0 +1,103 @@
+package io.quorate.internal.apply;
+
+import io.quorate.internal.data.ClusterTime;
+import io.quorate.internal.data.LeaderRound;
+import io.quorate.internal.request.ClusterClock;
+import io.quorate.internal.state.Timers;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+
+/**
+ * Adds the timers of the application to the log as soon as they are due, while this replica leads. Each replica then
+ * applies their commands. Adds a limited number at once, so that clients need not wait for all of them. Owned by the loop.
+ */
+public final class DueTimers {
+    private static final int MOST_AT_ONCE = 2_000;
+
+    /** The log of the leader. */
+    public interface Log {
+        /** Appends timers by their numbers. Returns the index of the last one; empty if this replica cannot do so. */
+        OptionalLong append(List<Long> timers);
+    }
+
+    private final ClusterClock clock;
+    /** A part of the replicated state, so only the lane of the applier may read it. */
+    private final Timers timers;
+
+    private final Executor applierLane;
+    private final Executor loop;
+    private final Log log;
+    private ClusterTime next = ClusterTime.NEVER;
+    /** True after a tick, or when the last timers are applied. The clock is not read in other turns. */
+    private boolean looks;
+
+    private boolean asks;
+    /** The last timer in the log that is not applied yet. */
+    private OptionalLong last = OptionalLong.empty();
+    /** The round in which it was added. Another leader may have removed it. */
+    private LeaderRound round;
+
+    public DueTimers(ClusterClock clock, Timers timers, Executor applierLane, Executor loop, Log log) {
+        this.clock = clock;
+        this.timers = timers;
+        this.applierLane = applierLane;
+        this.loop = loop;
+        this.log = log;
+        this.round = clock.round();
+    }
+
+    void tick() {
+        looks = true;
+    }
+
+    /** Notes the progress of the applier, with the moments at which the next timers are due there. */
+    public void applied(long index, ClusterTime nextDue) {
+        next = nextDue;
+        if (last.isPresent() && last.getAsLong() <= index) {
+            last = OptionalLong.empty();
+            looks = true;
+        }
+    }
+
+    /** Fires due timers, unless the last ones are not applied yet. */
+    public void turn() {
+        if (!looks || asks || next.equals(ClusterTime.NEVER)) {
+            return;
+        }
+        looks = false;
+        Optional<ClusterTime> now = clock.now();
+        if (now.isEmpty() || !clock.round().equals(round)) {
+            round = clock.round();
+            last = OptionalLong.empty();
+        }
+        now.filter(time -> last.isEmpty() && isDue(time)).ifPresent(this::fire);
+    }
+
+    /** True while due timers are in the log and not applied yet. Further ones may wait for them. */
+    public boolean areFiring() {
+        return last.isPresent();
+    }
+
+    /** True if a timer waits for the time with a leader. Timers for a date lose no time in an outage. */
+    boolean awaitTime() {
+        return next.running() != ClusterTime.NEVER.running();
+    }
+
+    private boolean isDue(ClusterTime now) {
+        return next.running() <= now.running() || next.calendar() <= now.calendar();
+    }
+
+    /** Finds due timers on the applier's lane. If the protocol refuses them, this is repeated after the next tick. */
+    private void fire(ClusterTime now) {
+        asks = true;
+        applierLane.execute(() -> {
+            List<Long> due = timers.due(now, MOST_AT_ONCE);
+            loop.execute(() -> {
+                asks = false;
+                last = due.isEmpty() ? OptionalLong.empty() : log.append(due);
+            });
+        });
+    }
+}

@@ -1,0 +1,193 @@
+package io.quorate.internal.apply;
+
+import io.quorate.internal.log.EntryLoader;
+import io.quorate.internal.log.LogCache;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.Snapshot;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
+
+/**
+ * Sends decided entries to the applier's lane, one limited chunk at a time. So a slow state machine does not fill the
+ * memory. Owned by the loop.
+ *
+ * <p>Waking the applier costs more than applying a few commands. So while no client waits, only the first decision of
+ * each tick is applied at once. Later ones are collected until the next tick, or until the log has grown considerably.
+ */
+public final class Feeder {
+    /**
+     * Entries for the lane of the applier.
+     *
+     * @param first index of the first entry
+     * @param entries the bytes of the entries, in separate blocks to avoid copies
+     * @param due true if a snapshot is due after the last entry, and no other snapshot replaces it
+     */
+    public record Chunk(long first, List<EntryBlock> entries, boolean due) {}
+
+    private final int chunkBytes;
+    /** Collecting ends when the log has grown by so many bytes. The cache then still has the entries. */
+    private final int mostCollectedBytes;
+
+    private final EntryLoader entries;
+    private final LongUnaryOperator nextDue;
+    private final Consumer<Chunk> chunks;
+    private final Consumer<Snapshot> load;
+    private long decided;
+    /** The last decided entry that must be applied without delay. Its chunk may include later decided entries. */
+    private long goal;
+    /** The number of times that {@link #goal} has advanced in this tick. */
+    private int goalsInTick;
+    /** The value of {@link LogCache#appendedBytes} when {@link #goal} last advanced. */
+    private long appendedAtGoal;
+    /**
+     * Invariant: applied <= handed <= decided. Entries that are handed out but not applied are one chunk or one
+     * snapshot.
+     */
+    private long handed;
+
+    private long applied;
+    /** The newest snapshot to load. It waits for the end of the current chunk while its end is above {@code handed}. */
+    private Optional<Snapshot> jump = Optional.empty();
+
+    private boolean fetching;
+    private boolean stopped;
+
+    /**
+     * Creates a feeder without decided entries.
+     *
+     * @param chunkBytes the size limit of a chunk
+     * @param entries loads the entries
+     * @param nextDue returns the next index after the given one at which a snapshot is due. A chunk ends there
+     * @param chunks passes a chunk to the lane of the applier. {@link #done} must follow
+     * @param load passes the snapshot of a {@link #jump} to the lane of the applier. {@link #done} must follow
+     */
+    public Feeder(
+            int chunkBytes,
+            EntryLoader entries,
+            LongUnaryOperator nextDue,
+            Consumer<Chunk> chunks,
+            Consumer<Snapshot> load) {
+        this.chunkBytes = chunkBytes;
+        this.mostCollectedBytes = chunkBytes / 8;
+        this.entries = entries;
+        this.nextDue = nextDue;
+        this.chunks = chunks;
+        this.load = load;
+    }
+
+    /**
+     * Sends the next chunk or snapshot, unless the applier is busy. Call this at the end of each turn.
+     *
+     * @param index the last decided index
+     * @param urgent true if all decided entries must be applied without delay
+     */
+    public void turn(long index, boolean urgent) {
+        decided = Math.max(decided, index);
+        advanceGoal(urgent);
+        if (stopped || fetching || handed != applied) {
+            return;
+        }
+        if (jumpEnd() > handed) {
+            handed = jumpEnd();
+            load.accept(jump.orElseThrow());
+        } else if (handed < goal) {
+            fetching = true;
+            long due = nextDue.applyAsLong(handed);
+            entries.blocks(handed + 1, Math.min(due, decided), chunkBytes, chunk -> hand(chunk, due));
+        }
+    }
+
+    private void advanceGoal(boolean urgent) {
+        long appended = entries.cache().appendedBytes();
+        boolean hasGrown = appended - appendedAtGoal >= mostCollectedBytes;
+        if (decided > goal && (urgent || goalsInTick == 0 || hasGrown)) {
+            goal = decided;
+            goalsInTick++;
+            appendedAtGoal = appended;
+        }
+    }
+
+    /** Advances time by one tick. */
+    public void tick() {
+        goalsInTick = 0;
+    }
+
+    /**
+     * True if {@link #done} should follow without delay. A quiet replica has no other turn that would soon update
+     * its status.
+     *
+     * @return false if the next turn is early enough
+     */
+    public boolean awaitsApplier() {
+        boolean hasMoreWork = handed < goal || !settled();
+        boolean isQuiet = goalsInTick <= 1;
+        return hasMoreWork || isQuiet;
+    }
+
+    /**
+     * Continues from a snapshot after the current chunk, because the log no longer has the entries before its end.
+     *
+     * @param snapshot the snapshot; it ends after all entries that are handed out
+     * @return an earlier snapshot that was still waiting and is not loaded any more
+     */
+    public Optional<Snapshot> jump(Snapshot snapshot) {
+        Optional<Snapshot> replaced = jump.filter(earlier -> jumpEnd() > handed);
+        jump = Optional.of(snapshot);
+        decided = Math.max(decided, jumpEnd());
+        return replaced;
+    }
+
+    private long jumpEnd() {
+        return jump.isPresent() ? jump.get().mark().index() : 0;
+    }
+
+    /** Stops: no more chunks are sent. */
+    public void stop() {
+        stopped = true;
+    }
+
+    private void hand(List<EntryBlock> chunk, long due) {
+        fetching = false;
+        if (!stopped) {
+            long first = handed + 1;
+            for (int i = 0; i < chunk.size(); i++) {
+                handed += chunk.get(i).count();
+            }
+            chunks.accept(new Chunk(first, chunk, handed == due && jumpEnd() <= handed));
+        }
+    }
+
+    /** Records that the current chunk is applied, or that the snapshot is loaded. */
+    public void done() {
+        applied = handed;
+    }
+
+    /**
+     * True if no snapshot is waiting to be loaded.
+     *
+     * @return false from a {@link #jump} until it is loaded
+     */
+    public boolean settled() {
+        return jumpEnd() <= applied;
+    }
+
+    /**
+     * Returns the index of the last decided entry that is known here.
+     *
+     * @return 0 before the first
+     */
+    public long decided() {
+        return decided;
+    }
+
+    /**
+     * Returns the index of the last applied entry that is known to the loop.
+     *
+     * @return at most {@link #decided}
+     */
+    public long applied() {
+        return applied;
+    }
+}

@@ -1,0 +1,138 @@
+package io.quorate.internal.apply;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.request.Proposals;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.support.Ticks;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
+
+/**
+ * Switches the cluster to a newer version of the application, as soon as every member supports it. Until then, refuses
+ * the newer commands of this replica's clients. Owned by the loop.
+ */
+public final class VersionSwitch implements Proposals.Versions {
+    private static final GuardedLogger LOG = new GuardedLogger(VersionSwitch.class);
+
+    /** The time after which the leader proposes a switch again, because the first one may be lost. */
+    private static final int PAUSE_TICKS = Ticks.ofMillis(1_000);
+
+    /**
+     * The time that newer commands may wait for one switch. The members report their versions twice a second, and the
+     * first commands of a new cluster should not fail. Other commands wait behind them, so this time is short.
+     */
+    private static final int MOST_WAIT_TICKS = Ticks.ofMillis(2_000);
+
+    private final NodeId self;
+    /** The version that this node announces. */
+    private final int offered;
+
+    private final PeerReports reports;
+    private List<Member> members = List.of();
+    private int inForce = 1;
+    /** The time until the leader may propose a switch. */
+    private int pause;
+
+    private boolean serves;
+    /** True if a newer command has waited since the last tick. */
+    private boolean isAwaited;
+    /** The time for which newer commands have waited since the last switch. */
+    private int waited;
+
+    public VersionSwitch(NodeId self, int offered, PeerReports reports) {
+        this.self = self;
+        this.offered = offered;
+        this.reports = reports;
+    }
+
+    /** Returns the newest version that this node announces to the other members. */
+    public int offered() {
+        return offered;
+    }
+
+    /** Returns the version that the applied part of the log has reached. */
+    public int inForce() {
+        return inForce;
+    }
+
+    /** Notes the version in the applied part of the log. */
+    public void applied(int version) {
+        if (version > inForce) {
+            LOG.info("{}: version {} of the application is in force", self, version);
+            inForce = version;
+            waited = 0;
+        }
+    }
+
+    /**
+     * Advances time by one tick.
+     *
+     * @param all the members, including this node
+     * @param canServe true if this replica can answer clients
+     * @param propose adds a switch to the log; returns false if this replica does not lead
+     */
+    public void tick(List<Member> all, boolean canServe, IntPredicate propose) {
+        members = all;
+        serves = canServe;
+        waited += isAwaited && serves ? 1 : 0;
+        isAwaited = false;
+        pause = Math.max(0, pause - 1);
+        // A replica whose state machine has failed never learns that the switch is in the log.
+        if (pause == 0 && serves && offered > inForce) {
+            int next = all.stream().mapToInt(this::version).min().orElse(0);
+            pause = next > inForce && propose.test(next) ? PAUSE_TICKS : 0;
+        }
+    }
+
+    /** Returns the newest version that a member supports; 0 if it has not reported recently. */
+    private int version(Member member) {
+        return member.id().equals(self)
+                ? offered
+                : reports.standing(member).map(Standing::version).orElse(0);
+    }
+
+    @Override
+    public boolean isInForce(int version) {
+        return version <= inForce;
+    }
+
+    /** A command waits while the switch may be about to come. This includes the time until this replica can serve. */
+    @Override
+    public Optional<String> refusal(int version) {
+        Optional<Member> lagging = lagging(version);
+        boolean mayCome = lagging.map(this::version).orElse(0) == 0;
+        if (!serves || (mayCome && waited < MOST_WAIT_TICKS)) {
+            isAwaited = true;
+            return Optional.empty();
+        }
+        return Optional.of("the command needs version " + version + " of the application on all members, but "
+                + lagging.map(this::text).orElse("the leader has not switched to it yet; propose the command again"));
+    }
+
+    /** Returns a member that does not support a version, if possible one that has reported another version. */
+    private Optional<Member> lagging(int version) {
+        return members.stream().filter(one -> version(one) < version).max(Comparator.comparingInt(this::version));
+    }
+
+    private String text(Member lagging) {
+        int version = version(lagging);
+        return lagging.id()
+                + (version == 0
+                        ? " does not report its version; start it, or remove it from the cluster"
+                        : " has version " + version
+                                + "; upgrade it, or remove max-application-version from its settings");
+    }
+
+    /** Describes why the version of this node is not in force yet, as text for the operator; empty if it is. */
+    public Optional<String> waitsFor() {
+        return offered <= inForce
+                ? Optional.empty()
+                : lagging(offered)
+                        .map(one -> "version " + offered + " of the application is not in force yet: " + text(one));
+    }
+}

@@ -1,0 +1,162 @@
+package io.quorate.internal.change;
+
+import io.quorate.api.Change;
+import io.quorate.api.NodeId;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.setup.ReplicaParts;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.OfChange;
+import io.quorate.spi.Hello;
+import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.support.Ticks;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Handles configuration changes: requests of this node's clients, and requests to the leader. Owned by the loop. */
+public final class ConfigurationChanges {
+    private static final GuardedLogger LOG = new GuardedLogger(ConfigurationChanges.class);
+
+    private static final String ELSEWHERE = "this replica does not take part, ask another one: ";
+
+    /** The time between two requests to adopt the new addresses of members. An operator may be faster. */
+    private static final int ADOPTION_TICKS = Ticks.ofMillis(5_000);
+
+    private final ReplicaParts<?> parts;
+    private final CurrentEpoch epoch;
+    /** Returns the reason why this replica does not take part. */
+    private final Supplier<String> health;
+
+    private final ChangeDriver driver;
+    private final ChangeContext context;
+    private final LeadershipRelease release;
+    private int ticks;
+
+    public ConfigurationChanges(
+            ReplicaParts<?> parts,
+            NodeId self,
+            CurrentEpoch epoch,
+            PeerReports peerReports,
+            Function<String, CompletionStage<Hello>> probes,
+            Supplier<String> health) {
+        this.parts = parts;
+        this.epoch = epoch;
+        this.health = health;
+        this.context = new ChangeContext(
+                self,
+                parts.protocols(),
+                parts.policy(),
+                peerReports,
+                this::view,
+                () -> epoch.get().protocol,
+                (to, message) -> epoch.get().tell(to, message),
+                probes);
+        this.driver = new ChangeDriver(context);
+        this.release = new LeadershipRelease(context);
+    }
+
+    /** Returns the state of the cluster for a change. A later configuration that removed this node comes first. */
+    private ChangeContext.View view() {
+        EpochRun now = epoch.get();
+        Status status = now.status();
+        return now.leftOut()
+                .map(later -> new ChangeContext.View(
+                        later.epoch(), later, Math.max(later.id(), status.decided()), status.leader()))
+                .orElseGet(() ->
+                        new ChangeContext.View(now.number, status.configuration(), status.decided(), status.leader()));
+    }
+
+    /** Returns the part that gives up leadership. */
+    public LeadershipRelease release() {
+        return release;
+    }
+
+    /** Starts a change for a client, or refuses it if this replica does not take part. Any thread may call this. */
+    public Change ask(ChangeRequest request) {
+        PendingChange asked = new PendingChange(parts.lanes().callbacks());
+        parts.lanes().loop().execute(() -> {
+            if (takesPart()) {
+                driver.begin(asked, request);
+            } else {
+                asked.refuse(ELSEWHERE + health.get());
+            }
+        });
+        return asked;
+    }
+
+    /** Transfers leadership before this replica closes. */
+    public void leave(CompletableFuture<Void> left) {
+        if (takesPart()) {
+            release.leave(left);
+        } else {
+            left.complete(null);
+        }
+    }
+
+    private boolean takesPart() {
+        return epoch.running().isPresent();
+    }
+
+    /** Returns the effects of a change without performing it. */
+    public DryRun dryRun(ChangeRequest request) {
+        return takesPart() ? driver.dryRun(request) : new DryRun(false, List.of(ELSEWHERE + health.get()));
+    }
+
+    /** Returns the reason why a change under way waits; an empty text if there is no change. */
+    public String waitsFor() {
+        return takesPart() ? driver.waitsFor() : "";
+    }
+
+    /**
+     * Logs at the start if the members differ from the settings. Later changes are not logged, because the operator
+     * made them.
+     */
+    public void begin() {
+        Map<NodeId, String> named = parts.settings().initialCluster().members();
+        Map<NodeId, String> known = epoch.get().addresses();
+        if (!named.equals(known)) {
+            LOG.info(
+                    "the members {} differ from those in the settings: {}. The settings only help to find the cluster.",
+                    known,
+                    named);
+        }
+    }
+
+    /**
+     * Advances time by one tick.
+     *
+     * @param found the addresses of members that this node has found elsewhere than the configuration says
+     */
+    public void tick(Map<NodeId, String> found) {
+        if (takesPart()) {
+            driver.tick();
+            if (++ticks % ADOPTION_TICKS == 0 && !found.isEmpty()) {
+                driver.adopt(found, parts.settings().address());
+            }
+            release.tick();
+        }
+    }
+
+    public void end(String reason) {
+        driver.end(reason);
+        release.end();
+    }
+
+    /** Handles a message of a member: a request to this node as the leader, or the answer of the leader. */
+    public void received(Hello from, OfChange message) {
+        if (!takesPart() || !epoch.get().isPeer(from)) {
+            return;
+        }
+        if (message instanceof RuntimeMessage.ChangeAnswer answer) {
+            driver.answered(answer.number(), answer.admission());
+        } else {
+            epoch.get().tell(from.node(), new RuntimeMessage.ChangeAnswer(message.number(), context.answer(message)));
+        }
+    }
+}

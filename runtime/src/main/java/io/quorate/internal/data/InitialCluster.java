@@ -1,0 +1,71 @@
+package io.quorate.internal.data;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The first configuration in the settings of one node. It has no incarnations yet.
+ *
+ * @param cluster the name of the cluster
+ * @param protocol the first protocol
+ * @param members the first voters and their addresses
+ * @param quorums the sizes of the quorums
+ */
+public record InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums) {
+    /** Copies the map. */
+    public InitialCluster {
+        members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    }
+
+    /**
+     * Returns a number for the comparison with the settings of other nodes.
+     *
+     * @return different numbers for different settings
+     */
+    public long fingerprint() {
+        return fingerprint(cluster + " " + protocol + " " + members + " " + quorums);
+    }
+
+    /**
+     * Returns a stable fingerprint of a text (FNV-1a, 64 bits).
+     *
+     * @param text the text
+     * @return the same number for the same text, in every release
+     */
+    public static long fingerprint(String text) {
+        long hash = 0xcbf29ce484222325L;
+        for (int i = 0; i < text.length(); i++) {
+            hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
+        }
+        return hash;
+    }
+
+    /**
+     * Returns a fingerprint of a cluster. Another cluster may have the same name, but not the same directories.
+     *
+     * @param cluster the name of the cluster
+     * @param genesis its first configuration
+     * @param recoveries the recoveries since; empty if there were none
+     * @return the same number on all nodes of the cluster, in every release
+     */
+    public static long fingerprint(String cluster, Configuration genesis, String recoveries) {
+        return fingerprint(cluster + " "
+                + genesis.members().stream().map(Member::incarnation).toList() + recoveries);
+    }
+
+    public Configuration genesis(Map<NodeId, UUID> incarnations) {
+        return Configuration.genesis(
+                protocol,
+                members.entrySet().stream()
+                        .map(entry -> new Member(entry.getKey(), incarnations.get(entry.getKey()), entry.getValue()))
+                        .toList(),
+                quorums);
+    }
+}

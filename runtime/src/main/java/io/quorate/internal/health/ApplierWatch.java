@@ -1,0 +1,58 @@
+package io.quorate.internal.health;
+
+import io.quorate.spi.support.Ticks;
+import java.util.Optional;
+
+/**
+ * Notices that the state machine does not return. The loop regularly gives the applier's lane a task, and this class
+ * measures how long the lane needs for it. Owned by the loop.
+ */
+final class ApplierWatch {
+    /** Together with the time between two tasks, a replica notices the problem within 3 seconds. */
+    private static final int PATIENCE_TICKS = Ticks.ofMillis(2_400);
+
+    private boolean waits;
+    private long entry;
+    private long ticks;
+
+    /** Notes that the lane has a new task. */
+    void asked() {
+        waits = true;
+    }
+
+    /** Notes that the lane has done its task. */
+    void answered() {
+        waits = false;
+    }
+
+    /** True if the lane has not done its task yet. */
+    boolean isWaiting() {
+        return waits;
+    }
+
+    /**
+     * Advances time by one tick.
+     *
+     * @param current the entry that the state machine applies; 0 if it applies none
+     */
+    void tick(long current) {
+        ticks = waits && current == entry ? ticks + 1 : 0;
+        entry = current;
+    }
+
+    /** True if the state machine has not returned for a long time. */
+    boolean isBusy() {
+        return ticks >= PATIENCE_TICKS;
+    }
+
+    /** Describes the problem for an operator; empty if there is none. */
+    Optional<String> problem() {
+        return !isBusy()
+                ? Optional.empty()
+                : Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with "
+                        + (entry == 0 ? "a read or a snapshot" : "the command at log index " + entry)
+                        + ". This replica answers no clients until that ends. If it does not end, a thread dump (jstack)"
+                        + " shows the code, in the thread whose name ends with -applier. Correct it, and start this node"
+                        + " again");
+    }
+}

@@ -1,0 +1,238 @@
+package io.quorate.internal.health;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.internal.data.AdminHint;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.state.ApplyFailure;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.spi.Hello;
+import io.quorate.spi.Status;
+import io.quorate.spi.support.Ticks;
+import java.util.Optional;
+
+/**
+ * Judges if this replica can serve clients. Uses the reports of other members, so it notices a lost quorum and a
+ * lagging state machine with any protocol. Owned by the loop.
+ */
+public final class HealthMonitor {
+    private static final String DEGRADED =
+            "; this replica keeps the log and votes, but applies no entries and answers no clients until then";
+
+    /** The time after which a replica is lagging if it has not applied the entries that its leader had. */
+    private static final long LATE_TICKS = Ticks.ofMillis(1_000);
+
+    private final NodeId self;
+    private final String address;
+    private final PeerReports reports;
+    private Optional<NodeId> leader = Optional.empty();
+    private long leaderSince;
+    private boolean cutOff;
+    /** True while the decided log of this replica contradicts that of its leader. */
+    private boolean contradicts;
+    /** The voters for which all decisions wait, as text for the operator. */
+    private Optional<String> missingSnapshots = Optional.empty();
+
+    /** An index that was decided at {@code goalSince}. This replica is on time if it applies it soon. */
+    private long goal;
+
+    private long goalSince;
+    /** False until this replica first knows the progress of its leader. */
+    private boolean knowsLeader;
+
+    /** True also after the start, until this replica has applied the entries that its leader had. */
+    private boolean late = true;
+
+    private Health health = Health.SERVING;
+    /**
+     * The tick of the last judgement. The numbers in a text may change in every turn; one update per tick is enough.
+     */
+    private long judgedAt;
+
+    private long now;
+
+    /** Facts from the other parts of the replica. */
+    public record Facts(
+            boolean hasLeader,
+            long applied,
+            Optional<String> departed,
+            String fetching,
+            Optional<ApplyFailure> failure,
+            Optional<String> busy,
+            String alarm) {}
+
+    public HealthMonitor(Hello me, PeerReports reports) {
+        this.self = me.node();
+        this.address = me.address();
+        this.reports = reports;
+    }
+
+    /** Advances time by one tick. */
+    public void tick(EpochRun epoch, long applied) {
+        now++;
+        Status status = epoch.status();
+        Configuration configuration = epoch.configuration();
+        if (!status.leader().equals(leader)) {
+            leader = status.leader();
+            leaderSince = now;
+            leader.flatMap(configuration::member).ifPresent(reports::elected);
+        }
+        cutOff = leader.isPresent() && isOutOfReach(configuration, leader.get());
+        missingSnapshots = reports.missingSnapshots(configuration, self);
+        Optional<Long> held = heldByLeader(configuration);
+        long decided = Math.max(status.decided(), held.orElse(0L));
+        if (knowsLeader) {
+            compare(applied, decided);
+        } else if (held.isPresent()) {
+            knowsLeader = true;
+            aim(decided);
+        }
+    }
+
+    private boolean isOutOfReach(Configuration configuration, NodeId from) {
+        boolean isNew = now - leaderSince <= PeerReports.REACHABLE_TICKS;
+        if (from.equals(self)) {
+            return !isNew && reports.missingQuorum(configuration, self, true).isPresent();
+        }
+        return configuration
+                .member(from)
+                .filter(member -> reports.isUnheardBy(member)
+                        || reports.hasResigned(member)
+                        || (!isNew && !reports.reaches(member)))
+                .isPresent();
+    }
+
+    /** Returns the last decided entry that the leader has reported. A leader itself needs no report. */
+    private Optional<Long> heldByLeader(Configuration configuration) {
+        return leader.equals(Optional.of(self))
+                ? Optional.of(0L)
+                : leader.flatMap(configuration::member)
+                        .flatMap(reports::standing)
+                        .map(Standing::held);
+    }
+
+    private void aim(long decided) {
+        goal = decided;
+        goalSince = now;
+    }
+
+    private void compare(long applied, long decided) {
+        boolean inTime = now - goalSince <= LATE_TICKS;
+        if (applied >= goal) {
+            late = !inTime;
+            aim(decided);
+        } else if (!inTime) {
+            late = true;
+        }
+    }
+
+    /**
+     * True if this replica cannot use its leader. The leader has resigned, does not hear this node, or has been silent
+     * for 3 seconds, or their decided logs contradict each other. True also if this replica leads and has not reached a
+     * quorum for 3 seconds.
+     */
+    public boolean isCutOff() {
+        return cutOff || contradicts;
+    }
+
+    /** Notes if the decided logs of this replica and its leader contradict each other. Their answers would differ. */
+    public void contradictsLeader(boolean differs) {
+        contradicts = differs;
+    }
+
+    /** Returns the leader, if this replica is in contact with it. */
+    Optional<NodeId> reachedLeader() {
+        return cutOff ? Optional.empty() : leader;
+    }
+
+    /** Judges the health at the end of a turn. */
+    public Health judge(EpochRun epoch, Facts facts) {
+        State state = state(epoch, facts);
+        if (state != health.state() || now != judgedAt) {
+            judgedAt = now;
+            Health next = new Health(state, detail(state, epoch, facts));
+            health = next.equals(Health.SERVING) ? Health.SERVING : next;
+        }
+        return health;
+    }
+
+    private State state(EpochRun epoch, Facts facts) {
+        if (facts.failure.isPresent()) {
+            return State.DEGRADED;
+        } else if (facts.departed.isPresent()) {
+            return State.REMOVED;
+        } else if (facts.busy.isPresent()) {
+            return State.STATE_MACHINE_BUSY;
+        } else if (!facts.fetching.isEmpty()) {
+            return State.FETCHING_SNAPSHOT;
+        } else if (!epoch.learning().isEmpty()) {
+            return State.CATCHING_UP;
+        }
+        return connected(epoch, facts);
+    }
+
+    /** Judges the connection to the other nodes. */
+    private State connected(EpochRun epoch, Facts facts) {
+        if (contradicts) {
+            return State.NO_QUORUM;
+        } else if (cutOff || !facts.hasLeader) {
+            return hasQuorum(epoch) ? State.NO_LEADER : State.NO_QUORUM;
+        } else if (missingSnapshots.isPresent()) {
+            return State.NO_QUORUM;
+        }
+        return late ? State.CATCHING_UP : State.SERVING;
+    }
+
+    private boolean hasQuorum(EpochRun epoch) {
+        return !cutOff
+                && reports.missingQuorum(epoch.configuration(), self, false).isEmpty();
+    }
+
+    private String detail(State state, EpochRun epoch, Facts facts) {
+        return switch (state) {
+            case DEGRADED -> facts.failure.map(ApplyFailure::getMessage).orElse("") + DEGRADED;
+            case REMOVED -> facts.departed.orElse("");
+            case STATE_MACHINE_BUSY -> facts.busy.orElse("");
+            case FETCHING_SNAPSHOT -> facts.fetching;
+            case NO_LEADER -> "the voters have not elected a leader yet";
+            case NO_QUORUM -> withoutQuorum(epoch.configuration(), facts);
+            case CATCHING_UP -> epoch.learning().isEmpty() ? lag(facts.applied) : epoch.learning();
+            default -> facts.alarm;
+        };
+    }
+
+    private String withoutQuorum(Configuration configuration, Facts facts) {
+        if (contradicts) {
+            return "does not use its leader, because " + facts.alarm;
+        }
+        return reports.missingQuorum(configuration, self, leader.equals(Optional.of(self)))
+                        .or(() -> missingSnapshots)
+                        .orElseGet(() -> leader.flatMap(configuration::member)
+                                .map(reports::brokenLink)
+                                .orElse("no leader is known"))
+                + movedHere(configuration);
+    }
+
+    private String lag(long applied) {
+        return knowsLeader && goal > 0
+                ? "has applied " + applied + " of " + goal + " decided entries"
+                : "waits until the leader reports how many entries are decided";
+    }
+
+    /** Other members dial the address in the configuration, so they cannot reach a node that listens at another one. */
+    private String movedHere(Configuration configuration) {
+        return configuration
+                .member(self)
+                .map(Member::address)
+                .filter(known -> !known.equals(address))
+                .map(known -> ". The other members dial " + self + " at " + known + ", but it listens at " + address
+                        + ". If most members have moved, write all new addresses into the files of all nodes, and"
+                        + " restart them. Otherwise run "
+                        + AdminHint.atAnother(configuration, self, AdminHint.updateAddress(self, address)))
+                .orElse("");
+    }
+}

@@ -1,0 +1,212 @@
+package io.quorate.internal.health;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.DurationHistogram;
+import io.quorate.api.Metric;
+import io.quorate.api.Metrics;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.Role;
+import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.request.ByteBudget;
+import io.quorate.internal.request.ClientRequests;
+import io.quorate.internal.request.CommandCounters;
+import io.quorate.internal.setup.ReplicaParts;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.spi.support.Ticks;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.DoubleSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * Reads the metrics from the parts of a replica that count them. Keeps only the values that no other part has for all
+ * threads.
+ */
+public final class ReplicaMetrics implements Metrics {
+    private static final long REACHABLE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    /** The memory of the frames that wait for the loop. */
+    public final ByteBudget inbox = new ByteBudget();
+    /** The frames that were lost because the inbox was full. */
+    public final LongAdder lost = new LongAdder();
+    /** The messages of a kind that this release does not know. */
+    public final LongAdder skipped = new LongAdder();
+
+    private final ReplicaParts<?> parts;
+    private final StatusPublisher publisher;
+    private final Map<Metric, Supplier<SortedMap<String, Double>>> values = new EnumMap<>(Metric.class);
+    private final Map<Metric, DurationHistogram> histograms = new EnumMap<>(Metric.class);
+    private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
+    private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
+    private volatile int diskTicks;
+    private volatile DownloadProgress fetched = DownloadProgress.NOTHING;
+
+    /** The last report of a member. {@code lag} is the number of entries that it had not applied then. */
+    private record Report(long applied, long lag, long nanos) {}
+
+    public ReplicaMetrics(
+            ReplicaParts<?> parts,
+            StatusPublisher publisher,
+            ClientRequests<?> requests,
+            DurationHistogram syncs,
+            DoubleSupplier failedSnapshots,
+            DoubleSupplier failedDownloads) {
+        this.parts = parts;
+        this.publisher = publisher;
+        histograms.put(Metric.FSYNC_DURATION, syncs);
+        ofStatus();
+        ofClients(requests);
+        ofPeers();
+        ofSnapshots(failedSnapshots, failedDownloads);
+        ofQueues(requests.proposals().open().bytes());
+        value(Metric.DISK_WAIT, () -> diskTicks * Ticks.MILLIS / 1000.0);
+        value(Metric.SNAPSHOT_FETCHED, () -> fetched.bytes());
+        value(Metric.SNAPSHOT_FETCH_SIZE, () -> fetched.length());
+        value(Metric.MESSAGES_LOST, lost::sum);
+        value(Metric.MESSAGES_SKIPPED, skipped::sum);
+        values.put(Metric.CERTIFICATE, this::certificate);
+    }
+
+    private void ofStatus() {
+        status(Metric.HAS_LEADER, now -> flag(now.leader().isPresent()));
+        status(Metric.IS_LEADER, now -> flag(now.role() == Role.LEADER));
+        status(Metric.IS_LEARNER, now -> flag(now.role() == Role.LEARNER));
+        status(Metric.CAN_SERVE, now -> flag(now.canServe()));
+        value(Metric.LEADER_CHANGES, publisher::leaderChanges);
+        status(Metric.LOG_DECIDED, ReplicaStatus::decided);
+        status(Metric.LOG_APPLIED, ReplicaStatus::applied);
+        status(Metric.LOG_ENTRIES, now -> now.last() - now.base());
+        status(Metric.SNAPSHOT, ReplicaStatus::snapshot);
+    }
+
+    private void ofClients(ClientRequests<?> requests) {
+        CommandCounters commands = requests.proposals().open().counters();
+        histograms.put(Metric.COMMIT_DURATION, commands.times());
+        value(Metric.PROPOSALS_PENDING, commands::pending);
+        value(Metric.PROPOSALS_APPLIED, () -> commands.times().count());
+        values.put(Metric.PROPOSALS_FAILED, commands::failures);
+        value(Metric.READS_PENDING, () -> requests.reads().open());
+    }
+
+    private void ofPeers() {
+        value(Metric.CONNECTIONS, connected::size);
+        values.put(Metric.PEER_REACHABLE, () -> ofMembers(node -> flag(isFresh(reports.get(node)))));
+        values.put(Metric.PEER_LAG, () -> ofMembers(node -> lag(reports.get(node))));
+    }
+
+    private void ofQueues(ByteBudget proposals) {
+        ReplicaLimits limits = parts.settings().limits();
+        values.put(Metric.QUEUE, () -> queues(proposals.now(), inbox.now()));
+        values.put(Metric.QUEUE_LIMIT, () -> queues(limits.pendingBytes(), limits.inboxBytes()));
+    }
+
+    private void ofSnapshots(DoubleSupplier writes, DoubleSupplier fetches) {
+        values.put(
+                Metric.SNAPSHOT_FAILURES,
+                () -> new TreeMap<>(Map.of("write", writes.getAsDouble(), "fetch", fetches.getAsDouble())));
+    }
+
+    private static SortedMap<String, Double> queues(long proposals, long inbox) {
+        return new TreeMap<>(Map.of("proposals", (double) proposals, "inbox", (double) inbox));
+    }
+
+    private void value(Metric metric, DoubleSupplier value) {
+        values.put(metric, () -> one(value.getAsDouble()));
+    }
+
+    private void status(Metric metric, ToDoubleFunction<ReplicaStatus> value) {
+        value(metric, () -> value.applyAsDouble(publisher.status()));
+    }
+
+    private static SortedMap<String, Double> one(double value) {
+        return new TreeMap<>(Map.of("", value));
+    }
+
+    private static double flag(boolean value) {
+        return value ? 1 : 0;
+    }
+
+    private SortedMap<String, Double> certificate() {
+        return parts.transport()
+                .certifiedUntil()
+                .map(end -> one(Duration.between(Instant.now(), end).toSeconds() / (double) TimeUnit.DAYS.toSeconds(1)))
+                .orElseGet(Collections::emptySortedMap);
+    }
+
+    private SortedMap<String, Double> ofMembers(ToDoubleFunction<NodeId> value) {
+        SortedMap<String, Double> all = new TreeMap<>();
+        publisher
+                .status()
+                .configuration()
+                .map(Configuration::members)
+                .ifPresent(members -> members.stream()
+                        .filter(member -> !member.id().equals(parts.settings().node()))
+                        .forEach(member -> all.put(member.id().text(), value.applyAsDouble(member.id()))));
+        return all;
+    }
+
+    private boolean isFresh(Report report) {
+        return report != null && parts.clocks().nanos() - report.nanos <= REACHABLE_NANOS;
+    }
+
+    /** A silent member also lacks the entries since its last report. */
+    private double lag(Report report) {
+        if (isFresh(report)) {
+            return report.lag;
+        }
+        return publisher.status().decided() - (report == null ? 0 : report.applied);
+    }
+
+    @Override
+    public SortedMap<String, Double> values(Metric metric) {
+        return known(values, metric).get();
+    }
+
+    @Override
+    public DurationHistogram histogram(Metric metric) {
+        return known(histograms, metric);
+    }
+
+    private static <T> T known(Map<Metric, T> all, Metric metric) {
+        T known = all.get(metric);
+        if (known == null) {
+            throw new IllegalArgumentException(metric.fullName() + " is a " + metric.kind());
+        }
+        return known;
+    }
+
+    // Called by the loop and the transport
+
+    public void connected(NodeId peer) {
+        connected.add(peer);
+    }
+
+    public void disconnected(NodeId peer) {
+        connected.remove(peer);
+    }
+
+    /** Notes the report of a member, while this replica knows the entries up to {@code decided} to be decided. */
+    public void heard(NodeId member, long applied, long decided) {
+        reports.put(
+                member,
+                new Report(
+                        applied, Math.max(0, decided - applied), parts.clocks().nanos()));
+    }
+
+    /** Notes the time for which the disk has not answered, and the progress of a download. */
+    public void tick(int disk, DownloadProgress download) {
+        diskTicks = disk;
+        fetched = download;
+    }
+}

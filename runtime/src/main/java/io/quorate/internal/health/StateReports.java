@@ -1,0 +1,270 @@
+package io.quorate.internal.health;
+
+import io.quorate.api.NodeId;
+import io.quorate.internal.apply.VersionSwitch;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.epoch.EpochAnnouncer;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.setup.ReplicaControl;
+import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.internal.state.Applier;
+import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.StateReport;
+import io.quorate.spi.Snapshot;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
+/**
+ * Reports the progress of this replica to the other members, with digests of its decided log and of its state. Compares
+ * their digests with its own, and halts the replica if the logs contradict each other. Owned by the loop.
+ */
+public final class StateReports {
+    private static final long PERIOD_TICKS = Ticks.ofMillis(500);
+    private static final long SHORTEST_TICKS = Ticks.ofMillis(100);
+    private static final long CHECK_TICKS = Ticks.ofMillis(10_000);
+
+    private final NodeId self;
+    private final Applier applier;
+    /** The lane of the applier. */
+    private final Executor lane;
+
+    private final Executor loop;
+    private final CurrentEpoch epoch;
+    private final EpochAnnouncer announcer;
+    private final SnapshotScheduler scheduler;
+    private final VersionSwitch versions;
+    private final HealthMonitor monitor;
+    private final ReplicaControl control;
+    private final StateComparison comparison;
+    private final ApplierWatch watch = new ApplierWatch();
+    /** The digest of the log up to a recently applied entry. */
+    private DecidedLog digest = DecidedLog.EMPTY;
+
+    /** The state at the last entry that requested a check, if it is newer than the newest snapshot. */
+    private Optional<Snapshot> checked = Optional.empty();
+
+    private final List<Check> checks = new ArrayList<>();
+    private long now;
+    /** The tick of the last report. */
+    private long last;
+    /** The leader in the last report. */
+    private Optional<NodeId> leader = Optional.empty();
+    /** True if another member waits for a report, or if the last one names another leader. */
+    private boolean soon;
+
+    /** A client that waits for the reports of all members, until a deadline. */
+    private record Check(long index, long deadline, CompletableFuture<SortedMap<NodeId, String>> result) {}
+
+    public StateReports(
+            NodeId self,
+            Applier applier,
+            Executor lane,
+            Executor loop,
+            CurrentEpoch epoch,
+            EpochAnnouncer announcer,
+            SnapshotScheduler scheduler,
+            VersionSwitch versions,
+            HealthMonitor monitor,
+            ReplicaControl control) {
+        this.self = self;
+        this.applier = applier;
+        this.lane = lane;
+        this.loop = loop;
+        this.epoch = epoch;
+        this.announcer = announcer;
+        this.scheduler = scheduler;
+        this.versions = versions;
+        this.monitor = monitor;
+        this.control = control;
+        this.comparison = new StateComparison(self);
+        applier.atCheck(this::digestState);
+    }
+
+    /**
+     * Advances time by one tick. Periodically sends a report.
+     *
+     * @param applied the last index that the state machine has applied
+     * @param fetched the progress of a snapshot that is being fetched
+     * @param peers the reports of the others
+     */
+    public void tick(long applied, DownloadProgress fetched, PeerReports peers) {
+        comparison.tick();
+        watch.tick(applier.current());
+        epoch.running().ifPresent(current -> {
+            checks.removeIf(check -> answer(check, current));
+            soon |= !current.requests().leadership().leader().equals(leader);
+        });
+        if (++now - last >= (soon ? SHORTEST_TICKS : PERIOD_TICKS)) {
+            last = now;
+            soon = false;
+            epoch.running().ifPresent(current -> {
+                leader = current.requests().leadership().leader();
+                comparison.only(current.others());
+                current.tellOthers(new Standing(current.number, current.held(), applied, fetched, versions.offered()));
+                current.tellOthers(current.requests().clocks());
+                for (NodeId other : current.others()) {
+                    boolean hears = current.configuration()
+                            .member(other)
+                            .filter(peers::isSilent)
+                            .isEmpty();
+                    current.tell(other, report(current, digest, newest(), hears));
+                    if (!hears && current.isSettled()) {
+                        // It may have missed that this node has moved, and then it cannot ask.
+                        announcer.tell(other);
+                    }
+                }
+                if (busy().isEmpty()) {
+                    comparison.differences().forEach(this::reportEarlier);
+                }
+                scheduler.catalog().newest().ifPresent(own -> comparison.has(self, own));
+            });
+            digestLog();
+        }
+    }
+
+    private Optional<Snapshot> newest() {
+        return checked.filter(
+                        state -> state.mark().index() >= scheduler.catalog().newestIndex())
+                .or(scheduler.catalog()::newest);
+    }
+
+    /** Computes a digest of the state, at the entry that requests it. Runs on the lane of the applier. */
+    private void digestState() {
+        Optional<Snapshot> state = scheduler.digest();
+        loop.execute(() -> state.ifPresent(own -> {
+            checked = state;
+            comparison.has(self, own);
+        }));
+    }
+
+    /**
+     * Returns the digests of the members' states at an index, when all have reported them, or after 10 seconds. A member
+     * without a report has an empty text.
+     */
+    public CompletionStage<SortedMap<NodeId, String>> check(long index) {
+        CompletableFuture<SortedMap<NodeId, String>> result = new CompletableFuture<>();
+        checks.add(new Check(index, now + CHECK_TICKS, result));
+        return result;
+    }
+
+    private boolean answer(Check check, EpochRun current) {
+        SortedMap<NodeId, String> found = comparison.at(check.index, current.configuration());
+        return (!found.containsValue("") || now >= check.deadline) && check.result.complete(found);
+    }
+
+    /** Computes a digest of the log, unless the applier's lane has not computed the last one yet. */
+    private void digestLog() {
+        if (watch.isWaiting()) {
+            return;
+        }
+        watch.asked();
+        lane.execute(() -> {
+            Optional<DecidedLog> log = decidedLog(applier.applied());
+            loop.execute(() -> {
+                watch.answered();
+                digest = log.orElse(digest);
+            });
+        });
+    }
+
+    /** Compares the report of another member with the log and the state of this replica. */
+    public void reported(NodeId from, StateReport report) {
+        soon |= !report.hears();
+        if (epoch.running().filter(now -> now.others().contains(from)).isEmpty()) {
+            return; // A removed node needs no repair.
+        }
+        report.snapshot().ifPresent(snapshot -> comparison.has(from, snapshot));
+        if (busy().isPresent()) {
+            return; // The tasks would collect in memory.
+        }
+        lane.execute(() -> {
+            DecidedLog other = report.log();
+            decidedLog(other.index()).ifPresent(own -> {
+                int order = own.round().compareTo(other.round());
+                loop.execute(() -> compared(from, other.index(), own.digest() == other.digest(), order));
+            });
+        });
+    }
+
+    /** Returns the digest of the log up to an entry, if it is still in memory. Runs on the lane of the applier. */
+    private Optional<DecidedLog> decidedLog(long index) {
+        OptionalLong log = applier.logDigest(index);
+        return log.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new DecidedLog(index, applier.round(index), log.getAsLong()));
+    }
+
+    /**
+     * Reports the first known difference to the other replica, which halts if its entry there is of an earlier round. If
+     * the rounds are equal, also reports the end of the round before, to find an earlier difference.
+     */
+    private void reportEarlier(NodeId other, StateComparison.Difference difference) {
+        lane.execute(() -> {
+            report(other, difference.index());
+            if (!difference.roundsDiffer()) {
+                report(other, applier.beforeRoundOf(difference.index()));
+            }
+        });
+    }
+
+    /** Reports one decided entry, if its digest is still in memory. Runs on the lane of the applier. */
+    private void report(NodeId other, long index) {
+        Optional<DecidedLog> log = decidedLog(index);
+        loop.execute(() -> epoch.running()
+                .ifPresent(current ->
+                        log.ifPresent(known -> current.tell(other, report(current, known, Optional.empty(), true)))));
+    }
+
+    private static StateReport report(EpochRun current, DecidedLog log, Optional<Snapshot> snapshot, boolean hears) {
+        return new StateReport(current.requests().leadership().leader(), log, snapshot, hears);
+    }
+
+    private void compared(NodeId from, long index, boolean isEqual, int order) {
+        comparison.log(from, index, isEqual, order);
+        if (!isEqual && epoch.running().filter(this::isContradicted).isPresent()) {
+            control.halt(new IllegalStateException(comparison.alarm().orElseThrow()));
+        }
+    }
+
+    private boolean isContradicted(EpochRun current) {
+        return comparison.isContradicted(current.configuration())
+                || comparison.isOutdated()
+                || monitor.reachedLeader().filter(comparison::isContradictedBy).isPresent();
+    }
+
+    /** True if the decided log of this replica contradicts that of a leader. One of the two will halt. */
+    public boolean contradicts(Optional<NodeId> ofCore) {
+        return ofCore.isPresent() && comparison.differsFrom(ofCore.get());
+    }
+
+    /** True if the state machine has not returned for a long time. */
+    boolean isBusy() {
+        return watch.isBusy();
+    }
+
+    /** Describes what the state machine does, if it has not returned for a long time. */
+    public Optional<String> busy() {
+        return watch.problem();
+    }
+
+    /** Returns the differences between this replica and others, as text for the operator; empty if there are none. */
+    public String alarm() {
+        return comparison.alarm().orElse("");
+    }
+
+    /** Answers all waiting clients. */
+    public void end(String reason) {
+        checks.forEach(check -> check.result.completeExceptionally(new IllegalStateException(reason)));
+        checks.clear();
+    }
+}

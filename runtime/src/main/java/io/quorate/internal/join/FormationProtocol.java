@@ -1,0 +1,237 @@
+package io.quorate.internal.join;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.internal.data.AdminHint;
+import io.quorate.internal.data.InitialCluster;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.Blank;
+import io.quorate.internal.wire.RuntimeMessage.Genesis;
+import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+
+/**
+ * Finds the first configuration for a new directory. The node tells all listed members that its directory is new. Only
+ * if ALL of them answer that theirs are new, too, does the node with the lowest id create the genesis. The other nodes
+ * receive it from any node that has it.
+ *
+ * <p>So a lost directory can never lead to a second cluster. Some member remembers the genesis and answers with it. The
+ * new directory then finds its node name with another incarnation. Owned by the loop.
+ */
+final class FormationProtocol {
+    private static final int PERIOD_TICKS = 10;
+    /** The time after which a member that does not answer may have other causes than a late start. */
+    private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
+    /** The highest number of nodes that are neither in the settings nor in a configuration. */
+    private static final int MOST_SPEAKERS = 16;
+
+    private final NodeId self;
+    private final UUID incarnation;
+    private final InitialCluster plan;
+    private final Map<NodeId, String> others;
+    private final BiConsumer<NodeId, RuntimeMessage> send;
+    private final Map<NodeId, UUID> blank = new TreeMap<>();
+    private final TreeSet<NodeId> disagree = new TreeSet<>();
+    private final TreeSet<NodeId> heard = new TreeSet<>();
+    private Optional<Configuration> genesis = Optional.empty();
+    /** The first configuration of a cluster that exists already, without this directory. */
+    private Optional<Configuration> earlier = Optional.empty();
+
+    private int speakers;
+    private long now;
+
+    /**
+     * Starts the formation.
+     *
+     * @param self this node
+     * @param incarnation the incarnation of its new directory
+     * @param plan the initial cluster in its settings
+     * @param send sends a message to another node
+     */
+    public FormationProtocol(
+            NodeId self, UUID incarnation, InitialCluster plan, BiConsumer<NodeId, RuntimeMessage> send) {
+        this.self = self;
+        this.incarnation = incarnation;
+        this.plan = plan;
+        this.others = new TreeMap<>(plan.members());
+        this.send = send;
+        blank.put(self, incarnation);
+        heard.add(self);
+        conclude();
+    }
+
+    /**
+     * Adds a member that may be missing in the settings.
+     *
+     * @param member the member with its address
+     */
+    public void meet(Member member) {
+        others.put(member.id(), member.address());
+    }
+
+    /**
+     * Notes a node of this cluster that has sent a message. It may know that this node is a member, while all nodes in
+     * the settings are gone. So this node contacts it, too.
+     *
+     * @param from the sender with its address
+     * @return true if the node was not known
+     */
+    public boolean heard(Hello from) {
+        boolean known = others.containsKey(from.node()) || speakers >= MOST_SPEAKERS;
+        if (!known) {
+            speakers++;
+            others.put(from.node(), from.address());
+        }
+        if (others.containsKey(from.node())) {
+            heard.add(from.node());
+        }
+        return !known;
+    }
+
+    /**
+     * Returns the addresses of the nodes that this node contacts.
+     *
+     * @return the members of the plan, and the nodes added since
+     */
+    public Map<NodeId, String> others() {
+        return Collections.unmodifiableMap(others);
+    }
+
+    /**
+     * Returns the members that form the cluster, or have formed it without this directory.
+     *
+     * @return the members with their addresses, sorted
+     */
+    public SortedMap<NodeId, String> firstMembers() {
+        SortedMap<NodeId, String> members = new TreeMap<>(plan.members());
+        earlier.ifPresent(first -> {
+            members.clear();
+            first.members().forEach(member -> members.put(member.id(), member.address()));
+        });
+        return members;
+    }
+
+    /** True if a node has sent a message. */
+    public boolean hasHeard(NodeId node) {
+        return heard.contains(node);
+    }
+
+    /**
+     * Advances time by one tick. Periodically repeats the messages to the other nodes. They first learn of a cluster
+     * that exists already. Otherwise, they could count this directory and form a second cluster.
+     */
+    public void tick() {
+        if (now++ % PERIOD_TICKS == 0) {
+            for (NodeId member : others.keySet()) {
+                if (!member.equals(self)) {
+                    earlier.ifPresent(first -> send.accept(member, new Genesis(first)));
+                    send.accept(member, new Blank(incarnation, plan.fingerprint()));
+                }
+            }
+        }
+    }
+
+    /**
+     * Notes another node with a new directory.
+     *
+     * @param from the node
+     * @param message the initial cluster in its settings
+     */
+    public void blank(Hello from, Blank message) {
+        if (!plan.members().containsKey(from.node()) || !from.incarnation().equals(message.incarnation())) {
+            return;
+        }
+        if (message.plan() != plan.fingerprint()) {
+            disagree.add(from.node());
+            blank.remove(from.node());
+        } else {
+            disagree.remove(from.node());
+            blank.put(from.node(), from.incarnation());
+            conclude();
+        }
+    }
+
+    private void conclude() {
+        boolean lowest = plan.members().firstKey().equals(self);
+        if (lowest
+                && genesis.isEmpty()
+                && earlier.isEmpty()
+                && blank.keySet().equals(plan.members().keySet())) {
+            genesis = Optional.of(plan.genesis(blank));
+        }
+    }
+
+    /**
+     * Handles the first configuration from a member.
+     *
+     * @param told the genesis
+     */
+    public void genesis(Configuration told) {
+        if (told.contains(self, incarnation)) {
+            genesis = Optional.of(told);
+        } else {
+            earlier = Optional.of(told);
+            heard.remove(self);
+        }
+    }
+
+    private String barredBy(Configuration first) {
+        return first.member(self).isEmpty() || Lineage.isRecovered(first)
+                ? "waits to become a member; add this node through a member. The cluster was formed by " + names(first)
+                : "the directory of this node is new, but " + self
+                        + " is already a member with its earlier directory. A"
+                        + " voter without its earlier votes must not vote. Restore that directory. If it is lost, replace"
+                        + " the member: run on the machine of another member "
+                        + AdminHint.at("HOST:PORT", "reconfigure --replace " + self);
+    }
+
+    private String ifTheyRun() {
+        return now < PATIENCE_TICKS
+                ? ""
+                : ". If they run, check that all files name the same cluster and addresses, and that no other " + self
+                        + " runs";
+    }
+
+    private static String names(Configuration configuration) {
+        return String.join(
+                ", ", configuration.members().stream().map(m -> m.id().text()).toList());
+    }
+
+    /**
+     * Returns the first configuration, once it is known. The caller must write it to disk before anything else.
+     *
+     * @return the genesis
+     */
+    public Optional<Configuration> formed() {
+        return genesis;
+    }
+
+    /**
+     * Returns the reason for waiting.
+     *
+     * @return a message to the operator
+     */
+    public String waitsFor() {
+        if (earlier.isPresent()) {
+            return barredBy(earlier.get());
+        }
+        if (!disagree.isEmpty()) {
+            return "the settings of " + disagree + " differ from those of " + self + " in cluster, members, protocol or"
+                    + " quorums; make them equal";
+        }
+        TreeSet<NodeId> missing = new TreeSet<>(plan.members().keySet());
+        missing.removeAll(blank.keySet());
+        return missing.isEmpty()
+                ? "waits for " + plan.members().firstKey() + " to form the cluster"
+                : "waits for " + missing + " to start, and then forms the cluster" + ifTheyRun();
+    }
+}

@@ -1,0 +1,97 @@
+package io.quorate.internal.join;
+
+import io.quorate.api.Configuration;
+import io.quorate.internal.data.InitialCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * The recoveries of a cluster that had lost its majority. They are a part of its identity: the directories that were left
+ * behind belong to another cluster from then on. The metadata of the genesis contain them, so every new member learns
+ * them.
+ */
+public final class Lineage {
+    /** The key in the metadata. Each recovery appends a space and {@code INDEX:UUID} to its value. */
+    private static final String RECOVERIES = "quorate.recoveries";
+
+    /**
+     * The key for the index from which fencing numbers contain the date. It is no part of the fingerprint. A recovery by a
+     * release without this key keeps plain numbers, so that all nodes agree on them during a rolling upgrade.
+     */
+    private static final String DATED_FROM = "quorate.dated-from";
+
+    private static final Pattern STOP_SIGN = Pattern.compile(" (\\d{1,18}):");
+
+    private Lineage() {}
+
+    /** Returns the genesis of a cluster after a recovery that has written its stop-sign at an index. */
+    public static Configuration recovered(Configuration genesis, long stopSign, UUID recovery) {
+        return genesis.withMetadata(Map.of(RECOVERIES, recoveries(genesis) + " " + stopSign + ":" + recovery));
+    }
+
+    /**
+     * Returns a genesis whose fencing numbers contain the date after a recovery or a restore.
+     *
+     * @param next the genesis from now on
+     * @param before the genesis so far; its numbers may contain the date already
+     * @param stopSign the index of the first entry that replaces a lost one
+     */
+    public static Configuration dated(Configuration next, Configuration before, long stopSign) {
+        Map<String, String> metadata = new TreeMap<>(next.metadata());
+        metadata.put(DATED_FROM, Long.toString(Math.min(stopSign, datedFrom(before))));
+        return next.withMetadata(metadata);
+    }
+
+    /** Returns the index from which fencing numbers contain the date; the highest number if no entries were ever lost. */
+    public static long datedFrom(Configuration genesis) {
+        String index = genesis.metadata().getOrDefault(DATED_FROM, "");
+        return index.matches("\\d{1,18}") ? Long.parseLong(index) : Long.MAX_VALUE;
+    }
+
+    /** Returns the index of the stop-sign of each recovery, the oldest recovery first. */
+    public static List<Long> stopSigns(Configuration genesis) {
+        return STOP_SIGN
+                .matcher(recoveries(genesis))
+                .results()
+                .map(found -> Long.valueOf(found.group(1)))
+                .toList();
+    }
+
+    /** Returns the first configuration as the log knows it. All replicas must begin with the same one. */
+    public static Configuration first(Configuration genesis) {
+        return genesis.withMetadata(Map.of());
+    }
+
+    /** True if the cluster was recovered. Then its first members are no longer members. */
+    static boolean isRecovered(Configuration genesis) {
+        return !recoveries(genesis).isEmpty();
+    }
+
+    private static String recoveries(Configuration genesis) {
+        return genesis.metadata().getOrDefault(RECOVERIES, "");
+    }
+
+    /** Returns the fingerprint of a cluster. It changes with each recovery. */
+    public static long fingerprint(String cluster, Configuration genesis) {
+        return InitialCluster.fingerprint(cluster, genesis, recoveries(genesis));
+    }
+
+    /** Returns the fingerprints that the cluster had before its recoveries. */
+    public static List<Long> formerFingerprints(String cluster, Configuration genesis) {
+        List<Long> former = new ArrayList<>();
+        String recoveries = recoveries(genesis);
+        for (int end = recoveries.lastIndexOf(' '); end >= 0; end = recoveries.lastIndexOf(' ', end - 1)) {
+            former.add(InitialCluster.fingerprint(cluster, genesis, recoveries.substring(0, end)));
+        }
+        return former;
+    }
+
+    /** True if one genesis belongs to the same cluster as another one, now or before a recovery. */
+    public static boolean isSameOrEarlier(Configuration one, Configuration newest) {
+        return first(one).equals(first(newest)) && recoveries(newest).startsWith(recoveries(one));
+    }
+}

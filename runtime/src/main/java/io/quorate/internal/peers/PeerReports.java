@@ -1,0 +1,419 @@
+package io.quorate.internal.peers;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import io.quorate.internal.data.DirectoryId;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.StateReport;
+import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The latest reports of other nodes about themselves. Members report their progress; other nodes report that they wait
+ * to become members. Nodes are identified by id and incarnation: a node with a member's name but another directory is a
+ * different node. Owned by the loop.
+ */
+public final class PeerReports {
+    /** The time after which a node without a report counts as unreachable. */
+    public static final long REACHABLE_TICKS = Ticks.ofMillis(3_000);
+
+    private static final long SILENT_TICKS = Ticks.ofMillis(2_000);
+    private static final long FORGOTTEN_TICKS = Ticks.ofMillis(10_000);
+    private static final int MAX_WAITING = 64;
+    /**
+     * The highest number of waiting nodes that have not answered yet at their own address. This node connects to those
+     * addresses, so an attacker must not be able to name many.
+     */
+    private static final int MAX_UNCONFIRMED = 8;
+
+    private static final long UNCONFIRMED_TICKS = Ticks.ofMillis(1_000);
+
+    private final Map<DirectoryId, Heard> heard = new TreeMap<>();
+    /** The newest report of each member about its leader and its state. */
+    private final Map<DirectoryId, StateReport> reports = new TreeMap<>();
+    /** The members that have said twice that they do not hear this node. */
+    private final Set<DirectoryId> deaf = new TreeSet<>();
+    /** At most one waiting node for each name: the first one, until it becomes silent. */
+    private final Map<NodeId, Waiting> waiting = new TreeMap<>();
+
+    private long now;
+
+    private record Heard(Hello hello, Standing standing, long at) {}
+
+    private record Waiting(Hello hello, long since, long at, boolean confirmed) {
+        Member member() {
+            return new Member(hello.node(), hello.incarnation(), hello.address());
+        }
+    }
+
+    /** Creates an empty collection of reports. */
+    public PeerReports() {}
+
+    /**
+     * Advances time by one tick.
+     *
+     * @return true if the node to connect to has changed: a node no longer waits, or a member is silent while another node
+     *     with its name waits
+     */
+    public boolean tick() {
+        now++;
+        boolean isNamesakeSilent = !waiting.isEmpty()
+                && heard.values().stream()
+                        .anyMatch(one -> now - one.at == REACHABLE_TICKS + 1 && waiting.containsKey(one.hello.node()));
+        if (heard.values().removeIf(one -> now - one.at > FORGOTTEN_TICKS)) {
+            reports.keySet().retainAll(heard.keySet());
+            deaf.retainAll(heard.keySet());
+        }
+        return waiting.values().removeIf(one -> now - one.at > FORGOTTEN_TICKS) || isNamesakeSilent;
+    }
+
+    /**
+     * Notes the progress of a member.
+     *
+     * @param from the member
+     * @param standing its progress
+     * @return true if the member is back while another node with the same name waits; this node may have connected to
+     *     that one meanwhile
+     */
+    public boolean heard(Hello from, Standing standing) {
+        Heard before = heard.put(DirectoryId.of(from), new Heard(from, standing, now));
+        boolean isBack = before == null || now - before.at > REACHABLE_TICKS;
+        return isBack && waiting.containsKey(from.node());
+    }
+
+    /**
+     * Notes the leader that a member follows, and if it hears this node.
+     *
+     * @param from the name and the directory of the member
+     * @param report a newer report than all before
+     */
+    public void reported(Hello from, StateReport report) {
+        DirectoryId sender = DirectoryId.of(from);
+        StateReport before = reports.put(sender, report);
+        if (report.hears()) {
+            deaf.remove(sender);
+        } else if (before != null && !before.hears()) {
+            deaf.add(sender);
+        }
+    }
+
+    /**
+     * Notes a node that is not a member and has sent a message. Notes at most one node for each name, and only a few
+     * nodes that have not {@linkplain #answered answered} at their address. After a second, such a node may be replaced
+     * by the next one.
+     *
+     * @param from the node
+     * @return true if the node is new, or has another address than before
+     */
+    public boolean waits(Hello from) {
+        Waiting known = waiting.get(from.node());
+        if (known == null ? !makeRoom() : !known.hello.incarnation().equals(from.incarnation())) {
+            return false;
+        }
+        boolean isNew = known == null || !known.hello.equals(from);
+        waiting.put(
+                from.node(),
+                isNew ? new Waiting(from, now, now, false) : new Waiting(from, known.since, now, known.confirmed));
+        return isNew;
+    }
+
+    private boolean makeRoom() {
+        List<Waiting> unconfirmed =
+                waiting.values().stream().filter(one -> !one.confirmed).toList();
+        if (unconfirmed.size() < MAX_UNCONFIRMED) {
+            return waiting.size() < MAX_WAITING;
+        }
+        Optional<Waiting> oldest = unconfirmed.stream()
+                .filter(one -> now - one.since > UNCONFIRMED_TICKS)
+                .min(Comparator.comparingLong(Waiting::since));
+        oldest.ifPresent(one -> waiting.remove(one.hello.node()));
+        return oldest.isPresent();
+    }
+
+    /**
+     * Notes that a node has answered at its own address. Counts for one waiting node of each address.
+     *
+     * @param peer the introduction of the node at that address
+     */
+    public void answered(Hello peer) {
+        boolean isTaken = waiting.values().stream()
+                .anyMatch(one -> one.confirmed && one.hello.address().equals(peer.address()));
+        if (!isTaken) {
+            waiting.computeIfPresent(
+                    peer.node(),
+                    (name, one) -> one.hello.equals(peer) ? new Waiting(peer, one.since, one.at, true) : one);
+        }
+    }
+
+    /**
+     * Notes that a node is now a member. If it was waiting, it counts as reachable from now on. So this node stays connected
+     * to it, even if another node with the same name waits.
+     *
+     * @param member the member
+     */
+    public void joined(Member member) {
+        Waiting known = waiting.get(member.id());
+        if (known != null && known.hello.incarnation().equals(member.incarnation())) {
+            waiting.remove(member.id());
+            heard.putIfAbsent(
+                    DirectoryId.of(known.hello),
+                    new Heard(known.hello, new Standing(0, 0, 0, DownloadProgress.NOTHING), now));
+        }
+    }
+
+    /**
+     * Returns all waiting nodes.
+     *
+     * @return the nodes as future members, sorted
+     */
+    public List<Member> waiting() {
+        return waiting.isEmpty()
+                ? List.of()
+                : waiting.values().stream().map(Waiting::member).toList();
+    }
+
+    /**
+     * Returns the waiting node with a name.
+     *
+     * @param node the name
+     * @return the node as a future member
+     */
+    public Optional<Member> waiting(NodeId node) {
+        return Optional.ofNullable(waiting.get(node)).map(Waiting::member);
+    }
+
+    /**
+     * Returns the latest progress of a member.
+     *
+     * @param member the member
+     * @return its last report; empty if it cannot be reached
+     */
+    public Optional<Standing> standing(Member member) {
+        return fresh(member).map(Heard::standing);
+    }
+
+    /**
+     * Returns the index up to which no reachable member needs the log. Members that cannot be reached do not count.
+     * Shortly after the start of this node, members that have not reported yet do count.
+     *
+     * @param members the other members
+     * @return the lowest reported index; the highest number if no member can be reached
+     */
+    public long heldByAll(Set<NodeId> members) {
+        if (now <= REACHABLE_TICKS && !members.stream().allMatch(this::hasBeenHeard)) {
+            return 0;
+        }
+        long held = Long.MAX_VALUE;
+        for (Heard one : heard.values()) {
+            if (members.contains(one.hello.node()) && isFresh(one)) {
+                held = Math.min(held, one.standing.held());
+            }
+        }
+        return held;
+    }
+
+    private boolean hasBeenHeard(NodeId member) {
+        return heard.keySet().stream().anyMatch(one -> one.node().equals(member));
+    }
+
+    /**
+     * True if a member has reported its progress within a time.
+     *
+     * @param member the member
+     * @param ticks the time; the current tick counts as the first
+     * @return false if the last report is older
+     */
+    public boolean hasReported(Member member, long ticks) {
+        return fresh(member).filter(last -> now - last.at < ticks).isPresent();
+    }
+
+    /**
+     * True if a node has recently sent a message, as a member or as a waiting node.
+     *
+     * @param member the node
+     * @return true if it can be reached
+     */
+    public boolean reaches(Member member) {
+        return hello(member).isPresent();
+    }
+
+    /**
+     * True if a member does not hear this node, although this node hears it. One report is not enough: this node may have
+     * just returned, and answers such a report at once.
+     *
+     * @param member the member
+     * @return true if its last two reports say so
+     */
+    public boolean isUnheardBy(Member member) {
+        return deaf.contains(DirectoryId.of(member));
+    }
+
+    /**
+     * Notes that a member has become the leader. Its last report does not count, because it is older.
+     *
+     * @param leader the leader that this node follows now
+     */
+    public void elected(Member leader) {
+        reports.remove(DirectoryId.of(leader));
+    }
+
+    /**
+     * True if a leader no longer leads, for instance because it has lost its quorum.
+     *
+     * @param leader the leader that this node follows
+     * @return false until the leader has reported otherwise
+     */
+    public boolean hasResigned(Member leader) {
+        return report(leader)
+                .filter(last -> !last.leader().equals(Optional.of(leader.id())))
+                .isPresent();
+    }
+
+    /**
+     * Describes why this node cannot use a leader.
+     *
+     * @param leader the leader that this node follows
+     * @return a sentence for the operator
+     */
+    public String brokenLink(Member leader) {
+        if (hasResigned(leader)) {
+            return leader.id() + " does not lead any more, and no other leader is known yet";
+        }
+        return "the leader " + leader.id() + (isUnheardBy(leader) ? " does not hear this node" : " cannot be reached");
+    }
+
+    /**
+     * True if a member has been silent for so long that it should know. This is sooner than {@link #reaches} notices it,
+     * because the member has to hear of it, too.
+     *
+     * @param member the member
+     * @return false also shortly after the start of this node
+     */
+    public boolean isSilent(Member member) {
+        return now > SILENT_TICKS && !hasReported(member, SILENT_TICKS);
+    }
+
+    /**
+     * Describes the voters that are missing for a decision. Without a leader, a prepare quorum is needed, too.
+     *
+     * @param configuration the configuration whose voters must agree
+     * @param self this node, which needs no report
+     * @param leads true if this node leads; then voters that follow another node are missing, too
+     * @return a sentence with the numbers; empty if enough voters can be reached
+     */
+    public Optional<String> missingQuorum(Configuration configuration, NodeId self, boolean leads) {
+        Predicate<Member> helps =
+                voter -> voter.id().equals(self) || (reaches(voter) && !(leads && followsAnother(voter, self)));
+        Quorums quorums = configuration.quorums();
+        int needed = leads ? quorums.accept() : Math.max(quorums.prepare(), quorums.accept());
+        return missing(configuration, needed, helps);
+    }
+
+    private boolean followsAnother(Member voter, NodeId self) {
+        return report(voter)
+                .flatMap(StateReport::leader)
+                .filter(leader -> !leader.equals(self))
+                .isPresent();
+    }
+
+    private Optional<StateReport> report(Member member) {
+        return Optional.ofNullable(reports.get(DirectoryId.of(member)));
+    }
+
+    /**
+     * Describes the voters whose snapshots must arrive before anything can be decided. Until then, such a voter cannot
+     * accept new entries.
+     *
+     * @param configuration the configuration whose voters must agree
+     * @param self this node, which needs no report
+     * @return a sentence with the progress of each; empty if enough other voters can be reached
+     */
+    public Optional<String> missingSnapshots(Configuration configuration, NodeId self) {
+        List<String> fetching = new ArrayList<>();
+        for (Member member : configuration.members()) {
+            progress(member)
+                    .filter(CatchUpProgress::isFetching)
+                    .ifPresent(progress -> fetching.add(member.id() + " " + progress));
+        }
+        if (fetching.isEmpty()) {
+            return Optional.empty();
+        }
+        Predicate<Member> helps = voter -> voter.id().equals(self)
+                || (reaches(voter)
+                        && progress(voter).filter(CatchUpProgress::isFetching).isEmpty());
+        return missing(configuration, configuration.quorums().accept(), helps)
+                .map(silent -> "nothing can be decided until a snapshot has arrived: " + String.join(", ", fetching));
+    }
+
+    private Optional<CatchUpProgress> progress(Member member) {
+        return standing(member).map(CatchUpProgress::of);
+    }
+
+    private static Optional<String> missing(Configuration configuration, int needed, Predicate<Member> helps) {
+        return missing(configuration.voters(), needed, helps)
+                .or(() ->
+                        missing(configuration.leaving(), configuration.leaving().size() / 2 + 1, helps));
+    }
+
+    private static Optional<String> missing(List<Member> voters, int needed, Predicate<Member> helps) {
+        List<NodeId> silent = new ArrayList<>();
+        for (Member voter : voters) {
+            if (!helps.test(voter)) {
+                silent.add(voter.id());
+            }
+        }
+        int lacking = needed - voters.size() + silent.size();
+        return voters.isEmpty() || lacking <= 0
+                ? Optional.empty()
+                : Optional.of("nothing can be decided until this node hears " + lacking + " more of " + silent + ": "
+                        + needed + " of " + voters.size() + " voters must agree");
+    }
+
+    /**
+     * Returns the protocols that a node can run.
+     *
+     * @param member the node
+     * @return the names, sorted; empty if the node cannot be reached
+     */
+    public Optional<List<String>> protocols(Member member) {
+        return hello(member).map(Hello::protocols);
+    }
+
+    /**
+     * Returns the address that a node has reported.
+     *
+     * @param member the node
+     * @return {@code host:port}; empty if the node cannot be reached
+     */
+    public Optional<String> address(Member member) {
+        return hello(member).map(Hello::address);
+    }
+
+    private Optional<Hello> hello(Member member) {
+        return fresh(member)
+                .map(Heard::hello)
+                .or(() -> Optional.ofNullable(waiting.get(member.id()))
+                        .filter(one -> one.hello.incarnation().equals(member.incarnation()))
+                        .map(Waiting::hello));
+    }
+
+    private Optional<Heard> fresh(Member member) {
+        return Optional.ofNullable(heard.get(DirectoryId.of(member))).filter(this::isFresh);
+    }
+
+    private boolean isFresh(Heard report) {
+        return now - report.at <= REACHABLE_TICKS;
+    }
+}

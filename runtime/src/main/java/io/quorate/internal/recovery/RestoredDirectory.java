@@ -1,0 +1,146 @@
+package io.quorate.internal.recovery;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.NodeId;
+import io.quorate.api.StartException;
+import io.quorate.api.StartException.Subject;
+import io.quorate.internal.admin.BackupFile;
+import io.quorate.internal.data.Identity;
+import io.quorate.internal.data.IdentityFormat;
+import io.quorate.internal.data.InitialCluster;
+import io.quorate.internal.join.Lineage;
+import io.quorate.internal.recovery.NodeDirectory.End;
+import io.quorate.internal.setup.StorageRecovery;
+import io.quorate.internal.snapshot.StoredStream;
+import io.quorate.internal.state.SnapshotHead;
+import io.quorate.spi.LogWrite;
+import io.quorate.spi.LogWrite.Cell;
+import io.quorate.spi.Mark;
+import io.quorate.spi.Snapshot;
+import io.quorate.spi.SnapshotStore;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * Makes the directory of one member of a new cluster from a backup. The log of the new cluster begins with a stop-sign
+ * after the snapshot. Its members are those in the settings. Each node makes its own directory: from the same backup and
+ * equal settings, all of them get the same members.
+ *
+ * @param directory the empty directory, or one whose restore was interrupted
+ * @param file the backup
+ * @param backup the description of the backup
+ */
+public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile backup) implements AutoCloseable {
+    /** Keeps directories apart that the first release has restored, because their fencing numbers lack the date. */
+    private static final String DATED = "dated";
+
+    private static final String UNFINISHED = "the restore of this directory has not ended; repeat the command";
+
+    /**
+     * Copies the backup into the directory. Can be repeated until the node starts.
+     *
+     * @return the members of the new cluster
+     * @throws StartException if the directory is not empty or cannot be used, or if the settings name the old cluster
+     * @throws IOException if the backup is damaged, or if a disk fails. The command can be repeated
+     */
+    public Configuration restore() throws IOException {
+        InitialCluster plan = directory.settings().initialCluster();
+        NodeId node = directory.settings().node();
+        checkSettings(plan, node);
+        Map<NodeId, UUID> incarnations = new TreeMap<>();
+        plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
+        Configuration first = plan.genesis(incarnations);
+        Configuration genesis =
+                Lineage.dated(first, first, backup.snapshot().mark().index() + 1);
+        Identity owner = directory.owner(incarnations.get(node), 0, genesis);
+        Optional<Identity> found =
+                StorageRecovery.recover(directory.storage()).cell(Cell.IDENTITY).map(IdentityFormat::identity);
+        if (found.isEmpty() || found.get().refusal().equals(Optional.of(UNFINISHED))) {
+            fill(owner, genesis);
+        } else if (!isUnused(found.get(), owner)) {
+            throw new StartException(
+                    Subject.STORAGE,
+                    "the directory is not empty: it belongs to node "
+                            + found.get().node() + " of cluster " + found.get().cluster()
+                            + ". Choose another directory");
+        }
+        return genesis;
+    }
+
+    private void checkSettings(InitialCluster plan, NodeId node) {
+        if (plan.cluster().equals(backup.cluster())) {
+            throw new StartException(
+                    Subject.NODE,
+                    "the backup is from cluster " + backup.cluster()
+                            + ". The restored cluster needs another name, so that the two can never exchange messages."
+                            + " Change the name of the cluster in the settings of all nodes");
+        }
+        if (!plan.members().containsKey(node)) {
+            throw new StartException(
+                    Subject.NODE,
+                    "the settings do not list " + node + " as a member. Restore the directories of "
+                            + plan.members().keySet() + "; " + node + " can join later with an empty directory");
+        }
+    }
+
+    /** True if the same command has made the directory before, and the node has not started since. */
+    private static boolean isUnused(Identity found, Identity restored) {
+        return found.incarnation().equals(restored.incarnation())
+                && found.start().number() == restored.start().number();
+    }
+
+    /** Writes the directory. Until the last write, it contains a refusal, so that the node cannot start. */
+    private void fill(Identity owner, Configuration genesis) throws IOException {
+        directory.storage().write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(owner.refused(UNFINISHED))));
+        Mark end = backup.snapshot().mark();
+        Configuration before = copy(directory.storage().snapshots()).configuration();
+        Configuration members = before.withProtocol(genesis.protocol())
+                .withMembers(genesis.voters(), genesis.learners(), genesis.quorums())
+                .withLeader(Optional.empty())
+                .nextEpoch();
+        directory.begin(new End(0, end, end), members, owner);
+    }
+
+    /**
+     * Returns the incarnation of a member. All nodes compute the same one. Other settings or another backup give another
+     * one, so that different clusters of the same name ignore each other.
+     */
+    private UUID incarnation(InitialCluster plan, NodeId member) {
+        Snapshot snapshot = backup.snapshot();
+        return UUID.nameUUIDFromBytes(String.join(
+                        " ",
+                        backup.cluster(),
+                        backup.time().toString(),
+                        String.valueOf(snapshot.mark().index()),
+                        String.valueOf(snapshot.checksum()),
+                        String.valueOf(plan.fingerprint()),
+                        DATED,
+                        member.text())
+                .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Copies the snapshot. First removes the files of an earlier attempt, which may have used another or a damaged backup. */
+    private SnapshotHead copy(SnapshotStore store) throws IOException {
+        Snapshot snapshot = backup.snapshot();
+        for (SnapshotStore.Published earlier : store.list()) {
+            store.delete(earlier.snapshot().mark());
+        }
+        store.fetch(snapshot).discard();
+        SnapshotStore.Draft draft = store.fetch(snapshot);
+        backup.copy(file, draft::write);
+        if (draft.publish().isEmpty()) {
+            throw new IOException("the disk has changed the snapshot; repeat the command");
+        }
+        return StoredStream.head(store, snapshot);
+    }
+
+    @Override
+    public void close() throws IOException {
+        directory.storage().close();
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.NodeId;
+import io.quorate.spi.Admission;
+import io.quorate.spi.ReadPermit;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
+
+/** Passes requests for a read index to the leader's protocol, and returns its answers. Owned by the loop. */
+public final class LeaderReads {
+    /**
+     * A request of a replica.
+     *
+     * @param origin the node that asked
+     * @param start the number of its start
+     * @param request the number of its request
+     */
+    public record Question(NodeId origin, long start, long request) {}
+
+    private final LongFunction<Admission> readIndex;
+    private final Map<Long, Question> open = new TreeMap<>();
+    private long number;
+
+    /**
+     * Creates an object without requests.
+     *
+     * @param readIndex requests a read index from the protocol
+     */
+    public LeaderReads(LongFunction<Admission> readIndex) {
+        this.readIndex = readIndex;
+    }
+
+    /**
+     * Handles a request. Each origin has at most one open request: a new one replaces it. A repeated one changes
+     * nothing.
+     *
+     * @param origin the node that asks
+     * @param start the number of its start
+     * @param request the number of its request
+     * @return false if this replica is not the leader
+     */
+    public boolean ask(NodeId origin, long start, long request) {
+        Question asked = new Question(origin, start, request);
+        if (open.containsValue(asked)) {
+            return true;
+        }
+        open.values().removeIf(question -> question.origin.equals(origin));
+        open.put(++number, asked);
+        if (readIndex.apply(number) == Admission.ACCEPTED) {
+            return true;
+        }
+        open.remove(number);
+        return false;
+    }
+
+    /**
+     * Finds the request that the protocol answers.
+     *
+     * @param permit the answer
+     * @return the request; empty if a newer one has replaced it
+     */
+    public Optional<Question> answered(ReadPermit permit) {
+        return Optional.ofNullable(open.remove(permit.request()));
+    }
+}

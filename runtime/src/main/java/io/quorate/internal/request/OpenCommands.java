@@ -1,0 +1,196 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.Outcome;
+import io.quorate.internal.session.SessionVerdict;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+
+/**
+ * Stores the commands that have a sequence and no outcome yet, and gives the clients their outcomes. The applier
+ * reports results on its lane. {@link Proposals} adds and sends the commands, and ends expired ones, on the loop.
+ * Thread-safe.
+ */
+public final class OpenCommands {
+    private static final int SMALL = 64;
+
+    /** A growing ring buffer. The command with sequence s is at position s modulo the size, a power of 2. */
+    private List<PendingCommand> ring = slots(SMALL);
+    /**
+     * Invariant: all open commands are in [first, next), and {@code first} is open unless there is no open command.
+     */
+    private long first = 1;
+
+    private long next = 1;
+    private final ByteBudget bytes = new ByteBudget();
+    private final CommandCounters counters;
+
+    /** Creates an object without commands. The clock measures their durations, in nanoseconds. */
+    public OpenCommands(LongSupplier clock) {
+        this.counters = new CommandCounters(clock);
+    }
+
+    private static <T> List<T> slots(int count) {
+        return new ArrayList<>(Collections.nCopies(count, null));
+    }
+
+    /** True if another command than the newest one is open. */
+    public synchronized boolean hasSeveral() {
+        return next - first > 1;
+    }
+
+    /** Adds a command with the next sequence. */
+    synchronized void add(PendingCommand command) {
+        if (next - first == ring.size()) {
+            grow();
+        }
+        command.sequence = next++;
+        ring.set(slot(command.sequence), command);
+    }
+
+    private void grow() {
+        List<PendingCommand> larger = slots(2 * ring.size());
+        for (long sequence = first; sequence < next; sequence++) {
+            larger.set((int) (sequence & (larger.size() - 1)), ring.get(slot(sequence)));
+        }
+        ring = larger;
+    }
+
+    private int slot(long sequence) {
+        return (int) (sequence & (ring.size() - 1));
+    }
+
+    /** Returns the open command with this sequence; null if there is none. */
+    synchronized PendingCommand get(long sequence) {
+        return find(sequence);
+    }
+
+    private PendingCommand find(long sequence) {
+        return sequence >= first && sequence < next ? ring.get(slot(sequence)) : null;
+    }
+
+    /** Removes the open command with this sequence; null if there is none. */
+    synchronized PendingCommand remove(long sequence) {
+        PendingCommand command = find(sequence);
+        if (command != null) {
+            ring.set(slot(sequence), null);
+            while (first < next && ring.get(slot(first)) == null) {
+                first++;
+            }
+        }
+        return command;
+    }
+
+    /** Returns the lowest open sequence. It is above {@link #last} if no command is open. */
+    synchronized long first() {
+        return first;
+    }
+
+    /** Returns the newest sequence, open or not; 0 before the first. */
+    synchronized long last() {
+        return next - 1;
+    }
+
+    /**
+     * Reports the result of a command that this start of the replica has proposed. Called on the applier's lane.
+     * Earlier commands that are still pending were overtaken: every replica will skip them.
+     *
+     * @param sequence the sequence of the command
+     * @param index the log index of the command
+     * @param result the result of the state machine
+     */
+    public void applied(long sequence, long index, Object result) {
+        for (long older = first(); older < sequence; older = first()) {
+            settle(older, new Outcome.Dropped<>("overtaken by a later command on the way to the leader"));
+        }
+        settle(sequence, new Outcome.Decided<>(index, result));
+    }
+
+    /**
+     * Reports the verdict on a session entry that this start of the replica has proposed. Called on the applier's lane.
+     * Has the same effects as {@link #applied}.
+     *
+     * @param sequence the sequence of the entry
+     * @param index the log index of the entry
+     * @param verdict the verdict
+     */
+    public void judged(long sequence, long index, SessionVerdict verdict) {
+        if (get(sequence) instanceof SessionProposal asked) {
+            asked.verdict = Optional.of(verdict);
+        }
+        applied(sequence, index, null);
+    }
+
+    /**
+     * Ends the commands that the snapshot of another replica contains. Called on the applier's lane. Later commands are
+     * not in the snapshot and stay open.
+     *
+     * @param sequence the last sequence in the snapshot
+     */
+    public void crossed(long sequence) {
+        String reason =
+                "the command was applied or dropped, but its result is lost: this replica was lagging and loaded"
+                        + " a snapshot";
+        settleEach(Math.min(sequence, last()), command -> true, command -> new Outcome.Unknown<>(reason));
+    }
+
+    /**
+     * Ends all commands that were ever sent, because a snapshot has no row for this replica. Called on the applier's
+     * lane. Either no command was applied, or this replica was not a member for so long that its row was dropped. So a
+     * command that was sent must not be sent again.
+     */
+    public void forgotten() {
+        String reason = "the result is lost: this replica loaded a snapshot without a record of its commands";
+        settleEach(last(), command -> command.exposed, command -> new Outcome.Unknown<>(reason));
+    }
+
+    /** Ends the chosen commands up to a sequence. */
+    void settleEach(long upTo, Predicate<PendingCommand> which, Function<PendingCommand, Outcome<Object>> outcome) {
+        for (long sequence = first(); sequence <= upTo; sequence++) {
+            PendingCommand command = get(sequence);
+            if (command != null && which.test(command)) {
+                settle(sequence, outcome.apply(command));
+            }
+        }
+    }
+
+    /** Ends a command if it is still open. */
+    void settle(long sequence, Outcome<Object> outcome) {
+        PendingCommand command = remove(sequence);
+        if (command != null) {
+            bytes.release(command.bytes());
+            counters.ended(command.began, outcome);
+            command.future.send(outcome);
+        }
+    }
+
+    /** Ends all commands. */
+    void settleAll(String reason) {
+        settleEach(
+                last(),
+                command -> true,
+                command -> command.exposed ? new Outcome.Unknown<>(reason) : new Outcome.Dropped<>(reason));
+    }
+
+    /**
+     * Returns the size of the open commands, including the overhead.
+     *
+     * @return the byte counter
+     */
+    public ByteBudget bytes() {
+        return bytes;
+    }
+
+    /**
+     * Returns the numbers of the commands, open and settled.
+     *
+     * @return the counters
+     */
+    public CommandCounters counters() {
+        return counters;
+    }
+}

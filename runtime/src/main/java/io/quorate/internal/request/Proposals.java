@@ -1,0 +1,365 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
+import io.quorate.internal.data.KnownLeader;
+import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.data.SystemEntry;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.wire.RuntimeMessage.Forward;
+import io.quorate.internal.wire.RuntimeMessage.Taken;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.EntryRange;
+import io.quorate.spi.Origin;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
+/**
+ * Takes the commands of this replica's clients, and sends them to the leader until each has an outcome.
+ * {@link OpenCommands} stores them and receives the outcomes. Only this replica forwards its commands. It repeats them
+ * in order and with the same ids: to a new leader, after a reconnect, and when the leader does not answer. Each command
+ * is still applied at most once, because every replica skips the repeated and the overtaken ones.
+ *
+ * <p>Clients propose on their own threads. All other methods are called on the loop.
+ */
+public final class Proposals {
+    /** The time without an answer after which all commands are sent to the leader again. */
+    private static final int SILENCE_TICKS = 30;
+
+    /** Decides about commands that need a newer version of the application. */
+    public interface Versions {
+        /** True if this replica has applied the switch to a version. Later proposals follow it in the log. */
+        boolean isInForce(int version);
+
+        /** Returns the reason why a command must not wait until a version is in force; empty if it should wait. */
+        Optional<String> refusal(int version);
+    }
+
+    private final Origin origin;
+    final ReplicaLimits limits;
+    private final Executor loop;
+    private final ArrivedCommands arrived;
+
+    private final OpenCommands open;
+    /** The commands of the next message. */
+    private final List<PendingCommand> chosen = new ArrayList<>();
+
+    private final Callbacks callbacks;
+    private final Versions versions;
+    private KnownLeader leadership = KnownLeader.NONE;
+    private Optional<String> closed = Optional.empty();
+    private Optional<String> barred = Optional.empty();
+    private long now;
+    /**
+     * Invariant: taken <= sent. All commands up to {@code sent} went to the current leader, and it has confirmed those
+     * up to {@code taken}.
+     */
+    private long sent;
+
+    private long taken;
+    /** The size of the commands that were sent since the leader last had all of them. */
+    private long sentBytes;
+
+    /** The time when the leader last confirmed more commands, or when the oldest unconfirmed message was sent. */
+    private long heard;
+
+    /** True until the next tick, after the core of this node has refused commands. */
+    private boolean hold;
+
+    /**
+     * Creates an object without proposals.
+     *
+     * @param self the name of this replica
+     * @param start the number of this replica's start; see {@link io.quorate.internal.data.OriginNumber}
+     * @param limits the limits
+     * @param open stores the commands without an outcome
+     * @param versions the rules for commands of newer versions
+     * @param loop runs the tasks that change the state
+     * @param callbacks completes the futures of commands and sessions
+     */
+    public Proposals(
+            NodeId self,
+            long start,
+            ReplicaLimits limits,
+            OpenCommands open,
+            Versions versions,
+            Executor loop,
+            Callbacks callbacks) {
+        this.origin = new Origin(self, start);
+        this.limits = limits;
+        this.open = open;
+        this.versions = versions;
+        this.loop = loop;
+        this.callbacks = callbacks;
+        this.arrived = new ArrivedCommands(loop, this::takeIn);
+    }
+
+    Callbacks callbacks() {
+        return callbacks;
+    }
+
+    /**
+     * Proposes a command. Thread-safe.
+     *
+     * @param payload the encoded command; must not change afterwards
+     * @param version the version of the application that all members need
+     * @return the outcome
+     */
+    public CompletableFuture<Outcome<Object>> propose(byte[] payload, int version) {
+        if (payload.length > limits.commandBytes()) {
+            return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
+                    + limits.commandBytes() + " are allowed (limits.command-bytes)"));
+        }
+        return callbacks.isFull()
+                ? refused(new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING))
+                : offer(new PendingCommand(payload, version, callbacks));
+    }
+
+    /**
+     * Lets all replicas compute a digest of their state at the same index. Thread-safe.
+     *
+     * @return decided, with that index, if the computation has begun
+     */
+    public CompletableFuture<Outcome<Object>> check() {
+        return offer(new SessionProposal(new byte[] {SystemEntry.CHECK}, 1));
+    }
+
+    /**
+     * Proposes a command after a check of its size. Thread-safe.
+     *
+     * @param command a new command
+     * @return the outcome
+     */
+    CompletableFuture<Outcome<Object>> offer(PendingCommand command) {
+        if (!open.bytes().take(command.bytes(), limits.pendingBytes())) {
+            return refused(new Outcome.Overloaded<>(open.bytes().now(), limits.pendingBytes()));
+        }
+        command.began = open.counters().began();
+        arrived.add(command);
+        return command.future;
+    }
+
+    /** Counts a command that is not proposed, and returns its outcome. Thread-safe. */
+    public CompletableFuture<Outcome<Object>> refused(Outcome<Object> outcome) {
+        open.counters().failed(outcome);
+        return CompletableFuture.completedFuture(outcome);
+    }
+
+    /** Returns the reason why new commands are refused; empty if they are not. */
+    Optional<String> refusal() {
+        return closed.isPresent() ? closed : barred;
+    }
+
+    /** Returns the reason why a command of a newer version is refused; empty if it is not. */
+    Optional<String> refusal(int version) {
+        return versions.isInForce(version) ? Optional.empty() : versions.refusal(version);
+    }
+
+    /** Gives an arrived command its sequence. It leaves at the end of the turn, with {@link #next}. */
+    private void takeIn(PendingCommand command) {
+        command.deadline = now + limits.deadlineTicks();
+        open.add(command);
+        if (refusal().isPresent()) {
+            open.settle(command.sequence, new Outcome.Dropped<>(refusal().get()));
+        }
+    }
+
+    /** Returns the commands that the loop has not taken yet. Each tick takes them. */
+    public ArrivedCommands arrived() {
+        return arrived;
+    }
+
+    /**
+     * Records a new leader or a new round. The commands are sent again, because the earlier leader may have lost them.
+     *
+     * @param next the new leadership
+     */
+    public void lead(KnownLeader next) {
+        if (!next.equals(leadership)) {
+            leadership = next;
+            again();
+        }
+    }
+
+    /**
+     * Sends the commands again after a reconnect to the leader, because messages may be lost.
+     *
+     * @param peer the connected node
+     */
+    public void reconnected(NodeId peer) {
+        if (leadership.isOf(peer)) {
+            again();
+        }
+    }
+
+    private void again() {
+        sent = 0;
+        taken = 0;
+        sentBytes = 0;
+        heard = now;
+        hold = false;
+    }
+
+    /**
+     * Records that the leader has commands in its log. An answer without progress does not count as an answer. A leader
+     * that lacks a command, or that is overloaded, repeats the same answer, and needs all commands again.
+     *
+     * <p>After a reconnect, the leader may have more commands than this replica has sent again. They need not be sent.
+     *
+     * @param from the node that answers
+     * @param answer the answer; it does not count if it is from another round, whose commands may be lost
+     */
+    public void taken(NodeId from, Taken answer) {
+        boolean counts = answer.start() == origin.start()
+                && leadership.isOf(from)
+                && leadership.round().number() == answer.round();
+        if (counts && answer.through() > taken && answer.through() <= open.last()) {
+            heard = now;
+            taken = answer.through();
+            sent = Math.max(sent, taken);
+            sentBytes = taken == sent ? 0 : sentBytes;
+        }
+    }
+
+    /** Advances the logical time by one tick. Ends expired commands, and sends commands again to a silent leader. */
+    public void tick() {
+        arrived.endGathering();
+        now++;
+        hold = false;
+        PendingCommand oldest = open.get(open.first());
+        while (oldest != null && oldest.deadline <= now) {
+            open.settle(oldest.sequence, expired(oldest));
+            oldest = open.get(open.first());
+        }
+        if (sent > taken && now - heard > SILENCE_TICKS) {
+            again();
+        }
+    }
+
+    private Outcome<Object> expired(PendingCommand command) {
+        String who = leadership.leader().map(node -> "the leader is " + node).orElse("no leader is known");
+        String seconds = limits.deadlineTicks() / 100.0 + " s";
+        return command.exposed
+                ? new Outcome.Unknown<>("no decision within " + seconds + "; " + who)
+                : new Outcome.Dropped<>("the command was not sent within " + seconds + "; " + who);
+    }
+
+    /**
+     * Returns new commands for the leader. Call this at the end of a turn until it returns nothing.
+     *
+     * @return the next message; if this replica leads, {@link #takenHere} must follow at once
+     */
+    public Optional<Forward> next() {
+        if (leadership.leader().isEmpty() || open.first() > open.last()) {
+            return Optional.empty();
+        }
+        if (!limits.forward() && !leadership.isOf(origin.node())) {
+            open.settleEach(
+                    open.last(), command -> !command.exposed, one -> new Outcome.NotLeader<>(leadership.leader()));
+            return Optional.empty();
+        }
+        boolean waits = hold || sent >= open.last() || sentBytes >= limits.messageBytes() * 4L;
+        return waits ? Optional.empty() : message();
+    }
+
+    private Optional<Forward> message() {
+        int size = choose();
+        if (chosen.isEmpty()) {
+            return Optional.empty();
+        }
+        EntryBlock.Builder block = new EntryBlock.Builder(size, chosen.size());
+        for (PendingCommand command : chosen) {
+            command.exposed = true;
+            if (command.isOfSession()) {
+                block.addOfSession(origin, command.sequence, command.payload);
+            } else {
+                block.add(origin, command.sequence, command.payload);
+            }
+        }
+        long after = sent;
+        heard = sent == taken ? now : heard;
+        sent = chosen.get(chosen.size() - 1).sequence;
+        sentBytes += size;
+        chosen.clear();
+        return Optional.of(new Forward(after, EntryRange.of(0, block.build())));
+    }
+
+    /**
+     * Chooses the next commands that fit into a message, and returns their size. Later commands wait for one that needs
+     * a newer version, so that all are applied in order.
+     */
+    private int choose() {
+        int size = 0;
+        long last = open.last();
+        for (long sequence = Math.max(sent + 1, open.first()); sequence <= last; sequence++) {
+            PendingCommand command = open.get(sequence);
+            if (command != null && !isRefused(command)) {
+                int bytes = origin.entryBytes(command.payload.length);
+                boolean isFull = size > 0 && size + bytes > limits.messageBytes();
+                if (isFull || !versions.isInForce(command.version)) {
+                    break;
+                }
+                size += bytes;
+                chosen.add(command);
+            }
+        }
+        return size;
+    }
+
+    private boolean isRefused(PendingCommand command) {
+        Optional<String> reason = refusal(command.version);
+        if (reason.isPresent()) {
+            open.settle(command.sequence, new Outcome.Dropped<>(reason.get()));
+        }
+        return reason.isPresent();
+    }
+
+    /**
+     * Records how much this replica's own log accepted. It answers at once. The rest is proposed again after the next
+     * tick.
+     *
+     * @param message the last result of {@link #next}
+     * @param through the last sequence that is in the log
+     */
+    public void takenHere(Forward message, long through) {
+        taken = Math.max(message.after(), through);
+        hold = taken < sent;
+        sent = taken;
+        sentBytes = 0;
+    }
+
+    /**
+     * Refuses commands while no command of this replica can be decided, and ends the open ones.
+     *
+     * @param reason the reason; empty if commands can be decided
+     */
+    public void bar(Optional<String> reason) {
+        barred = reason;
+        if (reason.isPresent()) {
+            open.settleAll(reason.get());
+        }
+    }
+
+    /**
+     * Ends all commands, and refuses new ones from now on.
+     *
+     * @param reason the reason, for people
+     */
+    public void close(String reason) {
+        closed = Optional.of(reason);
+        open.settleAll(reason);
+        loop.execute(arrived::endGathering); // Later, because a client may answer each refusal with a new command.
+    }
+
+    /**
+     * Returns the commands without an outcome. The applier reports their results there.
+     *
+     * @return the commands
+     */
+    public OpenCommands open() {
+        return open;
+    }
+}

@@ -1,0 +1,314 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.NodeId;
+import io.quorate.internal.data.KnownLeader;
+import io.quorate.internal.data.ReplicaLimits;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * The linearizable reads that wait on this replica. All waiting reads share one request to the leader. Reads that
+ * arrive during the request share the next one. They run when the index in the leader's answer is applied. Owned by the
+ * loop.
+ */
+public final class Reads {
+    /** The time after which a request without an answer is repeated. */
+    private static final int PATIENCE_TICKS = 30;
+
+    private record Waiting(PendingRead<?> read, long deadline) {}
+
+    private record Granted(long index, Deque<Waiting> reads) {}
+
+    /**
+     * Reads on the applier's lane, in the order of their deadlines. The state machine may never return, so the loop ends
+     * each read at its deadline. The read still counts as open until the lane has skipped it.
+     */
+    private final class Passed implements Runnable {
+        private final List<Waiting> reads;
+        private volatile boolean isDone;
+        /** The number of reads that the loop has ended. */
+        private int ended;
+
+        Passed(Collection<Waiting> reads) {
+            this.reads = List.copyOf(reads);
+        }
+
+        @Override
+        public void run() {
+            for (Waiting read : reads) {
+                open.decrementAndGet();
+                read.read.serve();
+            }
+            isDone = true;
+        }
+
+        /** Ends the reads with deadlines up to a time. Returns true if no read is left. */
+        boolean end(long upTo, String reason) {
+            while (!isDone && ended < reads.size() && reads.get(ended).deadline <= upTo) {
+                reads.get(ended++).read.drop(reason);
+            }
+            return isDone || ended == reads.size();
+        }
+    }
+
+    private final ReplicaLimits limits;
+    private final Executor applier;
+    private final Predicate<NodeId> mayAsk;
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final PriorityQueue<Granted> granted = new PriorityQueue<>(Comparator.comparingLong(Granted::index));
+    private final Deque<Passed> passed = new ArrayDeque<>();
+    /** The number of reads without an outcome. The applier's lane changes it, too. */
+    private final AtomicInteger open = new AtomicInteger();
+
+    /** The reads of the open request. */
+    private Deque<Waiting> asked = new ArrayDeque<>();
+
+    private KnownLeader leadership = KnownLeader.NONE;
+    private Optional<String> closed = Optional.empty();
+    private Optional<String> barred = Optional.empty();
+    private long request;
+    private long askedAt;
+    private long applied;
+    private long now;
+    private boolean hold;
+
+    /**
+     * Creates an object without reads.
+     *
+     * @param limits the limits; that on waiting reads includes local ones
+     * @param applier runs the reads
+     * @param mayAsk false for a leader that gets no requests from this replica
+     * @param earlier the number before the first request. Each directory of a node uses other numbers, so that a late
+     *     answer to an earlier directory is ignored
+     */
+    public Reads(ReplicaLimits limits, Executor applier, Predicate<NodeId> mayAsk, long earlier) {
+        this.limits = limits;
+        this.applier = applier;
+        this.mayAsk = mayAsk;
+        this.request = earlier;
+    }
+
+    /**
+     * Reserves a place for a read, before the loop gets it. Thread-safe.
+     *
+     * @return false if too many reads are open; then the caller must not add the read
+     */
+    public boolean admit() {
+        if (open.incrementAndGet() > limits.waitingReads()) {
+            open.decrementAndGet();
+            return false;
+        }
+        return true;
+    }
+
+    /**
+     * Adds an admitted read.
+     *
+     * @param read the read
+     */
+    public void add(PendingRead<?> read) {
+        Waiting added = new Waiting(read, now + limits.deadlineTicks());
+        closed.or(() -> barred).ifPresentOrElse(reason -> drop(added, reason), () -> waiting.add(added));
+    }
+
+    /**
+     * Adds an admitted read that needs no answer of the leader: it runs on the state that is applied here.
+     *
+     * @param read the read
+     * @param start runs a task as soon as this replica may use its state
+     */
+    public void addLocal(PendingRead<?> read, Executor start) {
+        Waiting added = new Waiting(read, now + limits.deadlineTicks());
+        closed.ifPresentOrElse(reason -> drop(added, reason), () -> pass(List.of(added), start));
+    }
+
+    private void pass(Collection<Waiting> reads, Executor start) {
+        Passed all = new Passed(reads);
+        passed.add(all);
+        start.execute(() -> applier.execute(all));
+    }
+
+    private void drop(Waiting read, String reason) {
+        open.decrementAndGet();
+        read.read.drop(reason);
+    }
+
+    private void dropWaiting(String reason) {
+        waiting.forEach(read -> drop(read, reason));
+        waiting.clear();
+    }
+
+    /**
+     * Records a new leader. Repeats the request: an answer of the earlier leader would be correct, but may never
+     * arrive.
+     *
+     * @param next the new leadership
+     */
+    public void lead(KnownLeader next) {
+        if (!next.equals(leadership)) {
+            leadership = next;
+            hold = false;
+            askAgain();
+        }
+    }
+
+    /**
+     * Repeats the request after a reconnect to the leader, because messages may be lost.
+     *
+     * @param peer the connected node
+     */
+    public void reconnected(NodeId peer) {
+        if (leadership.isOf(peer)) {
+            askAgain();
+        }
+    }
+
+    /**
+     * Returns the number of reads without an outcome. Thread-safe.
+     *
+     * @return the number, including local reads
+     */
+    public int open() {
+        return open.get();
+    }
+
+    /** Advances the logical time by one tick. */
+    public void tick() {
+        now++;
+        hold = false;
+        expire(asked, this::expired);
+        expire(waiting, this::expired);
+        granted.removeIf(one -> expire(one.reads, () -> "this replica is lagging too far to answer in time"));
+        passed.removeIf(reads ->
+                reads.end(now, "this replica did not finish the read" + inTime() + "; its health names the reason"));
+    }
+
+    /** Drops the reads that are past their deadline. Returns true if no read is left. */
+    private boolean expire(Deque<Waiting> reads, Supplier<String> reason) {
+        while (!reads.isEmpty() && reads.peek().deadline <= now) {
+            drop(reads.remove(), reason.get());
+        }
+        return reads.isEmpty();
+    }
+
+    private String expired() {
+        return leadership
+                        .leader()
+                        .map(node -> "the leader " + node + " did not confirm the read")
+                        .orElse("no leader is known")
+                + inTime();
+    }
+
+    private String inTime() {
+        return " within " + limits.deadlineTicks() / 100.0 + " s";
+    }
+
+    /** Cancels the current request. Its reads wait again, before the newer ones. */
+    private void askAgain() {
+        while (!asked.isEmpty()) {
+            waiting.addFirst(asked.removeLast());
+        }
+    }
+
+    /**
+     * Returns the request for a read index that the leader must get now. It is for all waiting reads. An open request is
+     * repeated after some time, with its number, so that an answer to the first one counts. With a new number, no read
+     * would end if the leader is further away than {@link #PATIENCE_TICKS}.
+     *
+     * @return the number of the request for {@link #answer}; empty if there is nothing to request
+     */
+    public OptionalLong next() {
+        if (hold || leadership.leader().isEmpty()) {
+            return OptionalLong.empty();
+        }
+        boolean isDue = asked.isEmpty() ? begin(leadership.leader().get()) : now - askedAt > PATIENCE_TICKS;
+        askedAt = isDue ? now : askedAt;
+        return isDue ? OptionalLong.of(request) : OptionalLong.empty();
+    }
+
+    /** Begins a request for all waiting reads. Returns false if there are none. */
+    private boolean begin(NodeId leader) {
+        if (!waiting.isEmpty() && !mayAsk.test(leader)) {
+            open.addAndGet(-waiting.size());
+            waiting.forEach(read -> read.read.notLeader(leader));
+            waiting.clear();
+        }
+        if (waiting.isEmpty()) {
+            return false;
+        }
+        asked.addAll(waiting);
+        waiting.clear();
+        request++;
+        return true;
+    }
+
+    /**
+     * Handles an answer of the leader.
+     *
+     * @param toRequest the number of the request
+     * @param index the reads may run when this index is applied; -1 to ask again
+     */
+    public void answer(long toRequest, long index) {
+        if (toRequest != request || asked.isEmpty()) {
+            return;
+        }
+        if (index < 0) {
+            hold = true;
+            askAgain();
+            return;
+        }
+        granted.add(new Granted(index, asked));
+        asked = new ArrayDeque<>();
+        applied(applied);
+    }
+
+    /**
+     * Runs the reads up to the last applied index.
+     *
+     * @param index the last applied index
+     */
+    public void applied(long index) {
+        applied = index;
+        while (!granted.isEmpty() && granted.peek().index <= index) {
+            pass(granted.remove().reads, Runnable::run);
+        }
+    }
+
+    /**
+     * Drops the reads that need an answer of the leader, and refuses new ones while there is a reason.
+     *
+     * @param reason the reason why no leader answers this replica; empty if one may answer
+     */
+    public void bar(Optional<String> reason) {
+        barred = reason;
+        if (reason.isPresent() && !(asked.isEmpty() && waiting.isEmpty())) {
+            askAgain();
+            dropWaiting(reason.get());
+        }
+    }
+
+    /**
+     * Drops all reads, and refuses new ones from now on.
+     *
+     * @param reason the reason, for people
+     */
+    public void close(String reason) {
+        closed = Optional.of(reason);
+        askAgain();
+        granted.forEach(answered -> waiting.addAll(answered.reads));
+        granted.clear();
+        dropWaiting(reason);
+        passed.forEach(reads -> reads.end(Long.MAX_VALUE, reason));
+        passed.clear();
+    }
+}

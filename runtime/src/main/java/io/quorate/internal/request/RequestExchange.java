@@ -1,0 +1,189 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Role;
+import io.quorate.internal.data.KnownLeader;
+import io.quorate.internal.data.LeaderRound;
+import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.wire.Outbox;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.wire.RuntimeMessage.Clocks;
+import io.quorate.internal.wire.RuntimeMessage.Forward;
+import io.quorate.internal.wire.RuntimeMessage.ReadAnswer;
+import io.quorate.internal.wire.RuntimeMessage.ReadAsk;
+import io.quorate.internal.wire.RuntimeMessage.Taken;
+import io.quorate.spi.Ballot;
+import io.quorate.spi.Hello;
+import io.quorate.spi.Origin;
+import io.quorate.spi.Protocol;
+import io.quorate.spi.ReadPermit;
+import io.quorate.spi.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * Exchanges the requests of clients between the replicas of one epoch. Sends those of this replica's clients to the
+ * leader, which may be this replica. While this replica leads, accepts those of other replicas. Owned by the loop.
+ */
+public final class RequestExchange {
+    private final NodeId self;
+    /** The number of this replica's start. */
+    private final long start;
+
+    private final ClientRequests<?> requests;
+    private final Outbox outbox;
+    private final Protocol protocol;
+    private final LeaderIntake intake;
+    private final LeaderReads leaderReads;
+    private KnownLeader leadership = KnownLeader.NONE;
+    /** The newest round that this replica has led in this epoch. */
+    private LeaderRound led;
+
+    /** Creates the exchange of an epoch. No leader is known yet. */
+    public RequestExchange(Hello me, long epoch, Protocol protocol, Outbox outbox, ClientRequests<?> requests) {
+        this.self = me.node();
+        this.start = OriginNumber.of(me);
+        this.requests = requests;
+        this.outbox = outbox;
+        this.protocol = protocol;
+        this.led = new LeaderRound(epoch, Ballot.BOTTOM);
+        this.intake = new LeaderIntake(protocol::propose, new Origin(self, start), requests.clock());
+        this.leaderReads = new LeaderReads(protocol::readIndex);
+    }
+
+    /** Returns the leader that gets the requests. */
+    public KnownLeader leadership() {
+        return leadership;
+    }
+
+    /** Forgets the origins that other nodes have replaced under the same names. */
+    public void keep(Predicate<NodeId> same) {
+        intake.keep(same);
+    }
+
+    public void reconnected(NodeId peer) {
+        requests.reconnected(peer);
+    }
+
+    /** Sends the waiting requests to the leader at the end of a turn. */
+    public void route(KnownLeader next, Status status) {
+        if (!next.equals(leadership)) {
+            leadership = next;
+            intake.reset();
+            requests.lead(next);
+        }
+        letTimePass(status);
+        if (leadership.leader().isPresent()) {
+            sendTo(leadership.leader().get());
+        }
+    }
+
+    private void sendTo(NodeId leader) {
+        Proposals proposals = requests.proposals();
+        for (Optional<Forward> some = proposals.next(); some.isPresent(); some = proposals.next()) {
+            propose(leader, some.get());
+        }
+        OptionalLong request = requests.reads().next();
+        if (request.isPresent()) {
+            ask(leader, request.getAsLong());
+        }
+    }
+
+    /** The core decides if it leads with a quorum, not {@link #leadership}: it may accept commands before that changes. */
+    private void letTimePass(Status status) {
+        if (status.role() == Role.LEADER) {
+            led = led.round().equals(status.round()) ? led : new LeaderRound(led.epoch(), status.round());
+            requests.clock().lead(led, status.last());
+        } else {
+            requests.clock().rest();
+        }
+    }
+
+    private void propose(NodeId leader, Forward commands) {
+        if (leader.equals(self)) {
+            requests.proposals().takenHere(commands, intake.take(self, start, commands.after(), commands.entries()));
+        } else {
+            outbox.tell(leader, commands);
+        }
+    }
+
+    private void ask(NodeId leader, long request) {
+        if (!leader.equals(self)) {
+            outbox.tell(leader, new ReadAsk(start, request));
+        } else if (!leaderReads.ask(self, start, request)) {
+            requests.reads().answer(request, -1);
+        }
+    }
+
+    /**
+     * Adds due timers to the log, if this replica leads.
+     *
+     * @param timers their numbers
+     * @return the index of the last one; empty if they are not in the log
+     */
+    public OptionalLong fire(List<Long> timers) {
+        letTimePass(protocol.status());
+        return intake.appendStamp(timers) ? OptionalLong.of(protocol.status().last()) : OptionalLong.empty();
+    }
+
+    /** Sets the nodes whose clocks count. */
+    public void voters(List<NodeId> ids) {
+        requests.clock().voters(ids);
+    }
+
+    /**
+     * Adds the switch to a newer version of the application to the log.
+     *
+     * @param version a version that all members have
+     * @return false if this replica does not lead with a quorum
+     */
+    public boolean switchTo(int version) {
+        return requests.clock().now().isPresent() && intake.switchTo(version);
+    }
+
+    /** Returns the clocks of this replica, for the other members. */
+    public Clocks clocks() {
+        return requests.clock().report();
+    }
+
+    /** Handles the clocks of a member, also of one in another epoch. */
+    public void received(NodeId from, Clocks clocks) {
+        if (requests.clock().heard(from, clocks)) {
+            outbox.tell(from, clocks());
+        }
+    }
+
+    /** Sends the protocol's answer to the replica that asked. */
+    public void answer(ReadPermit permit) {
+        leaderReads.answered(permit).ifPresent(question -> {
+            long index = permit.index();
+            if (question.origin().equals(self)) {
+                requests.reads().answer(question.request(), index);
+            } else {
+                outbox.tell(
+                        question.origin(),
+                        new ReadAnswer(question.start(), question.request(), index >= 0, Math.max(index, 0)));
+            }
+        });
+    }
+
+    /** Handles a message of a member in this epoch. */
+    public void received(Hello from, RuntimeMessage message) {
+        if (message instanceof Forward forward) {
+            letTimePass(protocol.status());
+            long senderStart = OriginNumber.of(from);
+            long through = intake.take(from.node(), senderStart, forward.after(), forward.entries());
+            outbox.tell(from.node(), new Taken(senderStart, leadership.round().number(), through));
+        } else if (message instanceof Taken taken) {
+            requests.proposals().taken(from.node(), taken);
+        } else if (message instanceof ReadAsk ask) {
+            if (!leaderReads.ask(from.node(), ask.start(), ask.request())) {
+                outbox.tell(from.node(), new ReadAnswer(ask.start(), ask.request(), false, 0));
+            }
+        } else if (message instanceof ReadAnswer answer && answer.start() == start) {
+            requests.reads().answer(answer.request(), answer.granted() ? answer.index() : -1);
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.internal.snapshot;
+
+import io.quorate.spi.support.IndexDeque;
+
+/**
+ * The size of the entries after an index, as far as this process has applied them. The values are approximate, because
+ * the number of points is limited.
+ */
+final class LogSizeIndex {
+    private final long grain;
+    /** The size of all entries up to an index, by index. */
+    private final IndexDeque<Long> points = new IndexDeque<>();
+
+    private long total;
+
+    /** Creates an index. {@code grain} is the number of bytes between two points. */
+    LogSizeIndex(long grain) {
+        this.grain = Math.max(1, grain);
+    }
+
+    /** Adds the size of the next entries. The last of them has the index {@code last}. */
+    void add(long last, long bytes) {
+        total += bytes;
+        if (points.isEmpty() || total - points.value(points.size() - 1) >= grain) {
+            point(last);
+        }
+    }
+
+    /** Adds a point, so that the size of the entries after the last one is exact. */
+    void point(long last) {
+        if (points.isEmpty() || points.index(points.size() - 1) < last) {
+            points.add(last, total);
+        }
+    }
+
+    /** Returns the size of the entries after an index. It is too high by one grain at most. */
+    long after(long index) {
+        int point = points.floor(index);
+        return point < 0 ? total : total - points.value(point);
+    }
+
+    /**
+     * Returns the last index with at least the given number of bytes between it and another index. Returns 0 if there
+     * is none. The result is too early by one grain at most.
+     */
+    long before(long index, long bytes) {
+        int end = points.floor(index);
+        int start = end;
+        while (start >= 0 && points.value(end) - points.value(start) < bytes) {
+            start--;
+        }
+        return start < 0 ? 0 : points.index(start);
+    }
+
+    /** Removes points that are no longer needed, because no caller asks for earlier indexes. */
+    void forget(long index) {
+        for (int earlier = points.floor(index); earlier > 0; earlier--) {
+            points.removeFirst();
+        }
+    }
+}

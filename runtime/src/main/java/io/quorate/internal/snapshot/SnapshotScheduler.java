@@ -1,0 +1,376 @@
+package io.quorate.internal.snapshot;
+
+import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.spi.Mark;
+import io.quorate.spi.Snapshot;
+import io.quorate.spi.Status;
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongFunction;
+
+/**
+ * Decides when this replica takes a snapshot of its state, and which part of the log it can then remove. Owned by the
+ * loop.
+ *
+ * <p>A due snapshot stays due while another one is being written, and after a failure.
+ */
+public final class SnapshotScheduler {
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotScheduler.class);
+    private static final long SHORTEST_PAUSE = Ticks.ofMillis(1_000);
+    private static final long LONGEST_PAUSE = Ticks.ofMillis(60_000);
+    private static final long POINTS = 1024;
+    private static final long MARGIN_POINTS = 16;
+    private static final long MOST_POINTS = 1 << 16;
+
+    private final SnapshotPolicy policy;
+    private final DuePoints duePoints;
+    private final SnapshotCatalog catalog;
+    private final SnapshotWriter writer;
+    private final LogSizeIndex size;
+    /** The clients that wait for a snapshot, by the index that it must cover. */
+    private final TreeMap<Long, List<CompletableFuture<Long>>> asked = new TreeMap<>();
+
+    private Optional<String> ended = Optional.empty();
+    /** True if the last due snapshot was not possible. The rest of that epoch's log must not be applied one by one. */
+    private boolean isInEarlierEpoch;
+
+    private long handed;
+    private long base;
+    private long kept = Long.MAX_VALUE;
+    private List<Long> subscribed = List.of();
+    private long heldByOthers;
+    private long marginBegin;
+    private long marginEnd;
+    private long now;
+    private long notBefore;
+    private long pause = SHORTEST_PAUSE;
+    /** The note for the health while the last attempt has failed; otherwise empty. */
+    private String trouble = "";
+
+    private final AtomicLong failures = new AtomicLong();
+
+    /**
+     * Creates a scheduler without snapshots.
+     *
+     * @param policy the rules for snapshots
+     * @param catalog the catalog that receives the snapshots
+     * @param applier the owner of the state
+     * @param lanes the lanes of the applier and of the snapshots
+     * @param loop the loop that owns this object
+     */
+    public SnapshotScheduler(
+            SnapshotPolicy policy, SnapshotCatalog catalog, Applier applier, Lanes lanes, Executor loop) {
+        this.policy = policy;
+        this.duePoints = new DuePoints(policy);
+        this.catalog = catalog;
+        this.writer = new SnapshotWriter(applier, catalog.store(), lanes, loop, this);
+        this.size = new LogSizeIndex(grain(policy));
+    }
+
+    /**
+     * Returns the distance between two points of the size index. It is fine enough for the margin, unless that would
+     * need too many points.
+     */
+    private static long grain(SnapshotPolicy policy) {
+        long wanted = Math.min(policy.maxBytes() / POINTS, policy.marginBytes() / MARGIN_POINTS);
+        return Math.max(wanted, policy.maxBytes() / MOST_POINTS);
+    }
+
+    /** Notes that a snapshot of this replica is published. */
+    void published(Snapshot snapshot) {
+        LOG.info(
+                "a snapshot of {} bytes replaces the log up to index {}",
+                snapshot.length(),
+                snapshot.mark().index());
+        pause = SHORTEST_PAUSE;
+        notBefore = 0;
+        trouble = "";
+        catalog.releaseDraft();
+        catalog.add(snapshot);
+        settle(snapshot.mark().index(), Optional.empty());
+    }
+
+    /** Notes that a snapshot of this replica could not be taken. */
+    void failed(Mark mark, Throwable cause) {
+        LOG.warn(
+                "the snapshot at index {} failed; the log keeps its entries. The next attempt follows after {} s or more",
+                mark.index(),
+                pause / Ticks.ofMillis(1_000),
+                cause);
+        failures.incrementAndGet();
+        trouble = "cannot take snapshots, so the log grows: the one at index " + mark.index() + " failed: "
+                + Guard.reason(cause);
+        notBefore = now + pause;
+        pause = Math.min(2 * pause, LONGEST_PAUSE);
+        catalog.releaseDraft();
+        settle(mark.index(), Optional.of(cause));
+    }
+
+    /** Notes that a snapshot must be taken again. It stays due without a pause, and its clients wait for the next one. */
+    void repeat(String reason) {
+        LOG.warn(reason);
+        catalog.releaseDraft();
+    }
+
+    /** Answers the clients that wait for a snapshot up to this index. */
+    private void settle(long index, Optional<Throwable> failure) {
+        List<CompletableFuture<Long>> due = new ArrayList<>();
+        asked.headMap(index, true).values().forEach(due::addAll);
+        asked.headMap(index, true).clear();
+        for (CompletableFuture<Long> future : due) {
+            failure.ifPresentOrElse(future::completeExceptionally, () -> future.complete(index));
+        }
+    }
+
+    /**
+     * Describes failing snapshots for the health.
+     *
+     * @param other another note, which comes first; may be empty
+     * @return both notes; empty if there is none
+     */
+    public String note(String other) {
+        if (trouble.isEmpty()) {
+            return other;
+        }
+        return other.isEmpty() ? trouble : other + "; " + trouble;
+    }
+
+    /**
+     * Returns the number of snapshots that have failed. Any thread may call this.
+     *
+     * @return the number since the start
+     */
+    public long failures() {
+        return failures.get();
+    }
+
+    /**
+     * Returns the catalog of published snapshots.
+     *
+     * @return the catalog
+     */
+    public SnapshotCatalog catalog() {
+        return catalog;
+    }
+
+    // Taking snapshots
+
+    /**
+     * Returns the index at which a chunk of entries must end at the latest, because a snapshot may be due there.
+     *
+     * @param index the index of the last entry for the lane of the applier
+     * @return an index above it
+     */
+    public long nextDue(long index) {
+        if (ended.isPresent() || catalog.isDraftReserved() || now < notBefore) {
+            return Long.MAX_VALUE;
+        }
+        long newest = catalog.newestIndex();
+        long byEntries = duePoints.dueAfter(newest);
+        long bytes = size.after(newest);
+        if (bytes >= duePoints.nearlyMostBytes() && !isInEarlierEpoch) {
+            return index + 1;
+        }
+        boolean full = byEntries <= index || bytes >= policy.bytes();
+        return full ? duePoints.stepFrom(index + 1) : byEntries;
+    }
+
+    /**
+     * Notes entries that were passed to the lane of the applier. Takes a snapshot after them if it is due.
+     *
+     * @param last the index of the last entry
+     * @param bytes the size of the entries
+     * @param due true if the last entry is at an index from {@link #nextDue}
+     * @param marks returns the mark of an entry; empty if the state there belongs to an earlier epoch
+     */
+    public void handed(long last, long bytes, boolean due, LongFunction<Optional<Mark>> marks) {
+        handed = last;
+        size.add(last, bytes);
+        if (due && (last % policy.step() == 0 || size.after(catalog.newestIndex()) >= duePoints.mostBytes())) {
+            take(marks);
+        }
+    }
+
+    /**
+     * Notes that the applier continues from the state of a snapshot.
+     *
+     * @param index the last index that the snapshot covers
+     */
+    public void jumped(long index) {
+        handed = index;
+        settle(index, Optional.empty());
+    }
+
+    private void take(LongFunction<Optional<Mark>> marks) {
+        if (catalog.isDraftReserved()) {
+            return;
+        }
+        Optional<Mark> mark = marks.apply(handed);
+        isInEarlierEpoch = mark.isEmpty();
+        if (mark.isPresent()) {
+            catalog.reserveDraft();
+            size.point(handed);
+            writer.save(mark.get());
+        }
+    }
+
+    /**
+     * Takes a snapshot of the current state for a client. It ends at the current index, where other replicas may have
+     * none.
+     *
+     * @param future receives the index of a snapshot that covers the current state
+     */
+    public void ask(CompletableFuture<Long> future) {
+        if (ended.isPresent()) {
+            future.completeExceptionally(new IllegalStateException(ended.get()));
+        } else if (catalog.newestIndex() >= handed) {
+            future.complete(catalog.newestIndex());
+        } else {
+            asked.computeIfAbsent(handed, index -> new ArrayList<>()).add(future);
+        }
+    }
+
+    /**
+     * Computes a digest of the current state. Call it on the lane of the applier.
+     *
+     * @return a snapshot without content; empty while a real one is being written
+     */
+    public Optional<Snapshot> digest() {
+        return writer.digest();
+    }
+
+    /** Takes a snapshot for another replica, if none is requested yet. */
+    public void wanted() {
+        if (asked.isEmpty() && now >= notBefore && catalog.newestIndex() < handed) {
+            ask(new CompletableFuture<>());
+        }
+    }
+
+    // The log
+
+    /**
+     * Advances time by one tick.
+     *
+     * @param heldByOthers the index up to which no other member needs the log
+     */
+    public void tick(long heldByOthers) {
+        now++;
+        this.heldByOthers = heldByOthers;
+        if (!trouble.isEmpty() && now >= notBefore + SHORTEST_PAUSE && !catalog.isDraftReserved()) {
+            retry();
+        }
+    }
+
+    /** Repeats a failed snapshot that no new entries have made due. Otherwise its note would outlast its cause. */
+    private void retry() {
+        if (catalog.newestIndex() >= handed) {
+            trouble = "";
+        } else {
+            wanted();
+        }
+    }
+
+    /**
+     * Handles the end of a turn. Takes a requested snapshot, publishes a written one once the log is durable up to it,
+     * and finds entries of the log that no replica needs.
+     *
+     * @param status the status of the protocol
+     * @param settled true if the applier follows the log and will not load a snapshot next
+     * @param marks returns the mark of an entry; empty if the state there belongs to an earlier epoch
+     * @return the last entry that the log does not need any more; empty if the log stays as it is
+     */
+    public OptionalLong turn(Status status, boolean settled, LongFunction<Optional<Mark>> marks) {
+        writer.durable(status.durable());
+        if (settled && !asked.isEmpty()) {
+            take(marks);
+        }
+        return unneeded(status);
+    }
+
+    /**
+     * Keeps the entries after a snapshot that another replica is fetching, and those that a subscriber needs.
+     *
+     * @param fetched the last index that the snapshot covers; the highest number if no replica fetches one
+     * @param subscribed the last index that each subscriber does not need
+     */
+    public void keepAfter(long fetched, List<Long> subscribed) {
+        this.kept = fetched;
+        this.subscribed = subscribed;
+    }
+
+    /**
+     * Returns the last entry that subscribers do not need. Each may hold only half of the longest log. Otherwise, a
+     * subscriber that hangs would take the entries of lagging replicas, and of the other subscribers.
+     */
+    private long notSubscribed(long last) {
+        long lowest = Long.MAX_VALUE;
+        for (long after : subscribed) {
+            boolean tooMuch = last - after > policy.maxEntries() / 2 || size.after(after) > policy.maxBytes() / 2;
+            lowest = tooMuch ? lowest : Math.min(lowest, after);
+        }
+        return lowest;
+    }
+
+    private OptionalLong unneeded(Status status) {
+        long covered = Math.min(catalog.newestIndex(), handed);
+        long newest = Math.min(covered, Math.min(status.durable(), status.decided()));
+        if (newest <= base) {
+            return OptionalLong.empty();
+        }
+        boolean tooLong = status.last() - base > policy.maxEntries() || size.after(base) > policy.maxBytes();
+        long spared = Math.min(heldByOthers, Math.min(marginBefore(newest), kept));
+        long until = Math.min(tooLong ? newest : spared, notSubscribed(status.last()));
+        if (until <= base) {
+            return OptionalLong.empty();
+        }
+        LOG.debug("the log now begins after index {}", until);
+        base = until;
+        size.forget(base);
+        return OptionalLong.of(until);
+    }
+
+    /** Returns the beginning of the margin for slightly lagging replicas. */
+    private long marginBefore(long newest) {
+        if (newest != marginEnd) {
+            marginEnd = newest;
+            marginBegin = Math.max(newest - policy.margin(), size.before(newest, policy.marginBytes()));
+        }
+        return marginBegin;
+    }
+
+    /**
+     * Sets the beginning of the log, at the start or after the installation of a snapshot.
+     *
+     * @param index the index of the last removed entry
+     */
+    public void base(long index) {
+        base = Math.max(base, index);
+        size.forget(base);
+    }
+
+    // End
+
+    /**
+     * Ends all snapshots of this state.
+     *
+     * @param reason the reason, as text for the operator
+     */
+    public void end(String reason) {
+        ended = Optional.of(reason);
+        List<CompletableFuture<Long>> waiting = new ArrayList<>();
+        asked.values().forEach(waiting::addAll);
+        asked.clear();
+        waiting.forEach(future -> future.completeExceptionally(new IllegalStateException(reason)));
+    }
+}

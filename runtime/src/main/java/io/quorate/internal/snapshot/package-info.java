@@ -1,0 +1,2 @@
+/** Takes, keeps and installs snapshots. */
+package io.quorate.internal.snapshot;

@@ -1,0 +1,77 @@
+package io.quorate.internal.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.Role;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.epoch.Epochs;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
+import io.quorate.internal.wire.RuntimeMessage.StateReport;
+import io.quorate.spi.Ballot;
+import io.quorate.spi.Hello;
+import io.quorate.spi.Status;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A new leader may be silent for a while. But what it does report counts at once. */
+class HealthMonitorTest {
+    private static final Member SELF = new Member(NodeId.of("n1"), new UUID(0, 1), "n1:1");
+    private static final Member LEADER = new Member(NodeId.of("n2"), new UUID(0, 2), "n2:1");
+    private static final Configuration GENESIS = Configuration.genesis("toy", List.of(SELF, LEADER));
+    private static final Status FOLLOWING =
+            new Status(Role.FOLLOWER, Optional.of(LEADER.id()), Ballot.BOTTOM, Ballot.BOTTOM, GENESIS, 0, 0, 0);
+
+    private final PeerReports reports = new PeerReports();
+    private final HealthMonitor monitor = new HealthMonitor(hello(SELF), reports);
+    private final EpochRun epoch = Epochs.withStatus(hello(SELF), FOLLOWING);
+
+    private static Hello hello(Member member) {
+        return new Hello(
+                "c", member.id(), member.incarnation(), new Hello.Start(1, 1, 1), member.address(), List.of("toy"));
+    }
+
+    private Health healthAfterATick() {
+        monitor.tick(epoch, 0);
+        return monitor.judge(
+                epoch, new HealthMonitor.Facts(true, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), ""));
+    }
+
+    private void leaderReports(Optional<NodeId> itsLeader, boolean hearsThisNode) {
+        reports.reported(hello(LEADER), new StateReport(itsLeader, DecidedLog.EMPTY, Optional.empty(), hearsThisNode));
+    }
+
+    @BeforeEach
+    void serveWithANewLeader() {
+        reports.heard(hello(LEADER), new Standing(0, 0, 0, DownloadProgress.NOTHING));
+        healthAfterATick();
+        assertThat(healthAfterATick()).isEqualTo(Health.SERVING);
+    }
+
+    @Test
+    void aReplicaStopsServingAtOnceIfItsNewLeaderDoesNotHearIt() {
+        leaderReports(Optional.of(LEADER.id()), false);
+        leaderReports(Optional.of(LEADER.id()), false);
+
+        assertThat(healthAfterATick())
+                .isEqualTo(new Health(Health.State.NO_QUORUM, "the leader n2 does not hear this node"));
+    }
+
+    @Test
+    void aReplicaStopsServingAtOnceIfItsNewLeaderHasLostItsQuorum() {
+        leaderReports(Optional.empty(), true);
+
+        Health health = healthAfterATick();
+        assertThat(health.state()).isEqualTo(Health.State.NO_QUORUM);
+        assertThat(health.detail()).startsWith("n2 does not lead any more");
+    }
+}

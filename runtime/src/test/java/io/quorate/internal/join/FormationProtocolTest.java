@@ -1,0 +1,174 @@
+package io.quorate.internal.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import io.quorate.internal.data.InitialCluster;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class FormationProtocolTest {
+    private final List<String> told = new ArrayList<>();
+
+    private static InitialCluster plan(String protocol, String... nodes) {
+        TreeMap<NodeId, String> members = new TreeMap<>();
+        for (String node : nodes) {
+            members.put(NodeId.of(node), node + ":1");
+        }
+        return new InitialCluster("orders", protocol, members, Quorums.majority(nodes.length));
+    }
+
+    private static UUID incarnation(String node) {
+        return new UUID(1, node.hashCode());
+    }
+
+    private FormationProtocol forming(String node, InitialCluster plan) {
+        return new FormationProtocol(
+                NodeId.of(node), incarnation(node), plan, (to, message) -> told.add(to + " " + message));
+    }
+
+    private static Hello hello(String from) {
+        return new Hello(
+                "orders", NodeId.of(from), incarnation(from), new Hello.Start(1, 1, 1), from + ":1", List.of());
+    }
+
+    private static void blank(FormationProtocol forming, String from, InitialCluster plan) {
+        forming.blank(hello(from), new RuntimeMessage.Blank(incarnation(from), plan.fingerprint()));
+    }
+
+    @Test
+    void aSingleNodeFormsAtOnce() {
+        assertThat(forming("n1", plan("raft", "n1")).formed()).isPresent();
+    }
+
+    @Test
+    void theLowestFormsOnlyWhenAllAreBlank() {
+        InitialCluster plan = plan("raft", "n1", "n2", "n3");
+        FormationProtocol n1 = forming("n1", plan);
+        blank(n1, "n3", plan);
+        assertThat(n1.formed()).isEmpty();
+        assertThat(n1.waitsFor()).contains("waits for [n2]");
+        blank(n1, "n2", plan);
+        Configuration genesis = n1.formed().orElseThrow();
+        assertThat(genesis.voterIds()).hasSize(3);
+        assertThat(genesis.member(NodeId.of("n2")).orElseThrow().incarnation()).isEqualTo(incarnation("n2"));
+    }
+
+    @Test
+    void theOthersWaitToBeTold() {
+        InitialCluster plan = plan("raft", "n1", "n2");
+        FormationProtocol n2 = forming("n2", plan);
+        blank(n2, "n1", plan);
+        assertThat(n2.formed()).isEmpty();
+        assertThat(n2.waitsFor()).contains("waits for n1 to form");
+        n2.genesis(plan.genesis(Map.of(NodeId.of("n1"), incarnation("n1"), NodeId.of("n2"), incarnation("n2"))));
+        assertThat(n2.formed()).isPresent();
+    }
+
+    @Test
+    void anOperatorSeesWhichFirstMembersAreMissing() {
+        InitialCluster plan = plan("raft", "n1", "n2", "n3");
+        FormationProtocol n1 = forming("n1", plan);
+        n1.heard(hello("n3"));
+        assertThat(n1.firstMembers()).isEqualTo(plan.members());
+        assertThat(n1.firstMembers().keySet())
+                .filteredOn(n1::hasHeard)
+                .containsExactly(NodeId.of("n1"), NodeId.of("n3"));
+        n1.genesis(plan("raft", "n3").genesis(Map.of(NodeId.of("n3"), incarnation("n3"))));
+        assertThat(n1.firstMembers()).isEqualTo(Map.of(NodeId.of("n3"), "n3:1"));
+    }
+
+    @Test
+    void aDirectoryThatWasLostIsBarred() {
+        InitialCluster plan = plan("raft", "n1", "n2");
+        FormationProtocol wiped = forming("n1", plan);
+        wiped.genesis(plan.genesis(Map.of(NodeId.of("n1"), new UUID(9, 9), NodeId.of("n2"), incarnation("n2"))));
+        assertThat(wiped.formed()).isEmpty();
+        assertThat(wiped.waitsFor()).contains("n1 is already a member with its earlier directory");
+    }
+
+    /** All first members have new directories, but one of them knows that the cluster still exists elsewhere. */
+    @Test
+    void noSecondClusterIsFormed() {
+        InitialCluster plan = plan("raft", "n1", "n2");
+        Configuration earlier = plan.genesis(Map.of(NodeId.of("n1"), new UUID(9, 9), NodeId.of("n2"), new UUID(9, 8)));
+        FormationProtocol n2 = forming("n2", plan);
+        n2.genesis(earlier);
+        n2.tick();
+        assertThat(told).hasSize(2);
+        assertThat(told.get(0)).startsWith("n1 Genesis");
+        FormationProtocol n1 = forming("n1", plan);
+        n1.genesis(earlier);
+        blank(n1, "n2", plan);
+        assertThat(n1.formed()).isEmpty();
+    }
+
+    @Test
+    void filesThatDisagreeFormNothingAndSaySo() {
+        FormationProtocol n1 = forming("n1", plan("raft", "n1", "n2"));
+        blank(n1, "n2", plan("omnipaxos", "n1", "n2"));
+        assertThat(n1.formed()).isEmpty();
+        assertThat(n1.waitsFor()).contains("the settings of [n2] differ from those of n1");
+        blank(n1, "n2", plan("raft", "n1", "n2"));
+        assertThat(n1.formed()).isPresent();
+    }
+
+    @Test
+    void aLongWaitNamesOtherCauses() {
+        FormationProtocol n1 = forming("n1", plan("raft", "n1", "n2"));
+        assertThat(n1.waitsFor()).endsWith("forms the cluster");
+        for (int i = 0; i < Ticks.ofMillis(10_000); i++) {
+            n1.tick();
+        }
+        assertThat(n1.waitsFor()).contains("the same cluster and addresses", "no other n1 runs");
+    }
+
+    @Test
+    void strangersDoNotCount() {
+        InitialCluster plan = plan("raft", "n1", "n2");
+        FormationProtocol n1 = forming("n1", plan);
+        blank(n1, "n9", plan);
+        assertThat(n1.formed()).isEmpty();
+        n1.genesis(plan("raft", "n2", "n3")
+                .genesis(Map.of(NodeId.of("n2"), incarnation("n2"), NodeId.of("n3"), incarnation("n3"))));
+        assertThat(n1.waitsFor()).contains("waits to become a member").contains("n2, n3");
+    }
+
+    @Test
+    void theOthersAreToldNowAndThen() {
+        FormationProtocol n1 = forming("n1", plan("raft", "n1", "n2", "n3"));
+        for (int i = 0; i < 11; i++) {
+            n1.tick();
+        }
+        assertThat(told).hasSize(4);
+        assertThat(told.get(0)).startsWith("n2 Blank");
+    }
+
+    @Test
+    void whoeverSpeaksIsToldToo() {
+        FormationProtocol joiner = forming("n5", plan("raft", "n1", "n5"));
+        assertThat(joiner.heard(hello("n2"))).isTrue();
+        assertThat(joiner.heard(hello("n2"))).isFalse();
+        assertThat(joiner.others()).containsEntry(NodeId.of("n2"), "n2:1");
+        joiner.tick();
+        assertThat(told).hasSize(2).last().asString().startsWith("n2 Blank");
+    }
+
+    @Test
+    void notAllTheWorldIsTold() {
+        FormationProtocol joiner = forming("n5", plan("raft", "n1", "n5"));
+        for (int i = 0; i < 100; i++) {
+            joiner.heard(hello("x" + i));
+        }
+        assertThat(joiner.others()).hasSizeLessThan(20);
+    }
+}

@@ -1,0 +1,56 @@
+package io.quorate.internal.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.quorate.api.Outcome;
+import java.lang.management.ManagementFactory;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class CommandCountersTest {
+    private static final Outcome<Object> DECIDED = new Outcome.Decided<>(1, null);
+
+    private long now;
+    private final CommandCounters counters = new CommandCounters(() -> now);
+
+    @Test
+    void eachOutcomeCountsOnce() {
+        int began = counters.began();
+        counters.began();
+        assertThat(counters.pending()).isEqualTo(2);
+        counters.ended(began, DECIDED);
+        counters.ended(began, new Outcome.Unknown<>("late"));
+        counters.failed(new Outcome.NotLeader<>(Optional.empty()));
+        counters.failed(new Outcome.Overloaded<>(2, 1));
+        counters.failed(new Outcome.Overloaded<>(3, 1));
+        assertThat(counters.pending()).isZero();
+        assertThat(counters.times().count()).isEqualTo(1);
+        assertThat(counters.failures())
+                .isEqualTo(Map.of("not_leader", 1.0, "overloaded", 2.0, "dropped", 0.0, "unknown", 1.0));
+    }
+
+    /** The clock of each command has 32 bits, so it starts again at 0 after 71 minutes. */
+    @Test
+    void measuresTheTimeAlsoWhenTheClockStartsAgain() {
+        now = (1L << 32) * 1_000 - Duration.ofSeconds(2).toNanos();
+        int began = counters.began();
+        now += Duration.ofSeconds(5).toNanos();
+        counters.ended(began, DECIDED);
+        assertThat(counters.times().seconds()).isEqualTo(5);
+    }
+
+    @Test
+    void aCommandNeedsNoMemoryForItsMetrics() {
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        counters.ended(counters.began(), DECIDED);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < 10_000; i++) {
+            counters.ended(counters.began(), DECIDED);
+        }
+        // The measurement itself may allocate a little.
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10_000);
+    }
+}

@@ -1,0 +1,391 @@
+package io.quorate.internal.request;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
+import io.quorate.internal.Blocks;
+import io.quorate.internal.Tasks;
+import io.quorate.internal.data.KnownLeader;
+import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.wire.RuntimeMessage.Forward;
+import io.quorate.internal.wire.RuntimeMessage.Taken;
+import io.quorate.spi.Admission;
+import io.quorate.spi.Ballot;
+import io.quorate.spi.EntryRange;
+import io.quorate.spi.Origin;
+import io.quorate.spi.support.Randomness;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+class ProposalsTest {
+    private static final NodeId N1 = NodeId.of("n1");
+    private static final NodeId N2 = NodeId.of("n2");
+    private static final int DEADLINE = 100;
+
+    private final Tasks loop = new Tasks();
+    private final List<String> sent = new ArrayList<>();
+    private final List<Long> after = new ArrayList<>();
+    private long known;
+    private KnownLeader leadership = KnownLeader.NONE;
+    private Proposals proposals = with(true);
+
+    private Proposals with(boolean forward) {
+        return Requests.proposals(N1, 1, new ReplicaLimits(forward, DEADLINE, 2_100, 1_000, 10_000, 0, 0, 0), loop);
+    }
+
+    private void lead(KnownLeader next) {
+        leadership = next;
+        proposals.lead(next);
+    }
+
+    /** Notes the messages to the leader. Only n1 answers at once. */
+    private void route() {
+        for (Optional<Forward> next = proposals.next(); next.isPresent(); next = proposals.next()) {
+            Forward message = next.get();
+            NodeId leader = leadership.leader().orElseThrow();
+            after.add(message.after());
+            Blocks.payloads(message.entries().block().orElseThrow())
+                    .forEach(payload -> sent.add(leader + ":" + payload));
+            if (leader.equals(N1)) {
+                proposals.takenHere(message, known);
+            }
+        }
+    }
+
+    private CompletableFuture<Outcome<Object>> propose(String command) {
+        return propose(command, 1);
+    }
+
+    private CompletableFuture<Outcome<Object>> propose(String command, int version) {
+        CompletableFuture<Outcome<Object>> future =
+                proposals.propose(command.getBytes(StandardCharsets.UTF_8), version);
+        loop.runAll();
+        return future;
+    }
+
+    private static KnownLeader leader(NodeId node, long round) {
+        return new KnownLeader(Optional.of(node), Ballot.of(round, 0, node));
+    }
+
+    private void ticks(int count) {
+        for (int i = 0; i < count; i++) {
+            proposals.tick();
+            route();
+        }
+    }
+
+    private void gather() {
+        proposals.arrived().beginGathering(new ArrivedCommands.Batch(Long.MAX_VALUE, Integer.MAX_VALUE));
+    }
+
+    @Test
+    void commandsAreGatheredOnlyAfterSeveralOpenOnesAndUntilTheNextTick() {
+        lead(leader(N2, 1));
+        for (String command : List.of("a", "b", "c")) {
+            if (proposals.open().hasSeveral()) {
+                gather();
+            }
+            assertThat(propose(command)).isNotDone();
+            route();
+        }
+        assertThat(sent).containsExactly("n2:a", "n2:b");
+        ticks(1);
+        assertThat(sent).containsExactly("n2:a", "n2:b", "n2:c");
+    }
+
+    @Test
+    void closingAnswersGatheredAndLaterCommands() {
+        assertThat(List.of(propose("a"), propose("b"))).noneMatch(CompletableFuture::isDone);
+        gather();
+        CompletableFuture<Outcome<Object>> gathered = propose("c");
+        proposals.close("closed");
+        loop.runAll();
+        assertThat(gathered).isCompletedWithValue(new Outcome.Dropped<>("closed"));
+        assertThat(propose("d")).isCompletedWithValue(new Outcome.Dropped<>("closed"));
+    }
+
+    @Test
+    void areHeldUntilSomebodyLeads() {
+        propose("a");
+        route();
+        assertThat(sent).isEmpty();
+        lead(leader(N2, 1));
+        route();
+        route();
+        assertThat(sent).containsExactly("n2:a");
+    }
+
+    @Test
+    void goToANewLeaderAgainInOrder() {
+        propose("a");
+        propose("b");
+        lead(leader(N2, 1));
+        route();
+        propose("c");
+        route();
+        sent.clear();
+        lead(leader(N2, 2));
+        route();
+        assertThat(sent).containsExactly("n2:a", "n2:b", "n2:c");
+        assertThat(after).containsExactly(0L, 2L, 0L);
+    }
+
+    @Test
+    void goAgainAfterAReconnectAndWhenTheLeaderIsSilent() {
+        propose("a");
+        lead(leader(N2, 1));
+        route();
+        proposals.reconnected(NodeId.of("n3"));
+        route();
+        assertThat(sent).hasSize(1);
+        proposals.reconnected(N2);
+        route();
+        assertThat(sent).hasSize(2);
+        ticks(31);
+        assertThat(sent).hasSize(3);
+    }
+
+    @Test
+    void goAgainIfTheLeaderMissesOneAndOnlySaysSoToThoseThatFollow() {
+        propose("lost");
+        lead(leader(N2, 1));
+        route();
+        for (int i = 0; i < 8; i++) {
+            propose("later");
+            ticks(5);
+            proposals.taken(N2, new Taken(1, 1, 0));
+        }
+        assertThat(sent.stream().filter("n2:lost"::equals)).hasSize(2);
+    }
+
+    @Test
+    void areNotSentAgainOnceTheLeaderHasThem() {
+        propose("a");
+        lead(leader(N2, 1));
+        route();
+        proposals.taken(N2, new Taken(1, 1, 1));
+        ticks(60);
+        assertThat(sent).hasSize(1);
+    }
+
+    /** More commands than the replica sends without an answer. The leader has all of them. */
+    @Test
+    void thatTheLeaderHasAreNotSentAgainAfterAReconnect() {
+        proposals = Requests.proposals(N1, 1, new ReplicaLimits(true, DEADLINE, 100_000, 1_000, 100, 0, 0, 0), loop);
+        lead(leader(N2, 1));
+        for (long sequence = 1; sequence <= 20; sequence++) {
+            propose("x".repeat(60));
+            route();
+            proposals.taken(N2, new Taken(1, 1, sequence));
+        }
+        proposals.reconnected(N2);
+        route();
+        proposals.taken(N2, new Taken(1, 1, 20));
+        sent.clear();
+        propose("new");
+        route();
+        assertThat(sent).containsExactly("n2:new");
+    }
+
+    /** The same leader lost its commands between two of its rounds. */
+    @Test
+    void areNotTakenByAnAnswerFromAnEarlierRound() {
+        lead(leader(N2, 1));
+        propose("a");
+        route();
+        lead(leader(N2, 3));
+        route();
+        sent.clear();
+        proposals.taken(N2, new Taken(1, 1, 1));
+        ticks(31);
+        assertThat(sent).containsExactly("n2:a");
+    }
+
+    @Test
+    void settleOnceWhateverWasOvertakenIsDropped() {
+        CompletableFuture<Outcome<Object>> a = propose("a");
+        CompletableFuture<Outcome<Object>> b = propose("b");
+        CompletableFuture<Outcome<Object>> c = propose("c");
+        lead(leader(N2, 1));
+        route();
+        proposals.open().applied(2, 17, "result");
+        assertThat(a.join()).isInstanceOf(Outcome.Dropped.class);
+        assertThat(b.join()).isEqualTo(new Outcome.Decided<>(17, "result"));
+        assertThat(c).isNotDone();
+    }
+
+    @Test
+    void aSnapshotEndsOnlyThoseThatItContains() {
+        CompletableFuture<Outcome<Object>> contained = propose("a");
+        CompletableFuture<Outcome<Object>> later = propose("b");
+        proposals.open().crossed(1);
+        assertThat(contained.join()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(later).isNotDone();
+    }
+
+    @Test
+    void overTheBoundTheyFailFastAndRoomComesBack() {
+        propose("x".repeat(900));
+        CompletableFuture<Outcome<Object>> second = propose("x".repeat(900));
+        assertThat(propose("x".repeat(10)).join()).isInstanceOf(Outcome.Overloaded.class);
+        proposals.open().applied(2, 1, "");
+        assertThat(second.join()).isInstanceOf(Outcome.Decided.class);
+        assertThat(proposals.open().bytes().now()).isZero();
+        assertThat(propose("x")).isNotDone();
+    }
+
+    @Test
+    void tooLargeACommandIsRefusedWithTheBound() {
+        assertThat(propose("x".repeat(1_001)).join().toString()).contains("1001 bytes", "at most 1000");
+    }
+
+    @Test
+    void atTheDeadlineOnlyWhatMayHaveBeenDecidedIsUnknown() {
+        CompletableFuture<Outcome<Object>> exposed = propose("a");
+        lead(leader(N2, 1));
+        route();
+        lead(KnownLeader.NONE);
+        CompletableFuture<Outcome<Object>> held = propose("b");
+        ticks(DEADLINE);
+        assertThat(exposed.join()).isInstanceOf(Outcome.Unknown.class);
+        assertThat(held.join()).isInstanceOf(Outcome.Dropped.class);
+        sent.clear();
+        lead(leader(N2, 2));
+        route();
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void ofALeaderThatIsFullAreOfferedAgainWithTheNextTick() {
+        propose("a");
+        lead(leader(N1, 1));
+        route();
+        route();
+        assertThat(sent).hasSize(1);
+        ticks(1);
+        assertThat(sent).hasSize(2);
+        known = 1;
+        ticks(2);
+        assertThat(sent).hasSize(3);
+    }
+
+    @Test
+    void areNotForwardedWhereThatIsOff() {
+        proposals = with(false);
+        CompletableFuture<Outcome<Object>> a = propose("a");
+        lead(leader(N2, 1));
+        route();
+        assertThat(a.join()).isEqualTo(new Outcome.NotLeader<>(Optional.of(N2)));
+        assertThat(sent).isEmpty();
+    }
+
+    @Test
+    void nothingIsLeftOpenAfterClosing() {
+        CompletableFuture<Outcome<Object>> held = propose("a");
+        proposals.close("over");
+        assertThat(held.join()).isEqualTo(new Outcome.Dropped<>("over"));
+        assertThat(propose("b").join()).isEqualTo(new Outcome.Dropped<>("over"));
+    }
+
+    /**
+     * Frames between origin and leader are lost at random. The leader's log must contain every command once and in
+     * order.
+     */
+    @Test
+    void anIntakeTakesEachCommandOnceAndInOrder() {
+        for (long seed = 1; seed <= 200; seed++) {
+            Randomness random = new Randomness(seed);
+            List<String> log = new ArrayList<>();
+            Function<EntryRange, Admission> protocol = batch -> {
+                if (random.chance(0.2)) {
+                    return Admission.OVERLOADED;
+                }
+                log.addAll(Blocks.payloads(batch.block().orElseThrow()));
+                return Admission.ACCEPTED;
+            };
+            LeaderIntake intake = new LeaderIntake(protocol, new Origin(N2, 1), new ClusterClock(N2, new FakeClocks()));
+            ReplicaLimits limits = new ReplicaLimits(true, 100_000, 100_000, 1_000, 10_000, 0, 0, 0);
+            Proposals lossy = Requests.proposals(N1, 1, limits, loop);
+            lossy.lead(leader(N2, 1));
+            for (int i = 0; i < 40; i++) {
+                lossy.propose(("c" + i).getBytes(StandardCharsets.UTF_8), 1);
+                loop.runAll();
+                for (int tick = 0; tick < random.below(20); tick++) {
+                    turn(lossy, random, intake);
+                }
+            }
+            for (int tick = 0; tick < 2_000; tick++) {
+                turn(lossy, random, intake);
+            }
+            List<String> expected = new ArrayList<>();
+            for (int i = 0; i < 40; i++) {
+                expected.add("c" + i);
+            }
+            assertThat(log).as("seed %d", seed).isEqualTo(expected);
+        }
+    }
+
+    private void turn(Proposals lossy, Randomness random, LeaderIntake intake) {
+        lossy.tick();
+        for (Optional<Forward> next = lossy.next(); next.isPresent(); next = lossy.next()) {
+            if (!random.chance(0.3)) {
+                long through = intake.take(N1, 1, next.get().after(), next.get().entries());
+                if (random.chance(0.7)) {
+                    loop.execute(() -> lossy.taken(N2, new Taken(1, 1, through)));
+                }
+            }
+        }
+        loop.runAll();
+    }
+
+    /** Commands of one replica are applied in order. */
+    @Test
+    void commandsWaitBehindOneOfANewerVersion() {
+        Rules rules = new Rules();
+        proposals = Requests.proposals(N1, 1, proposals.limits, loop, rules);
+        lead(leader(N2, 1));
+        propose("a");
+        propose("newer", 2);
+        propose("b");
+        route();
+        assertThat(sent).containsExactly("n2:a");
+        rules.inForce = 2;
+        route();
+        assertThat(sent).containsExactly("n2:a", "n2:newer", "n2:b");
+    }
+
+    @Test
+    void aCommandOfANewerVersionIsRefusedWithAReason() {
+        Rules rules = new Rules();
+        proposals = Requests.proposals(N1, 1, proposals.limits, loop, rules);
+        CompletableFuture<Outcome<Object>> newer = propose("newer", 2);
+        propose("b");
+        rules.refusal = Optional.of("n3 is old");
+        lead(leader(N2, 1));
+        route();
+        assertThat(newer).isCompletedWithValue(new Outcome.Dropped<>("n3 is old"));
+        assertThat(sent).containsExactly("n2:b");
+    }
+
+    /** The versions that the test puts in force. */
+    private static final class Rules implements Proposals.Versions {
+        private int inForce = 1;
+        private Optional<String> refusal = Optional.empty();
+
+        @Override
+        public boolean isInForce(int version) {
+            return version <= inForce;
+        }
+
+        @Override
+        public Optional<String> refusal(int version) {
+            return refusal;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package io.quorate.internal.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.internal.Blocks;
+import io.quorate.spi.Channel;
+import io.quorate.spi.EntryRange;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.Message;
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.wire.WireOutput;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class FrameTest {
+    private static final Frame.Address ADDRESS = new Frame.Address(7, 0, 3);
+    private static final List<Message> MESSAGES = List.of(
+            new RuntimeMessage.Blank(new UUID(1, 2), -5),
+            new RuntimeMessage.Genesis(Configuration.genesis(
+                    "raft", List.of(new Member(NodeId.of("n1"), new UUID(3, 4), "127.0.0.1:7400")))),
+            new RuntimeMessage.Forward(0, EntryRange.of(0, Blocks.commands("n1", 1, 1, "a", "b"))),
+            new RuntimeMessage.Taken(1, 3, 2),
+            new RuntimeMessage.ReadAsk(1, 9),
+            new RuntimeMessage.Entering(),
+            new RuntimeMessage.Entered(-4, true),
+            new RuntimeMessage.Refused(-4, true, "a copy"),
+            new RuntimeMessage.ReadAnswer(1, 9, true, 77),
+            new RuntimeMessage.Transfer(4, NodeId.of("n2")));
+
+    private static byte[] frame() {
+        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeCodec.CODEC, new WireOutput(1000));
+        MESSAGES.forEach(writer::add);
+        ByteBuffer whole = ByteBuffer.allocate(writer.size());
+        writer.take(12, true).forEach(whole::put);
+        assertThat(whole.hasRemaining()).isFalse();
+        return whole.array();
+    }
+
+    @Test
+    void whatIsWrittenIsRead() {
+        Frame.Reader reader = new Frame.Reader(ByteBuffer.wrap(frame()));
+        assertThat(reader.address()).isEqualTo(ADDRESS);
+        assertThat(reader.writes()).isEqualTo(12);
+        assertThat(reader.channel()).isEqualTo(Channel.RUNTIME);
+        List<Message> read = reader.messages(RuntimeCodec.CODEC);
+        assertThat(read).isEqualTo(MESSAGES);
+        assertThat(Blocks.payloads(read.get(2).entries().block().orElseThrow())).containsExactly("a", "b");
+    }
+
+    @Test
+    void aFrameOfTooManyMessagesIsRefused() {
+        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeCodec.CODEC, new WireOutput(1000));
+        while (!writer.isFull(Integer.MAX_VALUE)) {
+            writer.add(new RuntimeMessage.Taken(1, 3, 2));
+        }
+        assertThat(messages(writer)).hasSize(Frame.MAX_MESSAGES);
+        for (int i = 0; i <= Frame.MAX_MESSAGES; i++) {
+            writer.add(new RuntimeMessage.Taken(1, 3, 2));
+        }
+        assertThatThrownBy(() -> messages(writer)).isInstanceOf(MalformedException.class);
+    }
+
+    /** Such a number would stay in the log or on disk, and halt the nodes again after each start. */
+    @Test
+    void aNumberThatNoClusterReachesIsRefused() {
+        Frame.Writer writer = new Frame.Writer(ADDRESS, Channel.RUNTIME, RuntimeCodec.CODEC, new WireOutput(1000));
+        writer.add(new RuntimeMessage.Taken(1, 1L << 60, 2));
+        assertThatThrownBy(() -> messages(writer)).isInstanceOf(MalformedException.class);
+    }
+
+    private static List<Message> messages(Frame.Writer writer) {
+        ByteBuffer whole = ByteBuffer.allocate(writer.size());
+        writer.take(0, true).forEach(part -> whole.put(part.duplicate()));
+        return new Frame.Reader(whole.flip()).messages(RuntimeCodec.CODEC);
+    }
+
+    @Test
+    void everyMessageCanBeWritten() {
+        List<Class<?>> kinds = kinds(RuntimeMessage.class);
+        assertThat(kinds).hasSizeGreaterThan(15).allMatch(RuntimeCodec.CODEC::knows);
+    }
+
+    private static List<Class<?>> kinds(Class<?> type) {
+        return type.isSealed()
+                ? Arrays.stream(type.getPermittedSubclasses())
+                        .flatMap(kind -> kinds(kind).stream())
+                        .toList()
+                : List.of(type);
+    }
+
+    @Test
+    void mutatedFramesAreReadOrRefusedButNeverCrash() {
+        byte[] whole = frame();
+        for (long seed = 1; seed <= 20_000; seed++) {
+            Randomness random = new Randomness(seed);
+            byte[] bytes = Arrays.copyOf(whole, (int) random.between(0, whole.length));
+            for (int i = 0; i < random.between(0, 3) && bytes.length > 0; i++) {
+                bytes[(int) random.below(bytes.length)] = (byte) random.nextLong();
+            }
+            try {
+                new Frame.Reader(ByteBuffer.wrap(bytes)).messages(RuntimeCodec.CODEC);
+            } catch (MalformedException e) {
+                assertThat(e.getMessage()).as("seed %d", seed).isNotEmpty();
+            }
+        }
+    }
+}
