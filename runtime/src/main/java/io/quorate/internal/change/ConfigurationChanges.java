@@ -4,6 +4,7 @@ import io.quorate.api.Change;
 import io.quorate.api.NodeId;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.wire.RuntimeMessage;
@@ -43,6 +44,7 @@ public final class ConfigurationChanges {
             NodeId self,
             CurrentEpoch epoch,
             PeerReports peerReports,
+            ConnectedNodes connected,
             Function<String, CompletionStage<Hello>> probes,
             Supplier<String> health) {
         this.parts = parts;
@@ -58,7 +60,7 @@ public final class ConfigurationChanges {
                 (to, message) -> epoch.get().tell(to, message),
                 probes);
         this.driver = new ChangeDriver(context);
-        this.release = new LeadershipRelease(context);
+        this.release = new LeadershipRelease(context, connected);
     }
 
     /** Returns the state of the cluster for a change. A later configuration that removed this node comes first. */

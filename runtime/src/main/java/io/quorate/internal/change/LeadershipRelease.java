@@ -2,6 +2,7 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
 import io.quorate.spi.logging.GuardedLogger;
@@ -10,8 +11,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -29,8 +28,8 @@ public final class LeadershipRelease {
     private static final long CLOSING_TICKS = Ticks.ofMillis(500);
 
     private final ChangeContext replica;
+    private final ConnectedNodes connected;
     private final List<CompletableFuture<Void>> leaving = new ArrayList<>();
-    private final Set<NodeId> disconnected = new TreeSet<>();
     private Optional<Reason> reason = Optional.empty();
     /** True if the reason lasts until the process ends. */
     private boolean lasts;
@@ -48,9 +47,11 @@ public final class LeadershipRelease {
      * Creates a release that is not needed yet.
      *
      * @param replica the replica
+     * @param connected the nodes that this one can ask to lead
      */
-    public LeadershipRelease(ChangeContext replica) {
+    public LeadershipRelease(ChangeContext replica, ConnectedNodes connected) {
         this.replica = replica;
+        this.connected = connected;
     }
 
     /**
@@ -94,24 +95,6 @@ public final class LeadershipRelease {
         askAt = now;
         closeAt = now + CLOSING_TICKS;
         tick();
-    }
-
-    /**
-     * Notes that this node can send frames to another node again.
-     *
-     * @param node the other node
-     */
-    public void connected(NodeId node) {
-        disconnected.remove(node);
-    }
-
-    /**
-     * Notes the end of a connection. The other node cannot lead until it is back.
-     *
-     * @param node the other node
-     */
-    public void disconnected(NodeId node) {
-        disconnected.add(node);
     }
 
     /** Advances time by one tick. */
@@ -164,7 +147,8 @@ public final class LeadershipRelease {
     private List<NodeId> heirs() {
         long needed = leaving.isEmpty() ? reason.orElseThrow().needed : 0;
         return replica.newest().voters().stream()
-                .filter(voter -> !voter.id().equals(replica.self()) && !disconnected.contains(voter.id()))
+                .filter(voter -> !voter.id().equals(replica.self())
+                        && connected.at(voter.id()).isPresent())
                 .filter(voter -> applied(voter) >= needed)
                 .sorted(Comparator.comparingLong(this::applied).reversed())
                 .map(Member::id)

@@ -8,6 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.request.ByteBudget;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.CommandCounters;
@@ -19,7 +20,6 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +47,6 @@ public final class ReplicaMetrics implements Metrics {
     private final StatusPublisher publisher;
     private final Map<Metric, Supplier<SortedMap<String, Double>>> values = new EnumMap<>(Metric.class);
     private final Map<Metric, DurationHistogram> histograms = new EnumMap<>(Metric.class);
-    private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Report> reports = new ConcurrentHashMap<>();
     private volatile int diskTicks;
     private volatile DownloadProgress fetched = DownloadProgress.NOTHING;
@@ -59,6 +58,7 @@ public final class ReplicaMetrics implements Metrics {
             ReplicaParts<?> parts,
             StatusPublisher publisher,
             ClientRequests<?> requests,
+            ConnectedNodes connected,
             DurationHistogram syncs,
             DoubleSupplier failedSnapshots,
             DoubleSupplier failedDownloads) {
@@ -67,7 +67,7 @@ public final class ReplicaMetrics implements Metrics {
         histograms.put(Metric.FSYNC_DURATION, syncs);
         ofStatus();
         ofClients(requests);
-        ofPeers();
+        ofPeers(connected);
         ofSnapshots(failedSnapshots, failedDownloads);
         ofQueues(requests.proposals().open().bytes());
         value(Metric.DISK_WAIT, () -> diskTicks * Ticks.MILLIS / 1000.0);
@@ -99,8 +99,8 @@ public final class ReplicaMetrics implements Metrics {
         value(Metric.READS_PENDING, () -> requests.reads().open());
     }
 
-    private void ofPeers() {
-        value(Metric.CONNECTIONS, connected::size);
+    private void ofPeers(ConnectedNodes connected) {
+        value(Metric.CONNECTIONS, connected::count);
         values.put(Metric.PEER_REACHABLE, () -> ofMembers(node -> flag(isFresh(reports.get(node)))));
         values.put(Metric.PEER_LAG, () -> ofMembers(node -> lag(reports.get(node))));
     }
@@ -186,15 +186,7 @@ public final class ReplicaMetrics implements Metrics {
         return known;
     }
 
-    // Called by the loop and the transport
-
-    public void connected(NodeId peer) {
-        connected.add(peer);
-    }
-
-    public void disconnected(NodeId peer) {
-        connected.remove(peer);
-    }
+    // Called by the loop
 
     /** Notes the report of a member, while this replica knows the entries up to {@code decided} to be decided. */
     public void heard(NodeId member, long applied, long decided) {

@@ -6,6 +6,7 @@ import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.log.LogWriter;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.setup.ReplicaControl;
 import io.quorate.internal.wire.Outbox;
@@ -45,7 +46,7 @@ public final class DirectoryCheck {
     private final KnownMembers members;
     private final StartGuard guard;
     private final StartAdmission admission;
-    private final Map<NodeId, Hello> connected = new TreeMap<>();
+    private final ConnectedNodes connected;
     /**
      * Other nodes that have sent a frame. This replica may not know the present members, but they know its address. So
      * it asks them, too.
@@ -73,6 +74,7 @@ public final class DirectoryCheck {
             Outbox outbox,
             LogWriter writer,
             PeerConnections connections,
+            ConnectedNodes connected,
             ReplicaControl control,
             Consumer<Hello> joined) {
         this.me = me;
@@ -80,11 +82,12 @@ public final class DirectoryCheck {
         this.outbox = outbox;
         this.writer = writer;
         this.connections = connections;
+        this.connected = connected;
         this.control = control;
         this.joined = joined;
         this.members = new KnownMembers(me.node(), planned, epoch);
         this.guard = new StartGuard(starts, members, outbox, connections::probe, this::accepted);
-        this.admission = new StartAdmission(outbox::tell, this::canDecide);
+        this.admission = new StartAdmission(connected, outbox::tell, this::canDecide);
     }
 
     /** True if this replica could decide something together with other directories. */
@@ -150,29 +153,26 @@ public final class DirectoryCheck {
 
     /** True if this node can send frames to a member. Another node may answer at the member's address. */
     private boolean isReached(NodeId member) {
-        Hello there = connected.get(member);
-        return member.equals(me.node()) || (there != null && members.contains(DirectoryId.of(there)));
+        return member.equals(me.node())
+                || connected
+                        .at(member)
+                        .map(DirectoryId::of)
+                        .filter(members::contains)
+                        .isPresent();
     }
 
-    /** Notes a connection. Returns true if the start of the other node counts. */
+    /** Notes a connection, before {@link ConnectedNodes} does. Returns true if the start of the other node counts. */
     public boolean connected(Hello peer) {
         boolean counts = guard.connected(peer);
-        connected.put(peer.node(), peer);
         admission.reached(peer.node());
         return counts;
-    }
-
-    public void disconnected(NodeId peer) {
-        connected.remove(peer);
-        admission.lost(peer);
     }
 
     /** Notes a frame. Returns true if the start of its sender counts. */
     public boolean heard(Hello from, long writes) {
         boolean counts = guard.heard(from, writes);
         // A former process with the name of a member may still run.
-        Hello there = connected.get(from.node());
-        if (counts && !admission.isOpen() && (there == null || !there.isSameStart(from))) {
+        if (counts && !admission.isOpen() && !connected.reaches(from)) {
             callers.put(from.node(), from);
         }
         return counts;
@@ -223,8 +223,7 @@ public final class DirectoryCheck {
 
     /** Notes that another start of a directory counts than before. Perhaps it connected before it was accepted. */
     private void accepted(Hello start) {
-        Hello there = connected.get(start.node());
-        if (there != null && there.isSameStart(start)) {
+        if (connected.reaches(start)) {
             joined.accept(start);
         }
     }

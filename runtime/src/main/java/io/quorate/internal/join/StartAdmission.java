@@ -2,6 +2,7 @@ package io.quorate.internal.join;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Entering;
 import io.quorate.spi.support.Ticks;
@@ -31,11 +32,11 @@ final class StartAdmission {
 
     private static final int PERIOD_TICKS = Ticks.ofMillis(100);
 
+    private final ConnectedNodes connected;
     private final BiConsumer<NodeId, RuntimeMessage> tell;
     private final Predicate<Set<DirectoryId>> quorum;
     private final Set<DirectoryId> accepting = new HashSet<>();
     private final Set<NodeId> missing = new TreeSet<>();
-    private final Set<NodeId> reached = new TreeSet<>();
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean open = true;
     /** True once enough voters for a decision have accepted this start, or a member that hears so many. */
@@ -49,10 +50,13 @@ final class StartAdmission {
     /**
      * Creates an admission that holds nothing back yet.
      *
+     * @param connected the nodes that this one reaches
      * @param tell sends a message to another member
      * @param quorum true if the given directories and this replica could decide something
      */
-    public StartAdmission(BiConsumer<NodeId, RuntimeMessage> tell, Predicate<Set<DirectoryId>> quorum) {
+    public StartAdmission(
+            ConnectedNodes connected, BiConsumer<NodeId, RuntimeMessage> tell, Predicate<Set<DirectoryId>> quorum) {
+        this.connected = connected;
         this.tell = tell;
         this.quorum = quorum;
     }
@@ -82,17 +86,11 @@ final class StartAdmission {
         return open;
     }
 
-    /** Notes that this node can send frames to a member. */
+    /** Asks a member at once, because this node has connected to it. */
     public void reached(NodeId member) {
-        reached.add(member);
         if (!open) {
             tell.accept(member, new Entering());
         }
-    }
-
-    /** Notes that this node can no longer send frames to a member. */
-    public void lost(NodeId member) {
-        reached.remove(member);
     }
 
     /**
@@ -113,7 +111,7 @@ final class StartAdmission {
             return;
         }
         if (now++ % PERIOD_TICKS == 0) {
-            reached.forEach(member -> tell.accept(member, new Entering()));
+            connected.names().forEach(member -> tell.accept(member, new Entering()));
         }
         waited += hasQuorum ? 1 : 0;
     }
@@ -123,7 +121,9 @@ final class StartAdmission {
         if (open || !hasQuorum) {
             return false;
         }
-        boolean waits = missing.stream().anyMatch(member -> waited < UNREACHABLE_TICKS || reached.contains(member));
+        boolean waits = missing.stream()
+                .anyMatch(member ->
+                        waited < UNREACHABLE_TICKS || connected.at(member).isPresent());
         return !waits || waited >= SILENT_TICKS;
     }
 

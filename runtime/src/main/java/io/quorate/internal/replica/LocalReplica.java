@@ -397,13 +397,11 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public void connected(Hello peer) {
-        assembly.metrics.connected(peer.node());
         loop.execute(() -> assembly.router.connected(peer));
     }
 
     @Override
     public void disconnected(NodeId peer) {
-        assembly.metrics.disconnected(peer);
         loop.execute(() -> assembly.router.disconnected(peer));
     }
 

@@ -16,6 +16,7 @@ import io.quorate.internal.health.StateReports;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
 import io.quorate.internal.join.Lineage;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaControl;
@@ -37,6 +38,7 @@ final class MessageRouter {
     private final ClusterFormation formation;
     private final DirectoryCheck directories;
     private final PeerConnections connections;
+    private final ConnectedNodes connected;
     private final PeerReports peerReports;
     private final EpochAnnouncer announcer;
     private final EpochTransition transition;
@@ -61,6 +63,7 @@ final class MessageRouter {
             ClusterFormation formation,
             DirectoryCheck directories,
             PeerConnections connections,
+            ConnectedNodes connected,
             PeerReports peerReports,
             EpochAnnouncer announcer,
             EpochTransition transition,
@@ -77,6 +80,7 @@ final class MessageRouter {
         this.formation = formation;
         this.directories = directories;
         this.connections = connections;
+        this.connected = connected;
         this.peerReports = peerReports;
         this.announcer = announcer;
         this.transition = transition;
@@ -139,10 +143,11 @@ final class MessageRouter {
     }
 
     void connected(Hello peer) {
-        if (directories.connected(peer)) {
+        boolean counts = directories.connected(peer);
+        connected.add(peer);
+        if (counts) {
             joined(peer);
         }
-        changes.release().connected(peer.node());
     }
 
     /** Handles a new connection to a peer, if its start counts. */
@@ -153,8 +158,7 @@ final class MessageRouter {
     }
 
     void disconnected(NodeId peer) {
-        directories.disconnected(peer);
-        changes.release().disconnected(peer);
+        connected.remove(peer);
         if (control.hears()) {
             stamps.disconnected(peer);
         }

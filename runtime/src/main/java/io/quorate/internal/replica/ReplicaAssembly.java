@@ -37,6 +37,7 @@ import io.quorate.internal.log.LocalLog;
 import io.quorate.internal.log.LogCache;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.AddressSearch;
+import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.ClientRequests;
@@ -73,6 +74,7 @@ final class ReplicaAssembly {
     private final Lanes lanes;
     private final Loop loop;
     private final Hello me;
+    private final ConnectedNodes connected = new ConnectedNodes();
 
     final CurrentEpoch epoch = new CurrentEpoch();
     final PeerReports peerReports = new PeerReports();
@@ -152,7 +154,8 @@ final class ReplicaAssembly {
 
         AddressSearch search = new AddressSearch(settings.initialCluster().members());
         connections = new PeerConnections(me.node(), parts.transport(), loop, epoch, peerReports, entryServer, search);
-        changes = new ConfigurationChanges(parts, me.node(), epoch, peerReports, connections::probe, this::health);
+        changes = new ConfigurationChanges(
+                parts, me.node(), epoch, peerReports, connected, connections::probe, this::health);
         formation = new ClusterFormation(me, recovered.identity(), writer, outbox::tell, replica::enter);
         directories = directoryCheck(recovered, replica);
         epochFactory = new EpochFactory(parts, me, log, outbox, requests);
@@ -163,7 +166,7 @@ final class ReplicaAssembly {
         reports = stateReports(replica);
         busyLeader = new BusyLeader(reports, changes.release(), applier, feeder, epoch, stamps);
         metrics = new ReplicaMetrics(
-                parts, publisher, requests, writer.times(), scheduler::failures, transfers::failures);
+                parts, publisher, requests, connected, writer.times(), scheduler::failures, transfers::failures);
         pacing = pacing();
         router = messageRouter(replica);
     }
@@ -247,6 +250,7 @@ final class ReplicaAssembly {
                 outbox,
                 writer,
                 connections,
+                connected,
                 control,
                 start -> router.joined(start)); // The router does not exist yet.
     }
@@ -270,6 +274,7 @@ final class ReplicaAssembly {
                 formation,
                 directories,
                 connections,
+                connected,
                 peerReports,
                 announcer,
                 transition,

@@ -3,6 +3,8 @@ package io.quorate.internal.change;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.Nodes;
+import io.quorate.internal.peers.ConnectedNodes;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,12 +13,15 @@ import org.junit.jupiter.api.Test;
 class LeadershipReleaseTest {
     private final FakeChangeContext replica = new FakeChangeContext();
     private final List<String> asked = replica.toCore;
-    private final LeadershipRelease release = new LeadershipRelease(replica.context);
+    private final ConnectedNodes connected = new ConnectedNodes();
+    private final LeadershipRelease release = new LeadershipRelease(replica.context, connected);
 
     LeadershipReleaseTest() {
         replica.leader = Optional.of(FakeChangeContext.SELF);
         replica.stands("n2", 100);
         replica.stands("n3", 90);
+        connected.add(Nodes.hello(Nodes.member("n2")));
+        connected.add(Nodes.hello(Nodes.member("n3")));
     }
 
     private void ticks(int count) {
@@ -44,6 +49,14 @@ class LeadershipReleaseTest {
             ticks(50);
         }
         assertThat(asked).hasSize(3);
+    }
+
+    @Test
+    void aVoterWithoutAConnectionIsNotAsked() {
+        connected.remove(NodeId.of("n2"));
+        release.because("cannot serve clients", 50);
+        ticks(40);
+        assertThat(asked).isNotEmpty().containsOnly("n3");
     }
 
     @Test

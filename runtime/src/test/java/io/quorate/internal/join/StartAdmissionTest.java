@@ -3,7 +3,9 @@ package io.quorate.internal.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.Nodes;
 import io.quorate.internal.data.DirectoryId;
+import io.quorate.internal.peers.ConnectedNodes;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -16,8 +18,9 @@ class StartAdmissionTest {
     private static final DirectoryId OF_N3 = new DirectoryId(N3, new UUID(0, 3));
     private static final DirectoryId REPLACED = new DirectoryId(N2, new UUID(0, 4));
 
+    private final ConnectedNodes connected = new ConnectedNodes();
     private final StartAdmission admission =
-            new StartAdmission((to, message) -> {}, accepting -> accepting.contains(OF_N2));
+            new StartAdmission(connected, (to, message) -> {}, accepting -> accepting.contains(OF_N2));
 
     private void ticks(int count) {
         for (int i = 0; i < count; i++) {
@@ -33,7 +36,7 @@ class StartAdmissionTest {
     @Test
     void aReplicaTakesPartWhenAllReachableMembersHaveAcceptedIt() {
         begin();
-        admission.reached(N2);
+        connected.add(Nodes.hello(Nodes.member("n2")));
         admission.accepted(OF_N2, false);
         ticks(StartAdmission.UNREACHABLE_TICKS - 1);
         assertThat(admission.admits()).isFalse();
@@ -44,8 +47,8 @@ class StartAdmissionTest {
     @Test
     void aMemberThatNeverAnswersDoesNotKeepAReplicaOut() {
         begin();
-        admission.reached(N2);
-        admission.reached(N3);
+        connected.add(Nodes.hello(Nodes.member("n2")));
+        connected.add(Nodes.hello(Nodes.member("n3")));
         admission.accepted(OF_N2, false);
         ticks(StartAdmission.SILENT_TICKS - 1);
         assertThat(admission.admits()).isFalse();
