@@ -1,0 +1,123 @@
+package io.quorate.internal.apply;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.internal.Tasks;
+import io.quorate.internal.request.LeaderClock;
+import io.quorate.internal.state.TimerTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** The test plays the log of the leader, and runs the loop and the applier's lane when it wants to. */
+class DueTimersTest {
+    private final LeaderClock leader = new LeaderClock();
+    private final TimerTable table = new TimerTable();
+    private final Tasks lane = new Tasks();
+    private final Tasks loop = new Tasks();
+    /** The timers of each attempt to append. */
+    private final List<List<Long>> offered = new ArrayList<>();
+
+    private final DueTimers timers = new DueTimers(leader.clock(), table.timers(), lane, loop, this::append);
+    private boolean isRefused;
+    private long last;
+
+    private OptionalLong append(List<Long> due) {
+        offered.add(due);
+        last += isRefused ? 0 : due.size();
+        return isRefused ? OptionalLong.empty() : OptionalLong.of(last);
+    }
+
+    private long set(long millis) {
+        long number = table.after(millis);
+        timers.applied(last, table.timers().nextDue());
+        return number;
+    }
+
+    private void turn() {
+        timers.turn();
+        lane.runAll();
+        loop.runAll();
+    }
+
+    private void tick() {
+        timers.tick();
+        turn();
+    }
+
+    @Test
+    void aTimerIsAppendedOnceWhenItIsDue() {
+        long timer = set(500);
+        leader.lead(1, 400);
+        timers.tick();
+        timers.turn();
+        assertThat(lane.size())
+                .as("tasks for the applier before the timer is due")
+                .isZero();
+        leader.lead(1, 200);
+        tick();
+        tick();
+        assertThat(offered).containsExactly(List.of(timer));
+        assertThat(timers.areFiring()).isTrue();
+    }
+
+    @Test
+    void aFollowerAppendsNothing() {
+        set(500);
+        leader.lead(1, 600);
+        leader.follow();
+        tick();
+        assertThat(offered).isEmpty();
+    }
+
+    @Test
+    void aRefusedTimerIsOfferedAgainAfterTheNextTick() {
+        set(500);
+        leader.lead(1, 600);
+        isRefused = true;
+        tick();
+        turn();
+        assertThat(offered).hasSize(1);
+        tick();
+        assertThat(offered).hasSize(2);
+    }
+
+    /** Another leader may have removed it from the log. */
+    @Test
+    void aTimerOfAnEarlierRoundIsAppendedAgain() {
+        long timer = set(500);
+        leader.lead(1, 600);
+        tick();
+        leader.lead(3, 600);
+        tick();
+        assertThat(offered).containsExactly(List.of(timer), List.of(timer));
+    }
+
+    @Test
+    void aBusyApplierGetsOnlyOneQuestion() {
+        set(500);
+        leader.lead(1, 600);
+        for (int i = 0; i < 3; i++) {
+            timers.tick();
+            timers.turn();
+        }
+        assertThat(lane.size()).isOne();
+    }
+
+    @Test
+    void manyTimersFireInPartsThatWaitForEachOtherButForNoTick() {
+        for (int i = 0; i < 2_500; i++) {
+            set(500);
+        }
+        leader.lead(1, 600);
+        tick();
+        timers.applied(last - 1, table.timers().nextDue());
+        tick();
+        assertThat(offered).map(List::size).containsExactly(2_000);
+        offered.get(0).forEach(table::remove);
+        timers.applied(last, table.timers().nextDue());
+        turn();
+        assertThat(offered).map(List::size).containsExactly(2_000, 500);
+    }
+}
