@@ -1,2 +1,40 @@
-/** Moves decided entries to the applier and to subscribers. */
+/**
+ * Moves decided entries to the applier and to subscribers.
+ *
+ * <p>{@code Feeder} cuts the decided log into chunks, and {@code ApplierTasks} runs one at a time on the applier's
+ * lane. The result comes back as one {@code AppliedChunk}, which the loop hands to reads, clock, timers, versions and
+ * subscriptions. {@code ApplyPipeline} puts snapshots between the chunks.
+ *
+ * <h2>Subscriptions</h2>
+ *
+ * <p>{@code Subscriptions} reads the applied commands from the log, in blocks, and passes each block to a thread of the
+ * subscriber. The log contains some commands twice, and it contains only the numbers of timers. Therefore,
+ * {@code Applier} reports each index at which it has applied another command than the log contains, or none.
+ * {@code AppliedCommands} keeps these exceptions in memory. They are not part of snapshots, so after a restart, a
+ * subscription can begin at the snapshot of the start.
+ *
+ * <p>When the applier begins to load a snapshot, {@code ApplierTasks.load} calls {@code Subscriptions.jumped}. A
+ * subscriber finishes the block that it has. If it is then before the index of the snapshot, it gets
+ * {@code Subscriber.behind}, and its subscription ends. A subscriber at that index or after it continues.
+ *
+ * <h2>A timer</h2>
+ *
+ * <ol>
+ *   <li>Every replica, when it applies the command that sets the timer: {@code Context.after} -&gt;
+ *       {@code Timers.after}.
+ *   <li>The leader, when the timer is due: {@code DueTimers.turn} -&gt; {@code RequestExchange.fire} -&gt;
+ *       {@code LeaderIntake.appendStamp}. The log first contains the time, and then the number of the timer.
+ *   <li>Every replica: {@code Applier.apply} -&gt; {@code Timers.take} -&gt; the command of the timer.
+ * </ol>
+ *
+ * <p>Without commands, {@code IdleStamps} writes a time stamp after an election, when a voter ends, and every 10 s
+ * while timers wait.
+ *
+ * <h2>Versions of the application</h2>
+ *
+ * <p>The application has versions of its own. Members report the newest one that they know ({@code Standing}). When all
+ * members have it, the leader writes the switch to the log ({@code VersionSwitch}). A replica sends a command of this
+ * version only after it has applied the switch. The command therefore follows the switch in the log, also after a
+ * change of the leader.
+ */
 package io.quorate.internal.apply;

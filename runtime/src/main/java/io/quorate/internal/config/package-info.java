@@ -9,6 +9,10 @@
  * <p>An application gets a {@code ReplicaBuilder} from {@code Quorate.with}. For each start, it creates a
  * {@code PartsFactory}, which runs these steps.
  *
+ * <p>A setting of the runtime, such as {@code snapshots.entries}, goes from {@code ReplicaSection.read} into
+ * {@code ReplicaSettings}, and {@code ReplicaAssembly} gives it to its part. The settings of a plugin go to
+ * {@code Plugin.module} instead.
+ *
  * <p>All mistakes in a configuration are collected as {@link io.quorate.api.Problem}s and reported together.
  * Only this package, the entry point and the packages of plugins use HOCON and Guice. An application can also create
  * every part with {@code new}.

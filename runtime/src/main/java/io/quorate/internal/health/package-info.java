@@ -1,2 +1,24 @@
-/** Tells clients and operators if the replica can serve, and if its state equals that of the others. */
+/**
+ * Tells clients and operators if the replica can serve, and if its state equals that of the others.
+ *
+ * <p>Every 500 ms, each member reports its progress ({@code Standing}), its leader, a digest of its decided log, and
+ * its newest snapshot ({@code StateReport}). {@code HealthMonitor} uses these reports, not the protocol. If a replica
+ * hears no leader for 3 s, or leads and hears no quorum for 3 s, it names no leader and sends no commands. The same
+ * happens if the leader reports that it does not lead any more, or that it does not hear this replica. The digest is
+ * part of each snapshot, so its formula must never change.
+ *
+ * <p>The loop ends the reads that a busy state machine does not answer in time. After 3 s, the health names its log
+ * index.
+ *
+ * <p>If the state machine throws an exception, the replica is degraded until its next start. It still votes and keeps
+ * its log, but applies and answers nothing. The same happens if this release cannot read a command or a snapshot. A
+ * degraded leader asks a voter to lead that has applied the entry ({@code LeadershipRelease}). A leader also does this
+ * when it is closed, or while its state machine hangs ({@code BusyLeader}).
+ *
+ * <h2>Status and metrics</h2>
+ *
+ * <p>{@code StatusPublisher} and {@code ReplicaMetrics} are the only parts here that other threads read. A metric reads
+ * a counter or a volatile field, never the state of the loop or of the applier. For a value that only the loop knows,
+ * {@code ReplicaLoop.tick} passes a copy to {@code ReplicaMetrics.tick}.
+ */
 package io.quorate.internal.health;

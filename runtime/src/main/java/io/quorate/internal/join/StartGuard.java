@@ -27,18 +27,31 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Decides which start of each other directory counts: at most one at a time. A new start must hold all writes that this
- * node knows. Otherwise it runs on an older copy and is refused. Then this node sends a request to the address of the
- * start that counts, or of the member if no start has written yet:
+ * Decides which start of each other directory counts: at most one at a time. Owned by the loop.
  *
- * <ul>
- * <li>That start answers and takes part: the new one runs on a copy and is refused.
- * <li>The new start answers there itself: it is an ordinary restart and counts at once.
- * <li>There is no answer for {@link #PATIENCE_TICKS}: the directory has moved, and the new start counts.
- * </ul>
+ * <p>A new start is a <i>claim</i>, and its frames are lost until it is judged. For that, this node probes the address of
+ * the start that counts, or of the member if no start has written yet. Of the rows for a state, the first that fits applies:
  *
- * <p>A refusal holds while the start that counts is active, and for {@link #MEMORY_TICKS} after that. So a refused copy
- * does not replace an original that restarts. Owned by the loop.
+ * <pre>
+ * state    | event                                                        | next state
+ * ---------+--------------------------------------------------------------+------------------------------
+ * unknown  | it is heard; its directory has no start and no known address | counts
+ *          | it is heard                                                  | claim
+ * claim    | it has been silent for SILENCE_TICKS                         | unknown
+ *          | another start of the directory answers the probe, and        |
+ *          |   the directory waits to join, and the claim began earlier   | counts
+ *          |   that start counts and takes part, and so does this node    | refused as a copy
+ *          |   otherwise                                                  | claim, and is probed again
+ *          | it lacks reported writes                                     | refused as outdated
+ *          | it answers the probe itself: an ordinary restart             | counts
+ *          | no start has answered for PATIENCE_TICKS: a move             | counts
+ * counts   | a claim for its directory is accepted                        | unknown
+ * refused  | the start that counts has been silent for MEMORY_TICKS       | unknown, unless it lacks writes
+ *          | it is heard                                                  | refused, and is told again
+ * </pre>
+ *
+ * <p>A claim that lacks writes is also refused after {@link #OLDER_TICKS} without an answer to the probe. The memory of
+ * refusals keeps a copy from replacing an original that restarts.
  */
 final class StartGuard {
     /** The time without an answer after which a directory counts as moved. */

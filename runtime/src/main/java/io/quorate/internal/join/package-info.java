@@ -1,2 +1,31 @@
-/** Forms a cluster from empty directories, and decides which start of a directory may take part. */
+/**
+ * Forms a cluster from empty directories, and decides which start of a directory may take part.
+ *
+ * <h2>First start</h2>
+ *
+ * <p>A node with an empty directory tells all members in its file that it is empty ({@code ClusterFormation}). If all
+ * of them are empty, too, the node with the lowest name creates the first configuration. Each node stores the
+ * configuration before it takes part. A new directory that learns of an earlier cluster forms no other one, and tells
+ * the other new directories.
+ *
+ * <p>A lost directory cannot return as a voter by accident. The new directory has another incarnation, and frames count
+ * only for one name and one incarnation.
+ *
+ * <h2>Copied directories</h2>
+ *
+ * <p>Only one start of each directory counts at a time. {@code StartGuard} decides this for the other nodes. A new
+ * start counts under two conditions:
+ *
+ * <ul>
+ *   <li>The previous address is answered by the new start itself, or by no node for 3 s. Before the first write, the
+ *       address in the configuration or in the settings takes the place of the previous one.
+ *   <li>The new start has all writes that were reported.
+ * </ul>
+ *
+ * <p>{@code DirectoryCheck} connects it to the replica, together with {@code StartAdmission}. That class lets a started
+ * replica wait until the reachable members accept it, also after its first start. Without a possible quorum, the
+ * replica takes no part. Otherwise, an outdated process could write beside a member that is cut off, and this member
+ * would later refuse the newest directory. These classes are part of the runtime, so every protocol is protected. The
+ * transport keeps one connection for each start, and decides nothing.
+ */
 package io.quorate.internal.join;

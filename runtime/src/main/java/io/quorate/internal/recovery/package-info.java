@@ -1,2 +1,17 @@
-/** Works on the directory of a stopped node: recovers a cluster from it, or restores a backup into it. */
+/**
+ * Works on the directory of a stopped node: recovers a cluster from it, or restores a backup into it.
+ *
+ * <p>A directory opens an epoch after a stop-sign. Two commands write such a stop-sign by hand, into the directory of a
+ * node that does not run ({@code NodeDirectory.begin}). Afterwards, the node starts like any other one.
+ *
+ * <ul>
+ *   <li>{@code ./quorate recover} appends the stop-sign to the log of a survivor ({@code SurvivingDirectory}). The next
+ *       epoch has one member: this node with a new incarnation. {@code Lineage} adds the recovery to the identity of
+ *       the cluster, so frames of old directories are foreign. Members of the recovered cluster answer them with a
+ *       permanent refusal. The indexes of lost entries are used again, so the number of a session also counts the
+ *       recoveries ({@code SessionTable}).
+ *   <li>{@code ./quorate restore} lets the log begin with a snapshot and a stop-sign ({@code RestoredDirectory}). The
+ *       members are those in the settings. All nodes derive the same incarnations from the backup and the settings.
+ * </ul>
+ */
 package io.quorate.internal.recovery;

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -32,6 +33,10 @@ class StructureTest {
             "protocol-raft",
             "storage-file",
             "transport-tcp");
+
+    private static final Pattern ROW_OF_PACKAGE = Pattern.compile("(?m)^\\| \\[`(\\w+)`]\\(runtime/");
+    private static final Pattern INTERNAL_PACKAGE = Pattern.compile("io\\.quorate\\.internal\\.(\\w+)");
+    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*.*?\\*/");
 
     private static List<Path> sources(String module) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
@@ -61,6 +66,31 @@ class StructureTest {
                     .forEach(packages::add);
         }
         assertThat(packages).hasSizeGreaterThan(30).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void aPackageOfTheRuntimeUsesOnlyThoseBelowItInTheArchitecture() throws IOException {
+        List<String> order = matches(ROW_OF_PACKAGE, Files.readString(ROOT.resolve("ARCHITECTURE.md")));
+        List<Path> internal = sources("runtime").stream()
+                .filter(file -> file.getParent().getParent().endsWith("internal"))
+                .toList();
+        assertThat(internal.stream().map(StructureTest::packageOf).distinct())
+                .as("the packages, compared with the table in ARCHITECTURE.md")
+                .containsExactlyInAnyOrderElementsOf(order);
+        for (Path file : internal) {
+            String code = COMMENT.matcher(Files.readString(file)).replaceAll("");
+            assertThat(matches(INTERNAL_PACKAGE, code))
+                    .as("the packages that %s uses", ROOT.relativize(file))
+                    .isSubsetOf(order.subList(order.indexOf(packageOf(file)), order.size()));
+        }
+    }
+
+    private static String packageOf(Path file) {
+        return file.getParent().getFileName().toString();
+    }
+
+    private static List<String> matches(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
     }
 
     /** The logging backend belongs to the application, and may block or throw. */
