@@ -17,8 +17,9 @@
     </license>
   </licenses>
 
+  <!-- One module on each line: ./quorate and the tests find the modules here. -->
   <modules>
-    <module>bom</module>
+    <module>packaging/bom</module>
     <module>api</module>
     <module>spi</module>
     <module>runtime</module>
@@ -28,13 +29,13 @@
     <module>protocol-raft</module>
     <module>transport-tcp</module>
     <module>storage-file</module>
-    <module>starter</module>
-    <module>coordination</module>
-    <module>metrics-micrometer</module>
-    <module>cli</module>
-    <module>browser</module>
+    <module>packaging/starter</module>
+    <module>extensions/coordination</module>
+    <module>extensions/metrics-micrometer</module>
+    <module>tools/cli</module>
+    <module>tools/browser</module>
     <module>examples</module>
-    <module>benchmarks</module>
+    <module>tools/benchmarks</module>
     <module>system-tests</module>
   </modules>
 
@@ -302,7 +303,7 @@
           </dependency>
         </dependencies>
         <configuration>
-          <configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle.xml</configLocation>
+          <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</configLocation>
           <consoleOutput>true</consoleOutput>
           <excludeGeneratedSources>true</excludeGeneratedSources>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
@@ -370,7 +371,7 @@
       </build>
     </profile>
     <profile>
-      <!-- For scripts/test: a module without this file only serves the tested one, so its own tests are not even compiled. -->
+      <!-- For tools/scripts/test: a module without this file only serves the tested one, so its own tests are not even compiled. -->
       <id>untested</id>
       <activation>
         <property><name>tests.beside</name></property>

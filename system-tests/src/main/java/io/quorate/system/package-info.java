@@ -7,7 +7,7 @@
  *   <li>{@code process}: clusters of real processes that are killed, cut off, or lose their disks
  *   <li>{@code compatibility}: programs and data of the releases work with the present build
  *   <li>{@code contract}: the contracts find the mistakes that are made in the example plugins
- *   <li>{@code mutants}: the tests of all modules catch the mistakes in {@code scripts/mutants.txt}
+ *   <li>{@code mutants}: the tests of all modules catch the mistakes in {@code tools/scripts/mutants.txt}
  *   <li>{@code assembly}, {@code docs}: the modules fit together, and the documents fit the code
  * </ul>
  */

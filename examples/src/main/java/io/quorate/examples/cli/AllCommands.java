@@ -225,7 +225,7 @@ public final class AllCommands {
         return ExitCode.UNUSABLE;
     }
 
-    /** Adds {@code test} to the list of commands. The launcher runs {@code scripts/test}. */
+    /** Adds {@code test} to the list of commands. The launcher runs {@code tools/scripts/test}. */
     @Command(name = "test", description = "Runs one test class, or the quick tests of one module; see test --help.")
     static int test() {
         System.err.println("quorate: only the launcher can start test: ./quorate test NAME");

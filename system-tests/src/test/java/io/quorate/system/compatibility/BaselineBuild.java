@@ -1,5 +1,6 @@
 package io.quorate.system.compatibility;
 
+import io.quorate.system.Pom;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -24,7 +24,7 @@ import picocli.CommandLine;
 
 /**
  * Checks the documents. A snippet after a {@code source} comment must be equal to that file. Every HOCON block must be
- * valid. Every named command, type, member of a type and link must exist.
+ * valid. Every named command, script, type, member of a type and link must exist.
  *
  * <p>{@code ./quorate test DocsTest -Dquotes=write} copies the
  * sources into the documents.
@@ -35,6 +35,7 @@ class DocsTest {
             Pattern.compile("<!-- source: (\\S+) -->\\n```\\w+\\n(.*?)```", Pattern.DOTALL);
     private static final Pattern BLOCK = Pattern.compile("```(\\w+)\\n(.*?)```", Pattern.DOTALL);
     private static final Pattern COMMAND = Pattern.compile("\\./quorate ([a-z]+)");
+    private static final Pattern SCRIPT = Pattern.compile("(?:\\w+/)*scripts/[\\w.-]*\\w");
     private static final Pattern INLINE_CODE = Pattern.compile("`([^`]+)`");
     /** A name such as LogWriter, LogWriter.java, Ready.send or Codec.int64(). */
     private static final Pattern TYPE =
@@ -141,6 +142,15 @@ class DocsTest {
         }
     }
 
+    @Test
+    void scriptsExist() throws IOException {
+        for (Path document : documents()) {
+            for (String script : find(SCRIPT, read(document), 0)) {
+                assertThat(ROOT.resolve(script)).as("named in %s", document).exists();
+            }
+        }
+    }
+
     private static List<Path> files(String pattern) throws IOException {
         try (Stream<Path> all = Files.walk(ROOT)) {
             return all.filter(file -> file.toString().matches(pattern)).toList();
@@ -148,9 +158,11 @@ class DocsTest {
     }
 
     /** Returns the sources that declare a type, or import it from another library, by its name. */
-    private static Map<String, List<String>> sources() throws IOException {
+    private static Map<String, List<String>> sources() {
+        List<Path> files = new ArrayList<>(Repository.javaFiles("src"));
+        files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("src")));
         Map<String, List<String>> sources = new HashMap<>();
-        for (Path file : files(Pattern.quote(ROOT.toString()) + "/[^/]+/src/.*\\.java")) {
+        for (Path file : files) {
             String source = read(file);
             find(KNOWN_TYPE, source, 1)
                     .forEach(type -> sources.computeIfAbsent(type, name -> new ArrayList<>())
@@ -194,7 +206,7 @@ class DocsTest {
     @Test
     void statesAndMessagesForOperatorsExist() throws IOException {
         StringBuilder sources = new StringBuilder();
-        for (Path file : files(Pattern.quote(ROOT.toString()) + "/[^/]+/src/main/.*\\.java")) {
+        for (Path file : Repository.javaFiles("src/main")) {
             sources.append(SPLIT_TEXT.matcher(read(file)).replaceAll(""));
         }
         String[] tables = read(ROOT.resolve("docs/operations.md")).split("\n## (Health|Messages)\n");

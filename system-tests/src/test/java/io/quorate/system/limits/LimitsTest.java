@@ -59,7 +59,7 @@ class LimitsTest {
     void everyLimitHasACaseOrAReason() {
         Set<String> limits = new TreeSet<>();
         MODULES.stream()
-                .map(module -> Repository.ROOT.resolve(module + "/src/main/resources/reference.conf"))
+                .map(module -> Repository.module(module).resolve("src/main/resources/reference.conf"))
                 .flatMap(file -> ConfigFactory.parseFile(file.toFile()).getConfig("quorate").entrySet().stream())
                 .map(setting -> setting.getKey().replaceFirst("^protocol-[a-z]+", "protocol"))
                 .filter(LIMIT.asMatchPredicate())

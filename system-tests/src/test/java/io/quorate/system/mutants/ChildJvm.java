@@ -57,7 +57,7 @@ final class ChildJvm {
         command.addAll(List.of("-cp", classPath(overrides, directory), FailFastRunner.class.getName()));
         command.addAll(selection);
         Process child = new ProcessBuilder(command)
-                .directory(Repository.ROOT.resolve(module).toFile())
+                .directory(Repository.module(module).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

@@ -15,7 +15,7 @@ final class ClassPaths {
     private ClassPaths() {}
 
     static String ofTests(String module) throws IOException {
-        Path target = Repository.ROOT.resolve(module).resolve("target");
+        Path target = Repository.module(module).resolve("target");
         return String.join(
                 File.pathSeparator,
                 target.resolve("test-classes").toString(),

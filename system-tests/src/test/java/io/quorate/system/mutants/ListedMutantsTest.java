@@ -24,8 +24,9 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Makes each mistake of {@code scripts/mutants.txt}, and expects that a test catches it. {@code -Dmutants.named=TEXT}
- * selects the mistakes with this text in their name. {@code scripts/mutants} runs only this class.
+ * Makes each mistake of {@code tools/scripts/mutants.txt}, and expects that a test catches it.
+ * {@code -Dmutants.named=TEXT} selects the mistakes with this text in their name. {@code tools/scripts/mutants} runs
+ * only this class.
  */
 @Tag("mutant")
 @Isolated("The child JVMs use two cores, and some of their tests depend on time")

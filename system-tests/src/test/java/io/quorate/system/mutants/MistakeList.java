@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Reads {@code scripts/mutants.txt}, whose first lines describe the format. */
+/** Reads {@code tools/scripts/mutants.txt}, whose first lines describe the format. */
 final class MistakeList {
     private static final Pattern EMPTY_LINES = Pattern.compile("\\R{2,}");
     private static final String OLD = "- ";
@@ -17,7 +17,7 @@ final class MistakeList {
 
     static List<Mistake> read() throws IOException {
         return EMPTY_LINES
-                .splitAsStream(Files.readString(Repository.ROOT.resolve("scripts/mutants.txt")))
+                .splitAsStream(Files.readString(Repository.ROOT.resolve("tools/scripts/mutants.txt")))
                 .map(entry ->
                         entry.lines().filter(line -> !line.startsWith("#")).toList())
                 .filter(lines -> !lines.isEmpty())
@@ -46,7 +46,8 @@ final class MistakeList {
     }
 
     private static IllegalArgumentException malformed(List<String> lines) {
-        return new IllegalArgumentException("An entry of scripts/mutants.txt needs a name, a line 'MODULE CLASS TEST',"
-                + " and then only lines that begin with '- ' or '+ ':\n" + String.join("\n", lines));
+        return new IllegalArgumentException("An entry of tools/scripts/mutants.txt needs a name,"
+                + " a line 'MODULE CLASS TEST', and then only lines that begin with '- ' or '+ ':\n"
+                + String.join("\n", lines));
     }
 }

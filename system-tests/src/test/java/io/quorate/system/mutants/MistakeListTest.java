@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Keeps {@code scripts/mutants.txt} in step with the sources, in the builds that do not try the mistakes. */
+/** Keeps {@code tools/scripts/mutants.txt} in step with the sources, in the builds that do not try the mistakes. */
 class MistakeListTest {
     static List<Mistake> mistakes() throws IOException {
         return MistakeList.read();

@@ -2,21 +2,17 @@ package io.quorate.system.mutants;
 
 import io.quorate.system.Repository;
 import java.io.File;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the Java files of all modules by the simple name of their class. */
 final class SourceFiles {
-    /** The number of names in {@code MODULE/src/main/java} and {@code MODULE/src/test/java}. */
-    private static final int SOURCE_ROOT_DEPTH = 4;
+    /** The number of names in {@code src/main/java} and {@code src/test/java}. */
+    private static final int SOURCE_ROOT_DEPTH = 3;
 
-    private static final List<Path> ALL = scan();
+    private static final List<Path> ALL = Repository.javaFiles("src");
 
     private SourceFiles() {}
 
@@ -29,11 +25,11 @@ final class SourceFiles {
     }
 
     static String moduleOf(Path file) {
-        return Repository.ROOT.relativize(file).getName(0).toString();
+        return moduleDirectoryOf(file).getFileName().toString();
     }
 
     static String qualifiedName(Path file) {
-        Path relative = Repository.ROOT.relativize(file);
+        Path relative = moduleDirectoryOf(file).relativize(file);
         return relative.subpath(SOURCE_ROOT_DEPTH, relative.getNameCount())
                 .toString()
                 .replaceFirst("\\.java$", "")
@@ -52,19 +48,10 @@ final class SourceFiles {
         return found.stream().findFirst();
     }
 
-    private static List<Path> scan() {
-        List<Path> found = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(Repository.ROOT)) {
-            for (Path sources : modules.map(module -> module.resolve("src"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(sources)) {
-                    files.filter(file -> file.toString().endsWith(".java")).forEach(found::add);
-                }
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return List.copyOf(found);
+    private static Path moduleDirectoryOf(Path file) {
+        return Repository.MODULES.stream()
+                .filter(module -> file.startsWith(module.resolve("src")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(file + " belongs to no module"));
     }
 }

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Breaks real processes, their disks and the network between them, and checks the answers of all clients. {@code
- * scripts/faults} runs this test for a long time. The test is skipped on machines that cannot create a {@link Network}.
+ * tools/scripts/faults} runs this test for a long time. The test is skipped on machines that cannot create a
+ * {@link Network}.
  */
 @Order(2)
 @Tag("process")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Kills and restarts processes under load. {@code scripts/kill-cycles} runs this test for a long time. */
+/** Kills and restarts processes under load. {@code tools/scripts/kill-cycles} runs this test for a long time. */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("process")
 class KillCyclesTest {

@@ -3,7 +3,7 @@ package io.quorate.system.compatibility.programs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.system.compatibility.Pom;
+import io.quorate.system.Pom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

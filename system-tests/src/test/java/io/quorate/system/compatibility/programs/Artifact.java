@@ -1,6 +1,6 @@
 package io.quorate.system.compatibility.programs;
 
-import io.quorate.system.compatibility.Pom;
+import io.quorate.system.Pom;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.FileSystem;

@@ -1,8 +1,8 @@
 package io.quorate.system.compatibility.programs;
 
+import io.quorate.system.Pom;
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
-import io.quorate.system.compatibility.Pom;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;

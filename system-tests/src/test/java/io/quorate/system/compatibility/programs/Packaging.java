@@ -1,6 +1,6 @@
 package io.quorate.system.compatibility.programs;
 
-import io.quorate.system.compatibility.Pom.Dependency;
+import io.quorate.system.Pom.Dependency;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

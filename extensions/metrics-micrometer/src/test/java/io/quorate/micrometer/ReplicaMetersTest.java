@@ -1,0 +1,109 @@
+package io.quorate.micrometer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.DurationHistogram;
+import io.quorate.api.Metric;
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.testkit.TestCluster;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Reads the metrics as Prometheus gets them from an application with Micrometer. */
+class ReplicaMetersTest {
+    private static final StateMachine<Sum> MACHINE = StateMachine.of(Sum::new).command(1, Add.class);
+
+    static final class Sum {
+        private long sum;
+    }
+
+    record Add(long amount) implements Command<Sum, Long> {
+        @Override
+        public Long apply(Sum state, Context context) {
+            return state.sum += amount;
+        }
+    }
+
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final TestCluster<Sum> cluster = TestCluster.of(3, MACHINE);
+    private final Replica<Sum> replica = cluster.replica("n1");
+
+    private List<String> scrape() {
+        return registry.scrape().lines().toList();
+    }
+
+    @Test
+    void namesTypesAndTextsAreThoseOfTheReplica() {
+        new ReplicaMeters(replica).bindTo(registry);
+        List<String> lines = scrape();
+        for (Metric metric : Metric.values()) {
+            String type = metric.kind().name().toLowerCase(Locale.ROOT);
+            assertThat(lines)
+                    .contains(
+                            "# HELP " + metric.fullName() + " " + metric.help(),
+                            "# TYPE " + metric.fullName() + " " + type);
+        }
+    }
+
+    @Test
+    void durationsAreHistograms() {
+        new ReplicaMeters(replica).bindTo(registry);
+        replica.propose(new Add(1)).join().orThrow();
+        replica.propose(new Add(2)).join().orThrow();
+        assertThat(scrape())
+                .contains(
+                        "quorate_commit_duration_seconds_bucket{le=\"+Inf\"} 2",
+                        "quorate_commit_duration_seconds_bucket{le=\"1.0E-4\"} 0",
+                        "quorate_commit_duration_seconds_count 2",
+                        "quorate_proposals_applied_total 2.0");
+    }
+
+    @Test
+    void labelsAndTagsDistinguishTheValues() {
+        new ReplicaMeters(replica, Tag.of("cluster", "sums")).bindTo(registry);
+        assertThat(scrape())
+                .contains(
+                        "quorate_has_leader{cluster=\"sums\"} 1.0",
+                        "quorate_peer_reachable{cluster=\"sums\",peer=\"n2\"} 1.0",
+                        "quorate_proposals_failed_total{cluster=\"sums\",outcome=\"dropped\"} 0.0");
+    }
+
+    /** {@code tools/scripts/applications} runs Spring Boot itself. */
+    @Test
+    void theClassForSpringBootBindsEachReplica() {
+        assertThat(Path.of(
+                        "src/main/resources/META-INF/spring",
+                        "org.springframework.boot.autoconfigure.AutoConfiguration.imports"))
+                .hasContent(ReplicaBeanMeters.class.getName());
+        new ReplicaBeanMeters(Map.of("orders", replica, "locks", cluster.replica("n2"))).bindTo(registry);
+        replica.propose(new Add(1)).join().orThrow();
+        assertThat(scrape())
+                .contains(
+                        "quorate_proposals_applied_total{name=\"orders\"} 1.0",
+                        "quorate_proposals_applied_total{name=\"locks\"} 0.0");
+    }
+
+    @Test
+    void aCommandNeedsNoMemoryInMicrometer() {
+        new ReplicaMeters(replica).bindTo(registry);
+        DurationHistogram times = replica.metrics().histogram(Metric.COMMIT_DURATION);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        times.record(1);
+        long before = threads.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < 100_000; i++) {
+            times.record(i * 1_000L);
+        }
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(100_000);
+    }
+}

@@ -1,0 +1,203 @@
+package io.quorate.benchmarks.run;
+
+import io.quorate.benchmarks.ideal.Ideal;
+import io.quorate.benchmarks.trial.Load;
+import io.quorate.cli.Main;
+import io.quorate.cli.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Runs the benchmark in rounds and writes the reports. */
+@Command(
+        name = "bench",
+        description =
+                "Measures both protocols, and 'ideal': a program that only writes, syncs and waits for a"
+                        + " majority. Every round measures each of them once. Compare ratios within a run, not absolute figures.",
+        subcommands = {
+            TrialCommand.class,
+            LifeCommand.class,
+            TimersCommand.class,
+            SnapshotCommand.class,
+            SubscribersCommand.class,
+            LocksCommand.class,
+            MicroCommand.class
+        })
+public final class BenchCommand implements Callable<Integer> {
+    @Option(
+            names = "--quick",
+            description = "Measures only the base case, in three short rounds. Takes less than two minutes.")
+    private boolean quick;
+
+    @Option(
+            names = "--full",
+            description = "Also varies payload, replicas, mode and processes, one at a time. Takes hours.")
+    private boolean full;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            description =
+                    "The candidates to measure; 'ideal' is always added. By default, all but the variants with -tls, -metrics and -cached.")
+    private List<String> only = List.of();
+
+    @Option(names = "--rounds", description = "Number of rounds; 9 by default, 3 with --quick.")
+    private Integer rounds;
+
+    @Option(names = "--seconds", description = "Seconds for each load; 5 by default, 1 with --quick.")
+    private Double seconds;
+
+    @Option(
+            names = "--warmup",
+            description = "Seconds of load before each trial, for the compiler; 25 by default, 1.5 with --quick.")
+    private Double warmup;
+
+    @Option(names = "--windows", split = ",", description = "Closed loops: number of outstanding commands.")
+    private List<Integer> windows = List.of();
+
+    @Option(names = "--open", split = ",", description = "Open loops: rate in percent of the candidate's maximum.")
+    private List<Integer> open = List.of();
+
+    @Option(
+            names = "--reads",
+            split = ",",
+            description = "Closed loops of linearizable reads: number of outstanding reads.")
+    private List<Integer> reads = List.of();
+
+    @Option(names = "--payload", split = ",", description = "Bytes per command; 128 by default.")
+    private List<Integer> payloads = List.of(Cell.BASE.payload());
+
+    @Option(
+            names = "--replicas",
+            split = ",",
+            description = "Number of replicas; 3 by default. 3,5,7 compares these sizes.")
+    private List<Integer> replicas = List.of(Cell.BASE.replicas());
+
+    @Option(names = "--memory", description = "Keeps the logs in memory instead of on disk.")
+    private boolean memory;
+
+    @Option(names = "--processes", description = "Runs each replica and the client in separate processes.")
+    private boolean processes;
+
+    @Option(names = "--heap", description = "Heap of each process; ${DEFAULT-VALUE} by default.", defaultValue = "512m")
+    private String heap;
+
+    @Option(
+            names = "--directory",
+            description = "Directory for the logs; choose the disk to measure. ${DEFAULT-VALUE} by default.",
+            defaultValue = "tools/benchmarks/target/bench-data")
+    private Path directory;
+
+    @Option(
+            names = "--out",
+            description = "Directory for results.csv, results.md and results.html. ${DEFAULT-VALUE} by default.",
+            defaultValue = "tools/benchmarks/target/bench")
+    private Path out;
+
+    /**
+     * Starts {@code ./quorate bench}.
+     *
+     * @param args {@code bench}, and its options
+     */
+    public static void main(String[] args) {
+        Main.run(args, BenchCommand.class);
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        List.of(windows, open, reads, payloads, replicas).forEach(Mistakes::checkMeasurable);
+        UsageException.check(rounds() > 0, "--rounds must be 1 or more, not " + rounds);
+        Mistakes.checkSeconds(seconds());
+        UsageException.check(warmup() >= 0, "--warmup must be 0 or more, not " + warmup);
+        List<String> candidates = candidates();
+        try (Claim claim = claim()) {
+            return measure(candidates, claim.directory());
+        }
+    }
+
+    private Claim claim() throws IOException {
+        return Claim.on(directory)
+                .orElseThrow(() -> new UsageException("another run measures in " + directory
+                        + ", and two runs at the same time would distort each other;"
+                        + " wait until it ends, or choose another --directory"));
+    }
+
+    private int measure(List<String> candidates, Path logs) throws IOException {
+        Runner runner = new Runner(
+                new Runner.Settings(rounds(), (long) (seconds() * 1000), (long) (warmup() * 1000), heap, logs),
+                candidates,
+                out);
+        Files.createDirectories(out);
+        Summary summary = runner.run(cells());
+        System.out.println(MarkdownReport.of(summary, List.of()));
+        runner.voids().forEach(reason -> System.out.println("void: " + reason));
+        System.out.println("written: " + out.resolve("results.{csv,md,html}"));
+        return runner.voids().isEmpty() ? 0 : 1;
+    }
+
+    private int rounds() {
+        return rounds != null ? rounds : quick ? 3 : 9;
+    }
+
+    private double warmup() {
+        return warmup != null ? warmup : quick ? 1.5 : 25;
+    }
+
+    private double seconds() {
+        return seconds != null ? seconds : quick ? 1 : 5;
+    }
+
+    private List<String> candidates() {
+        List<String> chosen = new ArrayList<>(only.isEmpty() ? Candidates.usual() : only);
+        try {
+            chosen.forEach(Candidates::named);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+        chosen.remove(Ideal.NAME);
+        chosen.add(Ideal.NAME);
+        return chosen;
+    }
+
+    private List<Runner.Work> cells() {
+        List<Load> loads = loads();
+        List<Runner.Work> work = new ArrayList<>();
+        for (int count : replicas) {
+            payloads.forEach(bytes -> work.add(new Runner.Work(new Cell(processes, count, !memory, bytes), loads)));
+        }
+        if (full) {
+            work.addAll(others(work.get(0).cell(), loads));
+        }
+        return work;
+    }
+
+    /** Returns cells that each differ from the first one in one property. */
+    private static List<Runner.Work> others(Cell first, List<Load> loads) {
+        List<Load> few = List.of(Load.closed(1), Load.closed(256));
+        boolean apart = first.processes();
+        boolean durable = first.durable();
+        List<Runner.Work> work = new ArrayList<>();
+        for (int bytes : new int[] {16, 1 << 10, 64 << 10}) {
+            work.add(new Runner.Work(new Cell(apart, first.replicas(), durable, bytes), few));
+        }
+        for (int count : new int[] {5, 7}) {
+            work.add(new Runner.Work(new Cell(apart, count, durable, first.payload()), few));
+        }
+        work.add(new Runner.Work(new Cell(apart, first.replicas(), !durable, first.payload()), loads));
+        work.add(new Runner.Work(new Cell(!apart, first.replicas(), durable, first.payload()), loads));
+        return work;
+    }
+
+    private List<Load> loads() {
+        List<Load> loads = new ArrayList<>();
+        (windows.isEmpty() ? List.of(1, 16, 256, 1024) : windows).forEach(window -> loads.add(Load.closed(window)));
+        (open.isEmpty() && !quick ? List.of(25, 50, 80) : open).forEach(percent -> loads.add(Load.open(percent)));
+        (reads.isEmpty() && windows.isEmpty() ? List.of(256) : reads).forEach(window -> loads.add(Load.reads(window)));
+        return loads;
+    }
+}

@@ -1,0 +1,183 @@
+package io.quorate.browser.live;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.browser.report.Chart;
+import io.quorate.browser.report.Report;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+
+/** Uses the pages in a real browser. */
+@Tag("process")
+class PageTest {
+    private static Browser browser;
+    private LiveServer server;
+
+    @BeforeAll
+    static void startBrowser() {
+        browser = new Browser();
+    }
+
+    @AfterAll
+    static void closeBrowser() {
+        Optional.ofNullable(browser).ifPresent(Browser::close);
+    }
+
+    @BeforeEach
+    void startServer() throws IOException {
+        server = new LiveServer(0, false);
+        browser.window(1280, 800, "light");
+    }
+
+    @AfterEach
+    void theConsoleHasNoErrors() {
+        try (LiveServer closed = server) {
+            browser.open("about:blank");
+            assertThat(browser.complaints()).isEmpty();
+        }
+    }
+
+    private void open(String query) {
+        browser.open(server.address() + "?" + query);
+    }
+
+    /** Waits until the last three seconds of the drawn lines of OmniPaxos and Raft are as expected. */
+    private static void linesOfThroughput(String omniPaxos, String raft) {
+        browser.until(() -> assertThat(browser.evaluate("""
+                throughput.plot.data.slice(1).map(line => line.filter(y => y !== null).slice(-12))
+                    .map(end => end.every(y => y > 0) ? 'goes on' : end.every(y => y === 0) ? 'stops' : end)""")).isEqualTo(List.of(omniPaxos, raft)));
+    }
+
+    @Test
+    void theLinksOfAConstrainedElectionStopOnlyRaft() {
+        open("do=600:cut:n1:n2&at=1000");
+        browser.shows("#clock", "1.0 s");
+        for (String link : List.of("n1:n3", "n1:n4", "n1:n5", "n3:n4", "n3:n5", "n4:n5")) {
+            browser.click("[data-action='cut:" + link + "']");
+        }
+        browser.click("#speed [value='400']");
+        browser.click("#freeze");
+        linesOfThroughput("goes on", "stops");
+        browser.shows(".service", "✓ serving\\|✕ no service");
+        browser.shows(".leader .name", "n2");
+
+        browser.click("[data-action='heal:n3:n4']");
+        linesOfThroughput("goes on", "goes on");
+    }
+
+    @Test
+    void theKeyboardKillsANodeAndTheAddressRepeatsIt() {
+        open("seed=7&at=500");
+        browser.shows("#clock", "0.5 s");
+        browser.find(".node[data-name=n1]");
+        browser.evaluate("document.querySelector('.node').focus()");
+        browser.press(Keys.TAB, Keys.ENTER);
+        browser.shows("#menu-title", "Node n2 .*");
+        browser.press(Keys.ENTER);
+        browser.shows(".down .name", "n2\\|n2");
+        assertThat(browser.address()).endsWith("?seed=7&nodes=5&do=500:kill:n2");
+
+        String nodes = browser.texts(".node");
+        browser.open(browser.address() + "&at=500");
+        browser.shows(".node", Pattern.quote(nodes));
+    }
+
+    @Test
+    void theStoryNeedsNoMouse() {
+        open("");
+        browser.press("s");
+        for (int page = 1; page <= 6; page++) {
+            browser.shows("#page", page + " of 6");
+            browser.shows("#message", "");
+            assertThat(browser.texts("#title")).isEqualTo(Scene.values()[page - 1].title);
+            browser.press(Keys.ARROW_RIGHT);
+        }
+        browser.press(Keys.ESCAPE);
+        assertThat(browser.find("#share").isDisplayed()).isTrue();
+    }
+
+    @Test
+    void aFrozenRunSaysSoAndTheKeysWorkAfterAChoiceOfSpeed() {
+        open("at=100");
+        browser.shows("#clock", "0.1 s");
+        browser.shows("#freeze", "Continue");
+        assertThat(browser.find(".only-frozen").isDisplayed()).isTrue();
+        browser.evaluate("document.getElementById('speed').focus()");
+        browser.press("f");
+        browser.shows("#freeze", "Freeze");
+        assertThat(browser.find(".only-frozen").isDisplayed()).isFalse();
+    }
+
+    @Test
+    void aChartNamesAllActionsOfOneMoment() {
+        open("do=300:kill:n3,300:kill:n4&at=500");
+        browser.shows("#clock", "0.5 s");
+        browser.evaluate(
+                "void (window.drawn = [], CanvasRenderingContext2D.prototype.fillText = text => drawn.push(text), throughput.plot.redraw())");
+        browser.until(
+                () -> assertThat(browser.evaluate("drawn.join('|')")).asString().contains("kill n3, kill n4"));
+    }
+
+    @Test
+    void aNarrowWindowNeedsNoScrollingToTheSide() {
+        open("do=0:replace&at=1500");
+        browser.shows("#clock", "1.5 s");
+        browser.window(340, 700, "dark");
+        browser.until(
+                () -> assertThat(browser.evaluate("[document.documentElement.scrollWidth, latency.plot.width < 340]"))
+                        .isEqualTo(List.of(340L, true)));
+    }
+
+    @Test
+    void aWrongAddressIsExplained() {
+        open("do=0:<b>");
+        browser.shows("#message", "This run is not possible: '<b>' is no action.*");
+    }
+
+    @Test
+    void aReportDrawsItsChartsWithoutAServer(@TempDir Path directory) throws IOException {
+        Map<String, List<Double>> lines = Map.of("</script>", List.of(5.0, Double.NaN, 0.0));
+        Report report = new Report("a < b")
+                .charts(List.of(
+                        new Chart("times", false, List.of(0, 1, 2), lines, List.of(new Chart.Mark(1, "fault"))),
+                        new Chart("loads", true, List.of("W=1", "W=2", "W=4"), lines, List.of())));
+        browser.open(Files.writeString(directory.resolve("report.html"), report.html())
+                .toUri()
+                .toString());
+        browser.shows("h1, .u-label", Pattern.quote("a < b|time|</script>|load|</script>"));
+    }
+
+    /** Runs the scenes of the pictures in the documents. {@code tools/scripts/screenshots} also saves them. */
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', textBlock = """
+            live;   light; scene=constrained;       14; .service; ✓ serving.✕ no service
+            story;  dark;  story&scene=lost-leader; 9;  .down .name; n1.n1
+            change; light; do=1000:replace;         3;  .phases;  .*stop-sign.*joint consensus.*
+            """)
+    void picturedScenesRun(String name, String colours, String query, int seconds, String selector, String expected)
+            throws IOException {
+        browser.window(1280, 800, colours);
+        open(query + "&at=" + seconds * 1000);
+        browser.shows("#clock", seconds + ".0 s");
+        browser.shows(selector, expected);
+        if (Boolean.getBoolean("screenshots")) {
+            Path pictures = Path.of(System.getProperty("tests.root", "../.."), "docs/pictures");
+            Files.write(pictures.resolve(name + ".png"), browser.screenshot());
+        }
+    }
+}

@@ -1,0 +1,13 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+          xsi:schemaLocation="http://maven.apache.org/ASSEMBLY/2.2.0 https://maven.apache.org/xsd/assembly-2.2.0.xsd">
+  <id>archive</id>
+  <formats><format>tar.gz</format></formats>
+  <files>
+    <file><source>src/main/archive/quorate</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <file><source>../../LICENSE</source></file>
+  </files>
+  <dependencySets>
+    <dependencySet><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></dependencySet>
+  </dependencySets>
+</assembly>
