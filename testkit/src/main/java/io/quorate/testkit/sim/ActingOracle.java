@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  */
 record ActingOracle(Predicate<String> atOnce) {
     /** Checks a core at the end of a turn, when its disk has all writes. */
-    void acts(NodeId node, Status status, MemoryStorage disk) {
+    void acts(NodeId node, Status status, ObservedDisk disk) {
         Configuration acts = status.configuration();
         boolean now = atOnce.test(acts.protocol());
         Configuration found = disk.inForce(now ? status.last() : status.decided());

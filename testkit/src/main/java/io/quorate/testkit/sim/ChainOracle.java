@@ -70,7 +70,7 @@ final class ChainOracle {
                 .toList();
     }
 
-    void runsCore(NodeId node, long epoch, MemoryStorage disk) {
+    void runsCore(NodeId node, long epoch, ObservedDisk disk) {
         if (epoch > 0) {
             Long sign = signs.get(epoch);
             Invariant.check(sign != null, () -> node + " opens epoch " + epoch + " before its stop-sign is decided");

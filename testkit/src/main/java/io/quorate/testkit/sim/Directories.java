@@ -16,22 +16,22 @@ import java.util.TreeMap;
  * as one.
  */
 final class Directories {
-    private final Map<NodeId, MemoryStorage> present = new TreeMap<>();
-    private final List<MemoryStorage> all = new ArrayList<>();
+    private final Map<NodeId, ObservedDisk> present = new TreeMap<>();
+    private final List<ObservedDisk> all = new ArrayList<>();
 
     /** Adds the directory at a place. It may replace a lost one. */
-    void add(NodeId place, MemoryStorage content) {
+    void add(NodeId place, ObservedDisk content) {
         present.put(place, content);
         all.add(content);
     }
 
     /** Returns the current directory at a place. */
-    MemoryStorage of(NodeId place) {
+    ObservedDisk of(NodeId place) {
         return present.get(place);
     }
 
     /** True if this is the current directory at a place. */
-    boolean isPresent(NodeId place, MemoryStorage content) {
+    boolean isPresent(NodeId place, ObservedDisk content) {
         return of(place) == content;
     }
 

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 /** The disk of a node in memory. All completed writes survive a crash. Each write takes some virtual time. */
-final class MemoryStorage {
+final class MemoryStorage implements ObservedDisk {
     private static final long QUICKEST_MICROS = 200;
     private static final long USUAL_MICROS = 2_000;
     /** The size of each write in addition to its entries and cells, as in the storage in files. */
@@ -74,30 +74,33 @@ final class MemoryStorage {
         slowness = factor;
     }
 
-    Mark base() {
+    @Override
+    public Mark base() {
         return base;
     }
 
-    long last() {
+    @Override
+    public long last() {
         return base.index() + entries.size();
     }
 
-    /** True if the log contains an entry after its base. */
-    boolean holds(long index) {
+    @Override
+    public boolean holds(long index) {
         return index > base.index() && index <= last();
     }
 
-    /** True if the log contains this entry at an index. */
-    boolean holds(long index, EntryBlock entry) {
+    @Override
+    public boolean holds(long index, EntryBlock entry) {
         return holds(index) && entry(index).bytes().equals(entry.bytes());
     }
 
-    EntryBlock entry(long index) {
+    @Override
+    public EntryBlock entry(long index) {
         return entries.get((int) (index - base.index()) - 1);
     }
 
-    /** Returns the last configuration up to an index. If the log has none, returns the configuration of the epoch. */
-    Configuration inForce(long upTo) {
+    @Override
+    public Configuration inForce(long upTo) {
         Long index = configurations.floorKey(upTo);
         return index != null && index > epoch().stopSignIndex() && holds(index)
                 ? decoded(index)
@@ -125,14 +128,14 @@ final class MemoryStorage {
         return Optional.ofNullable(cells.get(cell)).map(byte[]::clone);
     }
 
-    /** Returns the epoch of a disk that has one. */
-    Epoch epoch() {
+    @Override
+    public Epoch epoch() {
         epoch = epoch.or(() -> Optional.of(IdentityFormat.epoch(cells.get(Cell.EPOCH))));
         return epoch.get();
     }
 
-    /** Returns the incarnation. Empty before the directory is formatted; it never changes afterwards. */
-    Optional<UUID> incarnation() {
+    @Override
+    public Optional<UUID> incarnation() {
         incarnation = incarnation.or(
                 () -> cell(Cell.IDENTITY).map(IdentityFormat::identity).map(Identity::incarnation));
         return incarnation;

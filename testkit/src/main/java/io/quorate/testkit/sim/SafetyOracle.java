@@ -44,7 +44,7 @@ final class SafetyOracle {
     }
 
     /** Returns the last index up to which a disk has the decided entries. */
-    long agreesWith(MemoryStorage disk) {
+    long agreesWith(ObservedDisk disk) {
         long last = Math.min(disk.last(), agreed.size());
         for (long index = disk.base().index() + 1; index <= last; index++) {
             if (!disk.holds(index, agreed.get((int) index - 1))) {
@@ -61,7 +61,7 @@ final class SafetyOracle {
      * @param index the last decided index that the cluster still has
      * @param disk the disk of its only member
      */
-    void recovered(long index, MemoryStorage disk) {
+    void recovered(long index, ObservedDisk disk) {
         agreed.subList((int) index, agreed.size()).clear();
         for (long next = index + 1; next <= disk.last(); next++) {
             agreed.add(disk.entry(next));

@@ -35,10 +35,6 @@ final class SimLane extends SimThread {
         }
     }
 
-    boolean idle() {
-        return tasks.isEmpty();
-    }
-
     /** Drops all waiting tasks. The current task may still have its effect. */
     void kill(boolean finishTaskUnderWay) {
         Runnable underWay = tasks.peek();

@@ -29,7 +29,7 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
 
     /** True if all writes are on disk. A waiting task of the loop may still begin the next write. */
     boolean diskIsIdle() {
-        return writer.idle() && loop.tasks.isEmpty();
+        return writer.idle() && loop.idle();
     }
 
     List<SimThread> all() {

@@ -36,6 +36,11 @@ final class SimScheduler {
         return number;
     }
 
+    /** Returns how often an idle virtual thread has begun to work. */
+    long wakeUps() {
+        return wakeUps;
+    }
+
     void after(long micros, Runnable work) {
         at(now + micros, work);
     }

@@ -35,6 +35,10 @@ abstract class SimThread implements Executor {
         }
     }
 
+    boolean idle() {
+        return tasks.isEmpty();
+    }
+
     void pauseUntil(long time) {
         pausedUntil = Math.max(pausedUntil, time);
     }

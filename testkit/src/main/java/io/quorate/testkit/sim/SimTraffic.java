@@ -39,7 +39,7 @@ public final class SimTraffic {
      * @return the sum for all threads of all nodes
      */
     public long wakeUps() {
-        return scheduler.wakeUps;
+        return scheduler.wakeUps();
     }
 
     /**
