@@ -7,6 +7,10 @@ import java.util.function.Supplier;
 
 /** Loads the mutated classes, the package of the supplier, and the packages that use the mutated one. */
 final class MutantLoader extends ReloadingLoader {
+    private static final String SIMULATOR = "io.quorate.testkit.sim.";
+    /** The simulator shares types of the runtime with its engine and oracles, so they need the same loader. */
+    private static final String SIMULATOR_PARTS = "io.quorate.testkit.internal.";
+
     private final Class<? extends Supplier<?>> supplier;
     private final Map<String, byte[]> mutated;
     /** Packages that are loaded again completely, with the packages below them. */
@@ -32,7 +36,12 @@ final class MutantLoader extends ReloadingLoader {
     @Override
     protected boolean isOurs(String name) {
         return mutated.containsKey(name)
-                || name.startsWith(supplier.getPackageName() + ".")
+                || isInReloadedPackage(name)
+                || (name.startsWith(SIMULATOR_PARTS) && isInReloadedPackage(SIMULATOR));
+    }
+
+    private boolean isInReloadedPackage(String name) {
+        return name.startsWith(supplier.getPackageName() + ".")
                 || anew.stream().anyMatch(one -> name.startsWith(one + "."));
     }
 

@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.ReplicaStatus;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.oracle.SafetyOracle;
 import io.quorate.testkit.sim.SimDirectories.Image;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.engine.SimScheduler;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;

@@ -7,6 +7,7 @@ import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.oracle.TimeOracle;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

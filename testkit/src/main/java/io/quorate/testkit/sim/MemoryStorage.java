@@ -17,6 +17,7 @@ import io.quorate.spi.Recovery;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.oracle.ObservedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

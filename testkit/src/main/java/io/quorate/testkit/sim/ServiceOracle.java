@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.spi.support.Invariant;
+import io.quorate.testkit.internal.engine.SimScheduler;
 import java.util.Map;
 import java.util.TreeMap;
 

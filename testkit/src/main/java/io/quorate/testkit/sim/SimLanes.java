@@ -2,6 +2,10 @@ package io.quorate.testkit.sim;
 
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.engine.SimLane;
+import io.quorate.testkit.internal.engine.SimLoop;
+import io.quorate.testkit.internal.engine.SimScheduler;
+import io.quorate.testkit.internal.engine.SimThread;
 import io.quorate.testkit.sim.LaneSpeeds.Lane;
 import java.util.List;
 import java.util.function.ToIntFunction;

@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
+import io.quorate.testkit.internal.engine.SimScheduler;
 import java.util.Map;
 import java.util.TreeMap;
 

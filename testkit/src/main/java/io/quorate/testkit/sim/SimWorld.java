@@ -2,6 +2,14 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.StateMachine;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.engine.SimClocks;
+import io.quorate.testkit.internal.engine.SimFrames;
+import io.quorate.testkit.internal.engine.SimScheduler;
+import io.quorate.testkit.internal.engine.SimTrace;
+import io.quorate.testkit.internal.oracle.ActingOracle;
+import io.quorate.testkit.internal.oracle.Directories;
+import io.quorate.testkit.internal.oracle.SafetyOracle;
+import io.quorate.testkit.internal.oracle.TimeOracle;
 import io.quorate.testkit.model.CoreWatch;
 import io.quorate.testkit.model.WatchedFactory;
 import java.util.Optional;

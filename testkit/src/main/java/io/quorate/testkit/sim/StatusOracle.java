@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.spi.support.Invariant;
+import io.quorate.testkit.internal.engine.SimScheduler;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.spi.ReconfigurationPolicy;
 import io.quorate.testkit.contract.ReconfigurationPolicyContract;
+import io.quorate.testkit.internal.engine.SimLoop;
 import io.quorate.testkit.mutant.sample.Making;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +47,15 @@ class MutantTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("does not compile")
                 .hasMessageContaining("Sample.java");
+    }
+
+    @Test
+    void theEngineIsLoadedAgainExactlyIfTheSimulatorIs() throws ClassNotFoundException {
+        String engine = SimLoop.class.getName();
+        MutantLoader with = new MutantLoader(Making.class, Map.of(), List.of("io.quorate.testkit.sim"));
+        MutantLoader without = new MutantLoader(Making.class, Map.of(), List.of());
+        assertThat(with.loadClass(engine).getClassLoader()).isSameAs(with);
+        assertThat(without.loadClass(engine)).isSameAs(SimLoop.class);
     }
 
     @Test

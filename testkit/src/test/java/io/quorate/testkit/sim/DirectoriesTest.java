@@ -13,6 +13,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
+import io.quorate.testkit.internal.oracle.Directories;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;

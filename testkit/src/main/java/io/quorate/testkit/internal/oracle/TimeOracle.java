@@ -1,8 +1,9 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.oracle;
 
 import io.quorate.api.Context;
 import io.quorate.api.NodeId;
 import io.quorate.spi.support.Invariant;
+import io.quorate.testkit.internal.engine.SimClocks;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,7 +13,7 @@ import java.util.TreeMap;
  * Checks the time of commands and timers. Time is equal on all replicas, never goes back, and ends no lease early. One
  * wrong clock does not move the calendar. Timers fire once, and not early.
  */
-final class TimeOracle {
+public final class TimeOracle {
     /** A lease may end early by this time, in milliseconds; see {@link Context#time}. */
     private static final long MOST_EARLY = 50;
     /** A date may be ahead of the true time by this many milliseconds, because all clocks differ a little. */
@@ -49,17 +50,17 @@ final class TimeOracle {
         }
     }
 
-    TimeOracle(SimClocks clocks) {
+    public TimeOracle(SimClocks clocks) {
         this.clocks = clocks;
     }
 
     /** Ends the checks, because histories may contradict each other from now on. */
-    void end() {
+    public void end() {
         ended = true;
     }
 
     /** Forgets all commands after an index, because the cluster has lost them. */
-    void forgetAfter(long index) {
+    public void forgetAfter(long index) {
         readings.tailMap(index, false).clear();
         alarms.keySet().removeIf(by -> by > index);
         leases.tailMap(index, false).clear();
@@ -68,16 +69,16 @@ final class TimeOracle {
     }
 
     /** Notes the number of voters of a leader. */
-    void led(int voters) {
+    public void led(int voters) {
         trustsOneClock |= voters == 1;
     }
 
     /** Notes that a client sends a command. It may begin a lease, which counts from now on for the client. */
-    void sent(String command) {
+    public void sent(String command) {
         sent.putIfAbsent(command, clocks.now());
     }
 
-    void applied(NodeId node, String command, Context context) {
+    public void applied(NodeId node, String command, Context context) {
         Reading reading = Reading.of(context);
         Reading other = readings.putIfAbsent(context.index(), reading);
         if (ended) {
@@ -113,11 +114,11 @@ final class TimeOracle {
     }
 
     /** Notes that the command at an index has set a timer. */
-    void set(long by, long due, boolean isDate) {
+    public void set(long by, long due, boolean isDate) {
         alarms.putIfAbsent(by, new Alarm(due, isDate, 0));
     }
 
-    void fired(NodeId node, long by, Context context) {
+    public void fired(NodeId node, long by, Context context) {
         Reading now = Reading.of(context);
         Alarm alarm = alarms.get(by);
         Invariant.check(
@@ -133,12 +134,12 @@ final class TimeOracle {
      * True if all timers have fired. They need a leader that can decide and apply commands. If a node is down, a wrong clock
      * can stop the calendar, so timers for a date may wait.
      */
-    boolean isQuiet(boolean allAreUp) {
+    public boolean isQuiet(boolean allAreUp) {
         return ended || alarms.values().stream().allMatch(alarm -> alarm.fired > 0 || (alarm.isDate && !allAreUp));
     }
 
     /** True if commands have set timers. */
-    boolean hasTimers() {
+    public boolean hasTimers() {
         return !alarms.isEmpty();
     }
 
@@ -149,12 +150,12 @@ final class TimeOracle {
     }
 
     /** Returns the time of the last command. */
-    long time() {
+    public long time() {
         return readings.isEmpty() ? 0 : readings.lastEntry().getValue().time;
     }
 
     /** Returns the date of the last command. */
-    Instant date() {
+    public Instant date() {
         return readings.isEmpty() ? Instant.EPOCH : readings.lastEntry().getValue().date;
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.oracle;
 
 import io.quorate.api.Configuration;
 import io.quorate.internal.data.Epoch;
@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.UUID;
 
 /** The completed writes of a node, as the oracles read them. No method takes virtual time. */
-interface ObservedDisk {
+public interface ObservedDisk {
     /** Returns the mark after which the log begins. */
     Mark base();
 

@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.oracle;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;

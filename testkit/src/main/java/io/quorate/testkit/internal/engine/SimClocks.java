@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.request.ClusterClock;
@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * time; those of the others differ by less than a second. A test can also stop all clocks and move them itself. Elections
  * and deadlines do not use them.
  */
-final class SimClocks {
+public final class SimClocks {
     /** A day in 2026, in milliseconds since 1970. */
     private static final long TODAY = 1_798_000_000_000L;
 
@@ -28,29 +28,29 @@ final class SimClocks {
     /** The time since the beginning, if the test moves the clocks. */
     private OptionalLong moved = OptionalLong.empty();
 
-    SimClocks(SimScheduler scheduler, long seed) {
+    public SimClocks(SimScheduler scheduler, long seed) {
         this.scheduler = scheduler;
         this.seed = seed;
         this.wrong = NodeId.of("n" + Randomness.of(seed, "wrong clock").between(1, 6));
     }
 
     /** Sets the clock of a machine ahead of the true time, or behind it. Also affects a running replica. */
-    void set(NodeId machine, long millis) {
+    public void set(NodeId machine, long millis) {
         ahead.put(machine, millis);
     }
 
     /** Moves all clocks forward. After the first call, they stand still until the next one. */
-    void move(long millis) {
+    public void move(long millis) {
         moved = OptionalLong.of(now() + millis);
     }
 
     /** Returns the true time since the beginning, in milliseconds. */
-    long now() {
+    public long now() {
         return moved.orElseGet(() -> scheduler.now() / 1000);
     }
 
     /** Returns the true time, in milliseconds since 1970. */
-    long today() {
+    public long today() {
         return TODAY + now();
     }
 
@@ -63,7 +63,7 @@ final class SimClocks {
         return jumps ? random.between(-60, 60) * YEAR : random.between(-500, 500);
     }
 
-    ClusterClock.Source of(NodeId machine) {
+    public ClusterClock.Source of(NodeId machine) {
         long begin = Randomness.of(seed, "running " + machine).between(-YEAR, YEAR);
         return new ClusterClock.Source() {
             @Override

@@ -1,10 +1,10 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import io.quorate.spi.support.Randomness;
 import java.util.PriorityQueue;
 
 /** The virtual time and the scheduled events. The seed decides the order of events with the same time. */
-final class SimScheduler {
+public final class SimScheduler {
     private record Event(long time, long tie, long number, Runnable work) implements Comparable<Event> {
         @Override
         public int compareTo(Event other) {
@@ -22,35 +22,35 @@ final class SimScheduler {
     /** Counts how often an idle virtual thread has begun to work. */
     long wakeUps;
 
-    SimScheduler(long seed) {
+    public SimScheduler(long seed) {
         ties = Randomness.of(seed, "ties");
     }
 
     /** Returns the microseconds since the start. */
-    long now() {
+    public long now() {
         return now;
     }
 
     /** Returns the number of past and scheduled events. */
-    long events() {
+    public long events() {
         return number;
     }
 
     /** Returns how often an idle virtual thread has begun to work. */
-    long wakeUps() {
+    public long wakeUps() {
         return wakeUps;
     }
 
-    void after(long micros, Runnable work) {
+    public void after(long micros, Runnable work) {
         at(now + micros, work);
     }
 
-    void at(long micros, Runnable work) {
+    public void at(long micros, Runnable work) {
         events.add(new Event(Math.max(micros, now), ties.nextLong(), number++, work));
     }
 
     /** Runs all events up to a time, and calls {@code afterEach} after each event. */
-    void runUntil(long micros, Runnable afterEach) {
+    public void runUntil(long micros, Runnable afterEach) {
         while (!events.isEmpty() && events.peek().time <= micros) {
             Event event = events.remove();
             now = event.time;

@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.oracle;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param atOnce true for protocols that use a configuration as soon as it is in the log
  */
-record ActingOracle(Predicate<String> atOnce) {
+public record ActingOracle(Predicate<String> atOnce) {
     /** Checks a core at the end of a turn, when its disk has all writes. */
     void acts(NodeId node, Status status, ObservedDisk disk) {
         Configuration acts = status.configuration();

@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import io.quorate.internal.request.ClusterClock;
 import java.util.function.LongConsumer;
@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
  * The clocks of one process, which can pause directly after any read of them. A task cannot wait in the simulator. So the rest
  * of the task runs at once, but its clocks show the end of the pause, and its effects leave the process only then.
  */
-final class ProcessClocks implements ClusterClock.Source {
+public final class ProcessClocks implements ClusterClock.Source {
     private final SimScheduler scheduler;
     private final ClusterClock.Source machine;
     /** Holds the threads and frames of the process back for some microseconds. */
@@ -19,20 +19,20 @@ final class ProcessClocks implements ClusterClock.Source {
     private long plannedEnd;
     private long pausedUntil;
 
-    ProcessClocks(SimScheduler scheduler, ClusterClock.Source machine, LongConsumer hold) {
+    public ProcessClocks(SimScheduler scheduler, ClusterClock.Source machine, LongConsumer hold) {
         this.scheduler = scheduler;
         this.machine = machine;
         this.hold = hold;
     }
 
     /** Plans a pause that begins after a number of reads, and ends at a time in microseconds. */
-    void pauseAfter(int reads, long until) {
+    public void pauseAfter(int reads, long until) {
         readsLeft = reads;
         plannedEnd = until;
     }
 
     /** True while the process has already done work that belongs to the end of its pause. */
-    boolean isAhead() {
+    public boolean isAhead() {
         return pausedUntil > scheduler.now();
     }
 

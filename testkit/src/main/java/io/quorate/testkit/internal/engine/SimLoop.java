@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import io.quorate.internal.lanes.Loop;
 import io.quorate.spi.support.Randomness;
@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /** The loop of one process in virtual time. Its clock is slightly fast or slow. */
-final class SimLoop extends SimThread implements Loop {
+public final class SimLoop extends SimThread implements Loop {
     private static final int TASKS_PER_TURN = 64;
     private static final long WAKE_MICROS = 40;
 
@@ -19,7 +19,7 @@ final class SimLoop extends SimThread implements Loop {
     private boolean tickIsDue;
     private boolean running;
 
-    SimLoop(SimScheduler scheduler, Randomness random) {
+    public SimLoop(SimScheduler scheduler, Randomness random) {
         super(scheduler);
         this.random = random;
         tickMicros = Ticks.MILLIS * random.between(970, 1030);
@@ -97,7 +97,7 @@ final class SimLoop extends SimThread implements Loop {
         }
     }
 
-    void kill() {
+    public void kill() {
         dead = true;
         tasks.clear();
     }

@@ -1,11 +1,11 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 
 /** The tasks of a virtual thread. It can stand still, and its process can end or be killed. */
-abstract class SimThread implements Executor {
+public abstract class SimThread implements Executor {
     final SimScheduler scheduler;
     final Deque<Runnable> tasks = new ArrayDeque<>();
     boolean dead;
@@ -35,11 +35,11 @@ abstract class SimThread implements Executor {
         }
     }
 
-    boolean idle() {
+    public boolean idle() {
         return tasks.isEmpty();
     }
 
-    void pauseUntil(long time) {
+    public void pauseUntil(long time) {
         pausedUntil = Math.max(pausedUntil, time);
     }
 
@@ -53,7 +53,7 @@ abstract class SimThread implements Executor {
     }
 
     /** Runs all waiting tasks now, and each later task immediately. */
-    void end() {
+    public void end() {
         inline = true;
         dead = true;
         while (!tasks.isEmpty()) {

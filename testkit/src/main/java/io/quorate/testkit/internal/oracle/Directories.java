@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.oracle;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
@@ -15,12 +15,12 @@ import java.util.TreeMap;
  * acknowledged them. A new directory of the same node is another incarnation. A directory and its older copies count
  * as one.
  */
-final class Directories {
+public final class Directories {
     private final Map<NodeId, ObservedDisk> present = new TreeMap<>();
     private final List<ObservedDisk> all = new ArrayList<>();
 
     /** Adds the directory at a place. It may replace a lost one. */
-    void add(NodeId place, ObservedDisk content) {
+    public void add(NodeId place, ObservedDisk content) {
         present.put(place, content);
         all.add(content);
     }
@@ -31,12 +31,12 @@ final class Directories {
     }
 
     /** True if this is the current directory at a place. */
-    boolean isPresent(NodeId place, ObservedDisk content) {
+    public boolean isPresent(NodeId place, ObservedDisk content) {
         return of(place) == content;
     }
 
     /** Returns the entry that an accept quorum of a configuration holds. */
-    Optional<EntryBlock> onAcceptQuorum(long index, Configuration configuration) {
+    public Optional<EntryBlock> onAcceptQuorum(long index, Configuration configuration) {
         return all.stream()
                 .filter(directory -> directory.holds(index))
                 .map(directory -> directory.entry(index))

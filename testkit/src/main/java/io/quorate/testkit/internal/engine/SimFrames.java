@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.wire.Frame;
@@ -10,15 +10,15 @@ import java.nio.ByteBuffer;
 import java.util.Collection;
 
 /** Shows frames as text, for traces. */
-record SimFrames(Collection<ProtocolFactory> protocols) {
+public record SimFrames(Collection<ProtocolFactory> protocols) {
     /** True if a frame contains a runtime message of the given kind. */
-    static boolean holds(ByteBuffer bytes, Class<?> kind) {
+    public static boolean holds(ByteBuffer bytes, Class<?> kind) {
         Frame.Reader frame = new Frame.Reader(bytes.duplicate());
         return frame.channel() == Channel.RUNTIME
                 && frame.messages(RuntimeCodec.CODEC).stream().anyMatch(kind::isInstance);
     }
 
-    String text(NodeId from, NodeId to, ByteBuffer bytes) {
+    public String text(NodeId from, NodeId to, ByteBuffer bytes) {
         String problem = "";
         for (ProtocolFactory protocol : protocols) {
             try {

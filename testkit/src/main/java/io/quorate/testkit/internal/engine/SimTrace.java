@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /** A hash of all events, and optionally their text. */
-final class SimTrace {
+public final class SimTrace {
     private static final int KEPT = 400;
 
     private final boolean recording;
@@ -17,13 +17,13 @@ final class SimTrace {
     private final Deque<String> lines = new ArrayDeque<>();
     private long hash = 0xcbf29ce484222325L;
 
-    SimTrace(SimScheduler scheduler, boolean recording) {
+    public SimTrace(SimScheduler scheduler, boolean recording) {
         this.scheduler = scheduler;
         this.recording = recording;
     }
 
     /** Adds an event. {@code what} changes the hash, and the text is only recorded. */
-    void add(long what, Supplier<String> text) {
+    public void add(long what, Supplier<String> text) {
         mix(scheduler.now());
         mix(what);
         if (recording) {
@@ -34,7 +34,7 @@ final class SimTrace {
         }
     }
 
-    static long of(ByteBuffer bytes) {
+    public static long of(ByteBuffer bytes) {
         CRC32C sum = new CRC32C();
         sum.update(bytes.duplicate());
         return sum.getValue();
@@ -45,11 +45,11 @@ final class SimTrace {
         hash ^= hash >>> 29;
     }
 
-    long hash() {
+    public long hash() {
         return hash;
     }
 
-    List<String> lines() {
+    public List<String> lines() {
         return List.copyOf(lines);
     }
 }

@@ -1,4 +1,4 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.oracle;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * Checks the safety of consensus after every turn of every node. Decided entries agree, never change, and are durable
  * on an accept quorum. Each round has one leader. Promises never decrease, even after a restart.
  */
-final class SafetyOracle {
+public final class SafetyOracle {
     private final Directories directories;
     private final ActingOracle acting;
     private final ChainOracle chain = new ChainOracle();
@@ -32,19 +32,19 @@ final class SafetyOracle {
 
     private final Map<NodeId, Long> epochs = new TreeMap<>();
 
-    SafetyOracle(Directories directories, ActingOracle acting) {
+    public SafetyOracle(Directories directories, ActingOracle acting) {
         this.directories = directories;
         this.acting = acting;
     }
 
     /** Notes a new machine with an empty disk. */
-    void begins(NodeId place) {
+    public void begins(NodeId place) {
         kept.remove(place);
         epochs.remove(place);
     }
 
     /** Returns the last index up to which a disk has the decided entries. */
-    long agreesWith(ObservedDisk disk) {
+    public long agreesWith(ObservedDisk disk) {
         long last = Math.min(disk.last(), agreed.size());
         for (long index = disk.base().index() + 1; index <= last; index++) {
             if (!disk.holds(index, agreed.get((int) index - 1))) {
@@ -61,7 +61,7 @@ final class SafetyOracle {
      * @param index the last decided index that the cluster still has
      * @param disk the disk of its only member
      */
-    void recovered(long index, ObservedDisk disk) {
+    public void recovered(long index, ObservedDisk disk) {
         agreed.subList((int) index, agreed.size()).clear();
         for (long next = index + 1; next <= disk.last(); next++) {
             agreed.add(disk.entry(next));
@@ -75,22 +75,22 @@ final class SafetyOracle {
     }
 
     /** Returns the number of decided entries. */
-    long decided() {
+    public long decided() {
         return agreed.size();
     }
 
     /** Returns the number of rounds with a leader. */
-    int leaderships() {
+    public int leaderships() {
         return leaders.values().stream().mapToInt(Map::size).sum();
     }
 
     /** Begins to observe the process of a node at a place. Another process with the name of the node may run, too. */
-    View view(NodeId node, NodeId place) {
+    public View view(NodeId node, NodeId place) {
         return new View(node, place);
     }
 
     /** The observed state of one process. */
-    final class View {
+    public final class View {
         private final NodeId node;
         private final NodeId place;
         private Optional<Status> last = Optional.empty();
@@ -109,7 +109,7 @@ final class SafetyOracle {
         }
 
         /** Notes that the process runs an epoch. Promises of other epochs no longer count. */
-        void opened(long number) {
+        public void opened(long number) {
             Long before = epochs.put(place, number);
             Invariant.check(
                     before == null || before <= number,
@@ -121,7 +121,7 @@ final class SafetyOracle {
             last = Optional.empty();
         }
 
-        void turned(Status status, boolean diskIsIdle) {
+        public void turned(Status status, boolean diskIsIdle) {
             boolean nothingNew = last.isPresent() && last.get().equals(status);
             if (nothingNew && (!diskIsIdle || status.promised().equals(kept.get(place)))) {
                 return;
@@ -218,7 +218,7 @@ final class SafetyOracle {
         }
 
         /** Checks the contents of decided entries before they are applied. */
-        void decided(long first, EntryBlock entries) {
+        public void decided(long first, EntryBlock entries) {
             agree(first + entries.count() - 1);
             for (int i = 0; i < entries.count(); i++) {
                 long index = first + i;

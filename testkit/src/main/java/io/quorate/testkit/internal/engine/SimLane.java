@@ -1,13 +1,13 @@
-package io.quorate.testkit.sim;
+package io.quorate.testkit.internal.engine;
 
 import java.util.function.LongSupplier;
 
 /** A virtual thread that runs one task after the other. Each task takes some virtual time before it has an effect. */
-final class SimLane extends SimThread {
+public final class SimLane extends SimThread {
     private final LongSupplier cost;
 
     /** Creates a lane. {@code cost} returns the duration of the next task in microseconds. */
-    SimLane(SimScheduler scheduler, LongSupplier cost) {
+    public SimLane(SimScheduler scheduler, LongSupplier cost) {
         super(scheduler);
         this.cost = cost;
     }
@@ -36,7 +36,7 @@ final class SimLane extends SimThread {
     }
 
     /** Drops all waiting tasks. The current task may still have its effect. */
-    void kill(boolean finishTaskUnderWay) {
+    public void kill(boolean finishTaskUnderWay) {
         Runnable underWay = tasks.peek();
         tasks.clear();
         dead = true;
