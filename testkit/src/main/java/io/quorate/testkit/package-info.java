@@ -1,6 +1,25 @@
 /**
- * Tests for applications. {@link io.quorate.testkit.TestCluster} runs a state machine on several nodes in memory, and
- * {@link io.quorate.testkit.StateMachineCheck} finds commands and reads that would let replicas differ. The packages below
- * this one contain the tests for plugins, and the simulator.
+ * Tests for applications and plugins. To test an application, begin with {@link io.quorate.testkit.TestCluster}.
+ *
+ * <table class="striped">
+ *   <caption>Where to start</caption>
+ *   <tr><th>to<th>use
+ *   <tr><td>run a state machine on several nodes in memory<td>{@link io.quorate.testkit.TestCluster}
+ *   <tr><td>find commands and reads that would let replicas differ<td>{@link io.quorate.testkit.StateMachineCheck}
+ *   <tr><td>check that the answers to clients are linearizable<td>{@link io.quorate.testkit.history}
+ *   <tr><td>test a plugin of any kind<td>its contract test in {@link io.quorate.testkit.contract}
+ *   <tr><td>check the dependencies and settings of a plugin<td>{@link io.quorate.testkit.arch}
+ *   <tr><td>crash the disk of a storage<td>{@link io.quorate.testkit.disk}
+ *   <tr><td>control each step of a protocol or an election
+ *       <td>{@link io.quorate.testkit.core}, {@link io.quorate.testkit.election}
+ *   <tr><td>compare a protocol with a model of its rules<td>{@link io.quorate.testkit.model}
+ *   <tr><td>search whole clusters for defects, with random faults<td>{@link io.quorate.testkit.Simulator}
+ *   <tr><td>write a scenario for a simulated cluster<td>{@link io.quorate.testkit.sim.SimCluster}
+ *   <tr><td>see that a test catches a deliberate mistake<td>{@link io.quorate.testkit.mutant.Mutant}
+ * </table>
+ *
+ * <p>The packages below {@code internal} are parts of the simulator, and may change in any release.
+ * {@code internal.engine} has its virtual time and threads, and {@code internal.oracle} its checks of consensus and time.
+ * Only {@code sim} uses them.
  */
 package io.quorate.testkit;

@@ -16,5 +16,8 @@
  *
  * <p>{@link io.quorate.testkit.sim.Simulation} runs one seed, and {@link io.quorate.testkit.sim.Seeds} runs many. Use
  * {@link io.quorate.testkit.sim.SimCluster} to write a test that controls a cluster.
+ *
+ * <p>Virtual time and threads are in {@code io.quorate.testkit.internal.engine}, and the oracles for consensus and time in
+ * {@code io.quorate.testkit.internal.oracle}.
  */
 package io.quorate.testkit.sim;
