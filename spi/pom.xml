@@ -30,6 +30,22 @@
     <plugins>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>
+        <configuration>
+          <groups>
+            <group>
+              <title>Interfaces</title>
+              <packages>io.quorate.spi:io.quorate.spi.plugin</packages>
+            </group>
+            <group>
+              <title>For protocols</title>
+              <packages>io.quorate.spi.support:io.quorate.spi.wire</packages>
+            </group>
+            <group>
+              <title>Ready-made parts</title>
+              <packages>io.quorate.spi.disk:io.quorate.spi.stream:io.quorate.spi.tls:io.quorate.spi.logging</packages>
+            </group>
+          </groups>
+        </configuration>
       </plugin>
     </plugins>
   </build>
