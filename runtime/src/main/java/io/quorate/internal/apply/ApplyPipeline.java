@@ -53,7 +53,7 @@ public final class ApplyPipeline {
         scheduler.base(recovered.recovery().base().index());
         catalog.begin(recovered.snapshots().all(), from);
         from.ifPresent(this::loadNext);
-        feeder.turn(0, false);
+        feeder.turn(0);
     }
 
     /**
@@ -86,7 +86,6 @@ public final class ApplyPipeline {
 
     /** Advances time by one tick. */
     public void tick() {
-        feeder.tick();
         timers.tick();
         stamps.tick(timers.awaitTime());
         subscriptions.tick();

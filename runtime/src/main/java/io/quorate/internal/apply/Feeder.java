@@ -1,7 +1,6 @@
 package io.quorate.internal.apply;
 
 import io.quorate.internal.log.EntryLoader;
-import io.quorate.internal.log.LogCache;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Snapshot;
 import java.util.List;
@@ -12,9 +11,6 @@ import java.util.function.LongUnaryOperator;
 /**
  * Sends decided entries to the applier's lane, one limited chunk at a time. So a slow state machine does not fill the
  * memory. Owned by the loop.
- *
- * <p>Waking the applier costs more than applying a few commands. So while no client waits, only the first decision of
- * each tick is applied at once. Later ones are collected until the next tick, or until the log has grown considerably.
  */
 public final class Feeder {
     /**
@@ -27,20 +23,11 @@ public final class Feeder {
     public record Chunk(long first, List<EntryBlock> entries, boolean due) {}
 
     private final int chunkBytes;
-    /** Collecting ends when the log has grown by so many bytes. The cache then still has the entries. */
-    private final int mostCollectedBytes;
-
     private final EntryLoader entries;
     private final LongUnaryOperator nextDue;
     private final Consumer<Chunk> chunks;
     private final Consumer<Snapshot> load;
     private long decided;
-    /** The last decided entry that must be applied without delay. Its chunk may include later decided entries. */
-    private long goal;
-    /** The number of times that {@link #goal} has advanced in this tick. */
-    private int goalsInTick;
-    /** The value of {@link LogCache#appendedBytes} when {@link #goal} last advanced. */
-    private long appendedAtGoal;
     /**
      * Invariant: applied <= handed <= decided. Entries that are handed out but not applied are one chunk or one
      * snapshot.
@@ -70,7 +57,6 @@ public final class Feeder {
             Consumer<Chunk> chunks,
             Consumer<Snapshot> load) {
         this.chunkBytes = chunkBytes;
-        this.mostCollectedBytes = chunkBytes / 8;
         this.entries = entries;
         this.nextDue = nextDue;
         this.chunks = chunks;
@@ -81,49 +67,25 @@ public final class Feeder {
      * Sends the next chunk or snapshot, unless the applier is busy. Call this at the end of each turn.
      *
      * @param index the last decided index
-     * @param urgent true if all decided entries must be applied without delay
      */
-    public void turn(long index, boolean urgent) {
+    public void turn(long index) {
         decided = Math.max(decided, index);
-        advanceGoal(urgent);
         if (stopped || fetching || handed != applied) {
             return;
         }
         if (jumpEnd() > handed) {
             handed = jumpEnd();
             load.accept(jump.orElseThrow());
-        } else if (handed < goal) {
+        } else if (handed < decided) {
             fetching = true;
             long due = nextDue.applyAsLong(handed);
             entries.blocks(handed + 1, Math.min(due, decided), chunkBytes, chunk -> hand(chunk, due));
         }
     }
 
-    private void advanceGoal(boolean urgent) {
-        long appended = entries.cache().appendedBytes();
-        boolean hasGrown = appended - appendedAtGoal >= mostCollectedBytes;
-        if (decided > goal && (urgent || goalsInTick == 0 || hasGrown)) {
-            goal = decided;
-            goalsInTick++;
-            appendedAtGoal = appended;
-        }
-    }
-
-    /** Advances time by one tick. */
-    public void tick() {
-        goalsInTick = 0;
-    }
-
-    /**
-     * True if {@link #done} should follow without delay. A quiet replica has no other turn that would soon update
-     * its status.
-     *
-     * @return false if the next turn is early enough
-     */
-    public boolean awaitsApplier() {
-        boolean hasMoreWork = handed < goal || !settled();
-        boolean isQuiet = goalsInTick <= 1;
-        return hasMoreWork || isQuiet;
+    /** True if another chunk or a snapshot waits for the end of the present task. */
+    public boolean hasMoreWork() {
+        return handed < decided || !settled();
     }
 
     /**

@@ -32,7 +32,6 @@ public final class LogCache {
     private final LogCachePages pages = new LogCachePages();
     private final IndexDeque<EntryBlock> blocks = new IndexDeque<>();
     private long bytes;
-    private long appendedBytes;
     private volatile long mostBytes;
     private long last;
 
@@ -59,7 +58,6 @@ public final class LogCache {
         Invariant.check(
                 first == last + 1, () -> "cannot append index " + first + " to a cache that ends at index " + last);
         blocks.add(first, block);
-        appendedBytes += block.size();
         bytes += block.size();
         mostBytes = Math.max(mostBytes, bytes());
         last += block.count();
@@ -133,15 +131,6 @@ public final class LogCache {
      */
     public long bytes() {
         return bytes + pages.bytes();
-    }
-
-    /**
-     * Returns the size of all entries that were ever appended to this cache.
-     *
-     * @return the number of bytes
-     */
-    public long appendedBytes() {
-        return appendedBytes;
     }
 
     /**

@@ -17,7 +17,7 @@ import io.quorate.spi.Status;
 
 /**
  * Decides when a replica lets work wait, and when it wakes a thread or another node. Waking costs more than a small
- * command, so a busy replica delays four steps:
+ * command, so a busy replica delays three steps:
  *
  * <table>
  * <caption>The delayed steps</caption>
@@ -26,8 +26,6 @@ import io.quorate.spi.Status;
  *     <td>only one command is open, or the batch is large or old</td><td>{@link ArrivedCommands}</td></tr>
  * <tr><td>the leader announces a decision</td><td>its next frame to this follower</td>
  *     <td>clients or learners wait there</td><td>{@link Outbox}</td></tr>
- * <tr><td>the applier gets decided entries</td><td>an eighth of {@code limits.message-bytes}</td>
- *     <td>clients wait, or timers fire</td><td>{@link Feeder}</td></tr>
  * <tr><td>the loop learns of applied entries</td><td>the next turn</td>
  *     <td>it has work that depends on them</td><td>{@link ApplierTasks}</td></tr>
  * </table>
@@ -55,6 +53,8 @@ final class Pacing {
     private final EntryServer entryServer;
     private final ArrivedCommands arrived;
     private final OpenCommands open;
+    /** The number of turns in this tick that have brought a decision. */
+    private int decisionsInTick;
 
     Pacing(
             NodeId self,
@@ -79,6 +79,11 @@ final class Pacing {
         this.entryServer = entryServer;
         this.arrived = requests.proposals().arrived();
         this.open = requests.proposals().open();
+    }
+
+    /** Advances time by one tick. */
+    void tick() {
+        decisionsInTick = 0;
     }
 
     // New commands. Without gathering, the first client that gets its result would begin a batch of one command, and
@@ -124,9 +129,15 @@ final class Pacing {
      * {@link #gatherCommands}, because gathered commands wait for that wake-up.
      */
     void feedApplier(Status status) {
-        feeder.turn(status.decided(), clientsWait() || timers.areFiring());
-        tasks.wakeLoopWhenDone(
-                feeder.awaitsApplier() || timers.areFiring() || hasReadsOrSubscriptions() || arrived.isGathering());
+        decisionsInTick += status.decided() > feeder.decided() ? 1 : 0;
+        feeder.turn(status.decided());
+        // A quiet replica has no other turn that would soon update its status.
+        boolean isQuiet = decisionsInTick <= 1;
+        tasks.wakeLoopWhenDone(isQuiet
+                || feeder.hasMoreWork()
+                || timers.areFiring()
+                || hasReadsOrSubscriptions()
+                || arrived.isGathering());
     }
 
     // Other nodes

@@ -322,6 +322,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
                     .map(now -> peerReports.heldByAll(now.others()))
                     .orElse(0L));
             reports.tick(feeder.applied(), transfers.fetched(), peerReports);
+            pacing.tick();
             pipeline.tick();
             busyLeader.tick();
             if (epoch.running().isPresent()) {

@@ -38,7 +38,7 @@ class FeederTest {
     void entriesAreOnDisk() throws IOException {
         EntryBlock entries = Blocks.commands("n1", 1, 1, "a", "b", "c");
         storage.write(new LogWrite(0, Mark.NONE, 1, List.of(entries), Map.of()));
-        feeder.turn(DUE, true);
+        feeder.turn(DUE);
     }
 
     private static Snapshot snapshot(long end) {
@@ -47,7 +47,7 @@ class FeederTest {
 
     private void applied() {
         feeder.done();
-        feeder.turn(DUE, true);
+        feeder.turn(DUE);
     }
 
     private void read() {
@@ -60,28 +60,6 @@ class FeederTest {
     void aSnapshotIsTakenWhereItIsDue() {
         read();
         assertThat(handed).containsExactly("entries from 1, then a snapshot");
-    }
-
-    @Test
-    void withoutWaitingClientsOnlyTheFirstDecisionOfATickIsAppliedAtOnce() {
-        LogCache cache = new LogCache(0, 10_000);
-        Feeder busy = new Feeder(1_000, new EntryLoader(cache, null), index -> 99, chunk -> {}, snapshot -> {});
-        cache.append(1, Blocks.commands("n1", 1, 1, "a", "b", "c", "d"));
-
-        assertThat(appliedAfter(busy, 1, false)).isEqualTo(1);
-        assertThat(appliedAfter(busy, 2, false)).isEqualTo(1);
-        busy.tick();
-        assertThat(appliedAfter(busy, 2, false)).as("after a tick").isEqualTo(2);
-        assertThat(appliedAfter(busy, 3, true)).as("a client waits").isEqualTo(3);
-        assertThat(appliedAfter(busy, 4, false)).isEqualTo(3);
-        cache.append(5, Blocks.commands("n1", 1, 5, "e".repeat(125)));
-        assertThat(appliedAfter(busy, 4, false)).as("the log has grown").isEqualTo(4);
-    }
-
-    private static long appliedAfter(Feeder busy, long decided, boolean clientsWait) {
-        busy.turn(decided, clientsWait);
-        busy.done();
-        return busy.applied();
     }
 
     /** The log no longer contains the entry at which the snapshot was due. */

@@ -171,7 +171,7 @@ class SimulatedCostsTest {
         assertThat(millis / batches).isLessThan(2.6);
     }
 
-    /** Measured: 13.0, including ticks. If followers apply each entry at once: 14.7. */
+    /** Measured: 14.7, including ticks. If the applier always wakes the loop: 16.1. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aSingleCommandWakesFewThreads(String protocol) {
@@ -179,7 +179,7 @@ class SimulatedCostsTest {
         counting.keepBusy(1);
         long before = counting.cluster.traffic().wakeUps();
         double commands = counting.costsOf(1_000).commands;
-        assertThat((counting.cluster.traffic().wakeUps() - before) / commands).isBetween(10.0, 13.5);
+        assertThat((counting.cluster.traffic().wakeUps() - before) / commands).isBetween(10.0, 15.3);
     }
 
     /** Measured: 4.2 frames. There are 5.1 if no decision is delayed, and 3.9 if ticks do not end the delay. */
@@ -192,7 +192,7 @@ class SimulatedCostsTest {
         assertThat((double) costs.frames / costs.commands).isBetween(4.05, 4.5);
     }
 
-    /** Measured: 2.8, 0.61, 0.33, 0.57 and 0.31 entries. A tick has about six commands. */
+    /** A follower without clients learns of a decision with the next command. A tick has about six commands. */
     @ParameterizedTest
     @CsvSource({"none, 4", "command, 0.75", "read, 0.45", "question, 0.75", "subscription, 0.45"})
     void aFollowerWithWaitingClientsKeepsUpWithABusyLeader(String client, double mostEntries) {
