@@ -19,6 +19,6 @@
  *
  * <p>{@code StatusPublisher} and {@code ReplicaMetrics} are the only parts here that other threads read. A metric reads
  * a counter or a volatile field, never the state of the loop or of the applier. For a value that only the loop knows,
- * {@code ReplicaLoop.tick} passes a copy to {@code ReplicaMetrics.tick}.
+ * the loop passes a copy to {@code ReplicaMetrics.tick}.
  */
 package io.quorate.internal.health;

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ class DocsTest {
     private static final Pattern COMMAND = Pattern.compile("\\./quorate ([a-z]+)");
     private static final Pattern SCRIPT = Pattern.compile("(?:\\w+/)*scripts/[\\w.-]*\\w");
     private static final Pattern INLINE_CODE = Pattern.compile("`([^`]+)`");
+    private static final Pattern JAVADOC_CODE = Pattern.compile("\\{@code ([^}\\n]+)}");
     /** A name such as LogWriter, LogWriter.java, Ready.send or Codec.int64(). */
     private static final Pattern TYPE =
             Pattern.compile("(?<![\\w-])((?:[A-Z][a-z0-9]+){2,}\\b|[A-Z][a-z]\\w*(?=\\.\\w))(?:\\.(?!java\\b)(\\w+))?");
@@ -171,19 +173,30 @@ class DocsTest {
         return sources;
     }
 
+    /** Returns the code in the running text of the documents, and of the pages of the runtime's packages. */
+    private static Map<Path, List<String>> inlineCode() throws IOException {
+        Map<Path, List<String>> code = new TreeMap<>();
+        for (Path document : documents()) {
+            code.put(document, find(INLINE_CODE, read(document).replaceAll("(?s)```.*?```", ""), 1));
+        }
+        Repository.javaFilesIn(Repository.sources("runtime")).stream()
+                .filter(file -> file.endsWith("package-info.java"))
+                .forEach(page -> code.put(page, find(JAVADOC_CODE, read(page), 1)));
+        return code;
+    }
+
     @Test
     void typesAndTheirMembersExist() throws IOException {
         Map<String, List<String>> sources = sources();
         int types = 0;
-        for (Path document : documents()) {
-            String text = read(document).replaceAll("(?s)```.*?```", "");
-            Matcher type = TYPE.matcher(String.join("\n", find(INLINE_CODE, text, 1)));
+        for (Map.Entry<Path, List<String>> document : inlineCode().entrySet()) {
+            Matcher type = TYPE.matcher(String.join("\n", document.getValue()));
             while (type.find()) {
                 types++;
                 Pattern member = Pattern.compile("\\b" + Objects.requireNonNullElse(type.group(2), "") + "\\b");
                 assertThat(sources.getOrDefault(type.group(1), List.of()).stream()
                                 .anyMatch(source -> member.matcher(source).find()))
-                        .as("%s, which %s names, exists in the sources", type.group(), document)
+                        .as("%s, which %s names, exists in the sources", type.group(), document.getKey())
                         .isTrue();
             }
         }
