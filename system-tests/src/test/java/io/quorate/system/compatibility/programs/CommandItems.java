@@ -70,7 +70,7 @@ final class CommandItems {
             return "";
         }
         String usual = argument.defaultValue();
-        // A default in the build directory of a module moves with that module.
+        // The list names no paths in a build directory.
         boolean fixed = usual != null && !usual.contains("/target/");
         return (argument.isMultiValue() ? " takes values" : " takes a value")
                 + (argument.splitRegex().isEmpty() ? "" : " split at '" + argument.splitRegex() + "'")

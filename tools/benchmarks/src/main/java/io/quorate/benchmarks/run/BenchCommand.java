@@ -90,13 +90,13 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--directory",
             description = "Directory for the logs; choose the disk to measure. ${DEFAULT-VALUE} by default.",
-            defaultValue = "tools/benchmarks/target/bench-data")
+            defaultValue = "benchmarks/target/bench-data")
     private Path directory;
 
     @Option(
             names = "--out",
             description = "Directory for results.csv, results.md and results.html. ${DEFAULT-VALUE} by default.",
-            defaultValue = "tools/benchmarks/target/bench")
+            defaultValue = "benchmarks/target/bench")
     private Path out;
 
     /**

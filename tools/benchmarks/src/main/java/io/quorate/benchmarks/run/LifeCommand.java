@@ -39,7 +39,7 @@ final class LifeCommand implements Callable<Integer> {
     @Option(
             names = "--directory",
             description = "Directory for the logs; ${DEFAULT-VALUE} by default.",
-            defaultValue = "tools/benchmarks/target/bench-data")
+            defaultValue = "benchmarks/target/bench-data")
     private Path directory;
 
     @Override

@@ -19,7 +19,7 @@ final class SmallCluster {
     @Option(
             names = "--directory",
             description = "Directory for the logs; ${DEFAULT-VALUE} by default.",
-            defaultValue = "tools/benchmarks/target/bench-data")
+            defaultValue = "benchmarks/target/bench-data")
     private Path directory;
 
     /** Starts three replicas in an empty directory. */
