@@ -14,7 +14,8 @@ public interface Subscriber {
      *
      * @param index the position of the command in the log; higher than that of all commands before it
      * @param command a command that this replica has applied. It is a copy, so this method may keep it
-     * @throws RuntimeException lets the replica deliver the same command again after a second
+     * @throws RuntimeException lets the replica deliver the same command again after a second, unless
+     *     {@link #behind} is due by then
      */
     void applied(long index, Command<?, ?> command);
 

@@ -63,8 +63,8 @@
  * <h3>Entries</h3>
  *
  * <ul>
- *   <li>Indexes begin at 1 and continue over all epochs. Index 0 means "before the first entry", so the number of entries
- *       equals the last index. A state machine sees increasing indexes, but not every one.
+ *   <li>Indexes begin at 1 and continue over all epochs. Index 0 means "before the first entry", so the number of entries,
+ *       compacted ones included, equals the last index. A state machine sees increasing indexes, but not every one.
  *   <li>For a core, an entry is an index, a kind and a round ({@link EntryRange}). It never reads the payload, which is
  *       encoded once, with the same bytes on disk and on the wire ({@link EntryBlock}).
  *   <li>For a range from the log, the runtime adds the payloads from its cache or from disk. It does so when it takes a
@@ -95,7 +95,8 @@
  *   <li>OmniPaxos needs a separate {@link LeaderElection}. Raft has its own, because its votes are part of the safety of
  *       its log.
  *   <li>A tick is 10 ms. The runtime handles received frames before a tick. It repeats late ticks, but after a pause of
- *       100 ms or more, all missed ticks count as one. Heartbeats never wait for the log writer.
+ *       100 ms or more, all missed ticks count as one. Heartbeats never wait for the log writer, but the
+ *       runtime stops the core while the disk hangs.
  * </ul>
  */
 package io.quorate.spi;

@@ -13,11 +13,15 @@
  * {@code AppliedCommands} keeps these exceptions in memory. They are not part of snapshots, so after a restart, a
  * subscription can begin at the snapshot of the start.
  *
- * <p>When the applier begins to load a snapshot, {@code ApplierTasks.load} calls {@code Subscriptions.jumped}. A
- * subscriber finishes the block that it has. If it is then before the index of the snapshot, it gets
- * {@code Subscriber.behind}, and its subscription ends. A subscriber at that index or after it continues.
+ * <p>A downloaded snapshot moves the beginning of the log, as soon as the core continues from it. A subscriber finishes
+ * the block that it has. If it is then before the index of the snapshot, it gets {@code Subscriber.behind}, and its
+ * subscription ends. A subscriber at that index or after it continues. {@code Subscriptions.jumped} does the same for
+ * the snapshot of the start, although the log may reach further back.
  *
  * <h2>A timer</h2>
+ *
+ * <p>{@code Timers} keeps only the due time of each timer, on one of the two clocks of {@code ClusterTime}. The loop
+ * learns the earliest ones from {@code AppliedChunk}. Only the leader knows the present time between two stamps.
  *
  * <ol>
  *   <li>Every replica, when it applies the command that sets the timer: {@code Context.after} -&gt;

@@ -35,6 +35,8 @@
  *       {@code Feeder.jump}, then {@code Feeder.turn} -&gt; {@code ApplierTasks.load} -&gt; {@code Applier.load}.
  * </ol>
  *
+ * <p>The package {@code apply} describes what this means for subscribers.
+ *
  * <p>Several threads may use the store, but only one at a time ({@code SerializedSnapshotStore}). Without a frozen
  * view, the applier's thread writes the snapshot, while the snapshot thread serves other nodes.
  */
