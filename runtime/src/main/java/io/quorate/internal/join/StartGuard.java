@@ -38,19 +38,22 @@ import java.util.stream.Collectors;
  * unknown  | it is heard; its directory has no start and no known address | counts
  *          | it is heard                                                  | claim
  * claim    | it has been silent for SILENCE_TICKS                         | unknown
+ *          | the address to probe has changed                             | claim, and is probed again
  *          | another start of the directory answers the probe, and        |
  *          |   the directory waits to join, and the claim began earlier   | counts
- *          |   that start counts and takes part, and so does this node    | refused as a copy
+ *          |   this node takes part, and that start counts, is heard,     |
+ *          |     and is not doubtful (Directory.isDoubtful)               | refused as a copy
  *          |   otherwise                                                  | claim, and is probed again
  *          | it lacks reported writes                                     | refused as outdated
  *          | it answers the probe itself: an ordinary restart             | counts
  *          | no start has answered for PATIENCE_TICKS: a move             | counts
+ *          | otherwise                                                    | claim, and is probed again
  * counts   | a claim for its directory is accepted                        | unknown
  * refused  | the start that counts has been silent for MEMORY_TICKS       | unknown, unless it lacks writes
  *          | it is heard                                                  | refused, and is told again
  * </pre>
  *
- * <p>A claim that lacks writes is also refused after {@link #OLDER_TICKS} without an answer to the probe. The memory of
+ * <p>A claim that lacks writes is also refused after {@link #OLDER_TICKS}, whatever the probe answers. The memory of
  * refusals keeps a copy from replacing an original that restarts.
  */
 final class StartGuard {

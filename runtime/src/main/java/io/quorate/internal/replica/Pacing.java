@@ -86,9 +86,7 @@ final class Pacing {
         decisionsInTick = 0;
     }
 
-    // New commands. Without gathering, the first client that gets its result would begin a batch of one command, and
-    // all
-    // other clients would wait for its sync.
+    // New commands
 
     /** Takes the gathered commands, unless their reason to wait still holds. Call this before they are routed. */
     void releaseCommands(Status status) {
@@ -97,7 +95,10 @@ final class Pacing {
         }
     }
 
-    /** Lets new commands wait for a larger batch. A client that is alone and awaits each result is never delayed. */
+    /**
+     * Lets new commands wait for a larger batch. Otherwise, the first client that gets its result would begin a batch of
+     * one command, and all others would wait for its sync. A client that is alone and awaits each result never waits.
+     */
     void gatherCommands(Status status) {
         if (shouldGather(status) && open.hasSeveral()) {
             arrived.beginGathering(ENOUGH);

@@ -211,8 +211,8 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         parts.observer().opened(begun.number);
         announcer.begun(begun.newestEpoch().number());
         connections.dial(begun.addresses());
-        begun.tellOthers(
-                begun.requests().clocks()); // They answer. Their earlier reports came too early for this replica.
+        // They answer. Their earlier reports came too early for this replica.
+        begun.tellOthers(begun.requests().clocks());
         LOG.info(
                 "{} takes part in cluster {}, epoch {}, {}",
                 me.node(),

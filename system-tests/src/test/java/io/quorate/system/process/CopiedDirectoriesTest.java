@@ -60,11 +60,11 @@ class CopiedDirectoriesTest {
         return keys;
     }
 
-    /** Starts a second cluster from copied directories on other ports. The first cluster must keep running. */
     static List<String> protocols() {
         return Level.protocols("omnipaxos");
     }
 
+    /** Starts a second cluster from copied directories on other ports. The first cluster must keep running. */
     @ParameterizedTest
     @MethodSource("protocols")
     void copiesOfAllNodesAreRefusedAndTheOriginalsGoOn(String protocol) throws Exception {
