@@ -38,7 +38,8 @@ public sealed interface Outcome<R> {
     /**
      * The limit on waiting bytes, reads or callbacks is reached. The command was not proposed. Try again later, or send fewer commands.
      *
-     * @param pendingBytes the bytes that wait at this moment
+     * @param pendingBytes the bytes that wait at this moment. Where reads or callbacks are refused, both components are a
+     *     limit on their number instead
      * @param limitBytes the configured limit
      * @param <R> type of the result
      */

@@ -82,8 +82,9 @@ public final class StateMachine<S> {
      * object.
      *
      * <p>A replica drops its state before it loads a snapshot. It closes a dropped state that is {@link AutoCloseable},
-     * after the last view of it, unless {@code empty} returns that same object. The framework also creates empty states only
-     * to examine them, and may not close those, so a state should acquire resources when it first needs them.
+     * after the last view of it, unless a {@link SnapshotFormat} of the application loads into that same object. So
+     * {@code close} must not end a resource that the next state needs. The framework also creates empty states only to
+     * examine them, and may not close those, so a state should acquire resources when it first needs them.
      *
      * @param empty creates an empty state
      * @param <S> the type of the state
