@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.RecentGrants.Grant;
+import io.quorate.internal.request.UrgentCommand;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -84,7 +85,7 @@ final class CoordinationState {
      * @param again true if the log may contain the same request already
      */
     record Enter(String lock, UUID request, long leaseMillis, boolean waits, boolean again)
-            implements Command<CoordinationState, Optional<Standing>> {
+            implements Command<CoordinationState, Optional<Standing>>, UrgentCommand {
         Enter {
             Objects.requireNonNull(lock, "lock");
         }
@@ -108,7 +109,8 @@ final class CoordinationState {
      * @param place its place
      * @param leaseMillis the time until the next renewal
      */
-    record Renew(Place place, long leaseMillis) implements Command<CoordinationState, Optional<Standing>> {
+    record Renew(Place place, long leaseMillis)
+            implements Command<CoordinationState, Optional<Standing>>, UrgentCommand {
         @Override
         public Optional<Standing> apply(CoordinationState state, Context context) {
             return state.renew(place, leaseMillis, context);
@@ -120,7 +122,7 @@ final class CoordinationState {
      *
      * @param place the place
      */
-    record Leave(Place place) implements Command<CoordinationState, Void> {
+    record Leave(Place place) implements Command<CoordinationState, Void>, UrgentCommand {
         @Override
         public Void apply(CoordinationState state, Context context) {
             state.leave(place, context);
@@ -135,7 +137,7 @@ final class CoordinationState {
      * @param lock the name of the lock
      * @param request the identity of the request
      */
-    record Withdraw(String lock, UUID request) implements Command<CoordinationState, Long> {
+    record Withdraw(String lock, UUID request) implements Command<CoordinationState, Long>, UrgentCommand {
         Withdraw {
             Objects.requireNonNull(lock, "lock");
         }

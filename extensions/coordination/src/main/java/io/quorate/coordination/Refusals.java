@@ -4,7 +4,6 @@ import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health;
-import io.quorate.internal.lanes.Reply;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
@@ -20,13 +19,13 @@ final class Refusals {
     private Refusals() {}
 
     /**
-     * Proposes a command. One that cannot be encoded is dropped. The outcome does not wait for the callbacks of the
+     * Proposes an {@link UrgentCommand}. One that cannot be encoded is dropped. The outcome does not wait for the callbacks of the
      * application, because a late renewal would cost the lease. So no code of the application may depend on the future.
      */
     static <R> CompletableFuture<Outcome<R>> propose(
             Replica<CoordinationState> replica, Command<CoordinationState, R> command) {
         try {
-            return Reply.withoutDelay(replica.propose(command));
+            return replica.propose(command);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.completedFuture(new Outcome.Dropped<>(NOT_ENCODED + e.getMessage()));
         }

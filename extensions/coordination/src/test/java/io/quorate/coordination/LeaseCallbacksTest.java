@@ -6,8 +6,10 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.quorate.Quorate;
+import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.coordination.CoordinationState.Leave;
+import io.quorate.internal.lanes.Callbacks;
 import io.quorate.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -100,7 +102,7 @@ class LeaseCallbacksTest {
         }
     }
 
-    /** Together, these callbacks delay all later results of the replica for a minute. */
+    /** Together, these callbacks delay all later results of the replica for a minute, so that it refuses other commands. */
     @Test
     void aLockDoesNotWaitForTheSlowCallbacksOfACounter(@TempDir Path directory) throws Exception {
         try (Coordination node = Coordination.start("n1", Map.of("n1", FreePorts.address()), directory)) {
@@ -117,6 +119,10 @@ class LeaseCallbacksTest {
                 }
                 misbehaved.get();
                 CompletableFuture<?> later = node.counter("orders").add(1);
+                Outcome<Long> refused = new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING);
+                while (!refused.equals(node.counter("orders").add(1).getNow(null))) {
+                    Thread.onSpinWait();
+                }
                 try (Lease lease = node.lock("report").acquire(LEASE)) {
                     assertThat(lease.held()).isTrue();
                     assertThat(later).isNotDone();

@@ -15,10 +15,6 @@ public final class Reply<T> extends CompletableFuture<T> implements Runnable {
     private T value;
     private Throwable failure;
 
-    // Each side writes one of these fields before it reads the other, so at least one of them completes the future.
-    private volatile boolean isSent;
-    private volatile CompletableFuture<T> early;
-
     /** Creates the future of a request. */
     public Reply(Callbacks callbacks) {
         this.callbacks = callbacks;
@@ -54,10 +50,6 @@ public final class Reply<T> extends CompletableFuture<T> implements Runnable {
     /** Lets the future complete with a result. A reply is sent, or fails, only once. */
     public void send(T result) {
         value = result;
-        isSent = true;
-        if (early != null) {
-            early.complete(result);
-        }
         callbacks.execute(this);
     }
 
@@ -65,24 +57,6 @@ public final class Reply<T> extends CompletableFuture<T> implements Runnable {
     public void fail(Throwable thrown) {
         failure = thrown;
         callbacks.execute(this);
-    }
-
-    /**
-     * Returns a future with the result of a command that does not wait for the callbacks of the application. Its own
-     * callbacks run on the loop or the applier, so only code of Quorate may use it, for work that never blocks.
-     *
-     * @param future the future of {@code Replica.propose}; call this once for it
-     */
-    public static <T> CompletableFuture<T> withoutDelay(CompletableFuture<T> future) {
-        if (!(future instanceof Reply<T> reply)) {
-            return future;
-        }
-        CompletableFuture<T> early = new CompletableFuture<>();
-        reply.early = early;
-        if (reply.isSent) {
-            early.complete(reply.value);
-        }
-        return early;
     }
 
     @Override

@@ -32,6 +32,7 @@ import io.quorate.internal.request.PendingRead;
 import io.quorate.internal.request.Proposals;
 import io.quorate.internal.request.Reads;
 import io.quorate.internal.request.Sessions;
+import io.quorate.internal.request.UrgentCommand;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.setup.ReplicaSettings;
@@ -167,7 +168,11 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         Proposals proposals = assembly.requests.proposals();
         try {
             byte[] encoded = format.encode(command, parts.settings().limits().commandBytes());
-            return typed(proposals.propose(encoded, format.version(command)));
+            int version = format.version(command);
+            return typed(
+                    command instanceof UrgentCommand
+                            ? proposals.proposeUrgently(encoded, version)
+                            : proposals.propose(encoded, version));
         } catch (TooLargeException e) {
             return typed(proposals.refused(new Outcome.Dropped<>(e.getMessage())));
         }

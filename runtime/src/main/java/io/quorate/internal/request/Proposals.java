@@ -109,13 +109,22 @@ public final class Proposals {
      * @return the outcome
      */
     public CompletableFuture<Outcome<Object>> propose(byte[] payload, int version) {
+        return propose(payload, version, callbacks);
+    }
+
+    /** Proposes an {@link UrgentCommand}, like {@link #propose}. Thread-safe. */
+    public CompletableFuture<Outcome<Object>> proposeUrgently(byte[] payload, int version) {
+        return propose(payload, version, Callbacks.DIRECT);
+    }
+
+    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Callbacks answers) {
         if (payload.length > limits.commandBytes()) {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
         }
-        return callbacks.isFull()
+        return answers.isFull()
                 ? refused(new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING))
-                : offer(new PendingCommand(payload, version, callbacks));
+                : offer(new PendingCommand(payload, version, answers));
     }
 
     /**

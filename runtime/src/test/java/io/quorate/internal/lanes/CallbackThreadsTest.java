@@ -183,19 +183,6 @@ class CallbackThreadsTest {
     }
 
     @Test
-    void quorateItselfGetsAResultWhileCallbacksDelayIt() {
-        callbacks.execute(this::block);
-        Reply<String> sentBefore = new Reply<>(callbacks);
-        Reply<String> sentAfter = new Reply<>(callbacks);
-        sentBefore.send("before");
-        CompletableFuture<String> early = Reply.withoutDelay(sentAfter);
-        sentAfter.send("after");
-        assertThat(Reply.withoutDelay(sentBefore)).isCompletedWithValue("before");
-        assertThat(early).isCompletedWithValue("after");
-        assertThat(sentAfter).isNotDone();
-    }
-
-    @Test
     void aBlockedListenerGetsTheNewestEventsInOrderWhenItReturns() {
         List<Integer> heard = new CopyOnWriteArrayList<>();
         CompletableFuture<Void> heardAll = new CompletableFuture<>();
