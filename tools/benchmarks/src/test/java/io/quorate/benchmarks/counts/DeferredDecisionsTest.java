@@ -10,23 +10,30 @@ import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A busy leader defers its decisions. Clients of other replicas must not notice that. */
 class DeferredDecisionsTest {
-    private static final int ROUNDS = 50;
+    private static final int ROUNDS = 150;
+    private static final int SEEDS = 8;
 
     private SimCluster cluster;
     private String leader;
     private int commands;
 
     private void start(String protocol, int voters) {
-        cluster = new SimCluster(SimSetup.of(new Quorates(protocol).factory(), SimSetup.SEED_WITHOUT_SUBSCRIBERS)
+        start(protocol, voters, SimSetup.SEED_WITHOUT_SUBSCRIBERS);
+    }
+
+    private void start(String protocol, int voters, long seed) {
+        cluster = new SimCluster(SimSetup.of(new Quorates(protocol).factory(), seed)
                 .withNodes(voters)
                 .withLater(1));
         runUntil(() -> cluster.leader().isPresent());
@@ -70,19 +77,24 @@ class DeferredDecisionsTest {
             runUntil(() -> replica(node).status().decided() >= last);
             millis += cluster.nowMillis() - began;
             call.cancel(false);
-            cluster.runFor(i);
+            cluster.runFor(i % 30);
         }
         return millis / ROUNDS;
     }
 
-    /** Measured: 1.9 and 2.3 ms. If the follower does not tell the leader: 3.2 and 3.4 ms. */
+    /** Returns the time with a call after each burst, divided by the time without one. */
+    private double shareOfWait(String node, Supplier<Future<?>> afterBurst) {
+        return millisUntilDecided(node, afterBurst) / millisUntilDecided(node, CompletableFuture::new);
+    }
+
+    /** Measured with ten seeds: 0.2 to 0.5. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aNewQuestionOfAFollowerDoesNotWaitForATick(String protocol) {
         start(protocol, 3);
         String follower = cluster.others(leader).get(0);
-        assertThat(millisUntilDecided(follower, () -> replica(follower).await(ledger -> Optional.empty())))
-                .isLessThan(2.8);
+        assertThat(shareOfWait(follower, () -> replica(follower).await(ledger -> Optional.empty())))
+                .isLessThan(0.7);
     }
 
     /** Measured: 3.8 and 4.3 ms. OmniPaxos needs 9.9 ms if the donors of the learner do not tell the leader. */
@@ -110,13 +122,17 @@ class DeferredDecisionsTest {
         return (double) (cluster.nowMillis() - began) / commands;
     }
 
-    /** Measured: 2.0 ms. If the decisions wait for a tick, which a closed leader never has: 3.4 ms. */
+    /** A closed leader has no next tick. Measured: 0.8 on average, and 0.65 to 1 with single seeds. */
     @Test
+    @Tag("slow")
     void aLeaderWithoutASuccessorSendsItsDecisionsBeforeItCloses() {
-        start("raft", 1);
-        addLearner("n2");
-        LocalReplica<Ledger> closing = (LocalReplica<Ledger>) replica(leader);
-        assertThat(millisUntilDecided("n2", () -> closing.releaseLeadership().toCompletableFuture()))
-                .isLessThan(2.7);
+        double shares = 0;
+        for (int run = 1; run <= SEEDS; run++) {
+            start("raft", 1, run * SimSetup.SEED_WITHOUT_SUBSCRIBERS);
+            addLearner("n2");
+            LocalReplica<Ledger> closing = (LocalReplica<Ledger>) replica(leader);
+            shares += shareOfWait("n2", () -> closing.releaseLeadership().toCompletableFuture());
+        }
+        assertThat(shares / SEEDS).isLessThan(0.89);
     }
 }
