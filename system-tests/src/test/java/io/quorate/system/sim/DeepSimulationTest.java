@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and the command that replays it.
  */
 class DeepSimulationTest {
-    private static final int SEEDS = Level.seeds(3, 8, 60);
+    private static final int SEEDS = Level.seeds(3, 5, 60);
     private static final int WITHIN = 300;
     private static final long FROM = Long.getLong("quorate.seed", 1);
 

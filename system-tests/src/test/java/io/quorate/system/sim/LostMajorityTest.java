@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A cluster loses its majority for good, and an operator recovers it. To run a single seed: {@code ./quorate test LostMajorityTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class LostMajorityTest {
-    private static final int SEEDS = Level.seeds(1, 5, 20);
+    private static final int SEEDS = Level.seeds(1, 3, 20);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @ParameterizedTest

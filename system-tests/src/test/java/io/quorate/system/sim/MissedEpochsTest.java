@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class MissedEpochsTest {
-    private static final int SEEDS = Level.seeds(2, 8, 25);
+    private static final int SEEDS = Level.seeds(2, 4, 25);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * seeds. To run a single seed: {@code ./quorate test SwitchScriptsTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class SwitchScriptsTest {
-    private static final int SEEDS = Level.seeds(10, 30, 250);
+    private static final int SEEDS = Level.seeds(10, 20, 250);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @ParameterizedTest

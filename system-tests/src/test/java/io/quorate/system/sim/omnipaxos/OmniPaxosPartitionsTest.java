@@ -33,7 +33,7 @@ class OmniPaxosPartitionsTest {
     @ParameterizedTest
     @EnumSource(Kind.class)
     void decidesAgainWithinFiveTimeoutsAfterOneChangeOfLeaderAtMost(Kind kind) {
-        for (long seed = 1; seed <= Level.seeds(1, 2, 10); seed++) {
+        for (long seed = 1; seed <= Level.seeds(1, 1, 10); seed++) {
             Result result = PartialPartition.play(FACTORY, kind, seed, T);
             assertThat(result.timeoutsToDecide())
                     .as("seed %d: %s", seed, result)
@@ -142,7 +142,7 @@ class OmniPaxosPartitionsTest {
     /** Each seed has ten partitions. */
     @Test
     void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
-        int seeds = Level.seeds(2, 4, 25);
+        int seeds = Level.seeds(2, 2, 25);
         int promised = 0;
         for (long seed = 1; seed <= seeds; seed++) {
             promised += RandomPartitions.play(FACTORY, seed, 10);

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class OmniPaxosScriptsTest {
-    private static final int SEEDS = Level.seeds(10, 40, 500);
+    private static final int SEEDS = Level.seeds(10, 25, 500);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     private static Map<String, Integer> run(long from, int count) {

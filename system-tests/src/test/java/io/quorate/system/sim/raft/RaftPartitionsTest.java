@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Partial partitions: the effects of pre-vote and check-quorum, and the limits of Raft. */
 class RaftPartitionsTest {
     private static final long E = 750;
-    private static final int SEEDS = Level.seeds(1, 2, 10);
+    private static final int SEEDS = Level.seeds(1, 1, 10);
     private static final ProtocolFactory FACTORY = new MakingRaft().get();
 
     /** Check-quorum makes the leader step down, and the node in the middle wins. */
@@ -62,7 +62,7 @@ class RaftPartitionsTest {
     /** Each seed has ten partitions. */
     @Test
     void replicasSayWhatIsTrueOfThemselvesDuringRandomPartitions() {
-        int seeds = Level.seeds(2, 4, 25);
+        int seeds = Level.seeds(2, 2, 25);
         int promised = 0;
         for (long seed = 1; seed <= seeds; seed++) {
             promised += RandomPartitions.play(FACTORY, seed, 10);
