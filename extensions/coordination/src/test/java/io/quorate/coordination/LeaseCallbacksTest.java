@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -123,7 +124,7 @@ class LeaseCallbacksTest {
                 while (!refused.equals(node.counter("orders").add(1).getNow(null))) {
                     Thread.onSpinWait();
                 }
-                try (Lease lease = node.lock("report").acquire(LEASE)) {
+                try (Lease lease = node.lock("report").request(LEASE).get(30, TimeUnit.SECONDS)) {
                     assertThat(lease.held()).isTrue();
                     assertThat(later).isNotDone();
                 }
