@@ -31,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * become full, stop answering, and decay. {@code -Dsimulator.seeds=10000} runs 10,000 seeds. A failure names its seed
  * and the command that replays it.
  */
+@Tag("slow")
 class DeepSimulationTest {
     private static final int SEEDS = Level.seeds(3, 5, 60);
     private static final int WITHIN = 300;

@@ -14,10 +14,12 @@ import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests a disk that does not answer for half a minute. */
+@Tag("slow")
 class DiskHangTest {
     private static final int HANG_MILLIS = 30_000;
 

@@ -3,12 +3,14 @@ package io.quorate.system.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testkit.sim.LostMajority;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * A cluster loses its majority for good, and an operator recovers it. To run a single seed: {@code ./quorate test LostMajorityTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
+@Tag("slow")
 class LostMajorityTest {
     private static final int SEEDS = Level.seeds(1, 3, 20);
     private static final long FROM = Long.getLong("quorate.seed", 1);

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Measures the pause for clients while a complete cluster switches to the other protocol. It must be at most 20 times
  * the usual pause, or 100 ms.
  */
+@Tag("slow")
 class SwitchGapTest {
     private static final int PATIENCE = 30_000;
     private static final int WARM_UP_MILLIS = 1_500;

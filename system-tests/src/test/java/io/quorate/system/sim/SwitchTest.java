@@ -12,12 +12,14 @@ import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Switches a running cluster from one protocol to the other. The test is here because this module has both protocols.
  */
+@Tag("slow")
 class SwitchTest {
     private static final int PATIENCE = 60_000;
 

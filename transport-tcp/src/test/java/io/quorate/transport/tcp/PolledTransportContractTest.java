@@ -2,8 +2,10 @@ package io.quorate.transport.tcp;
 
 import io.quorate.spi.plugin.Dialer;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the same contract while a thread of the caller does the work. */
+@Tag("slow")
 final class PolledTransportContractTest extends TcpTransportContractTest {
     @Override
     protected boolean polls() {

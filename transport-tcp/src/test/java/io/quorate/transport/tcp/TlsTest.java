@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 /** Tests who may connect to a node with TLS. */
+@Tag("slow")
 final class TlsTest extends TcpCase {
     @TempDir
     private Path directory;
@@ -138,7 +139,6 @@ final class TlsTest extends TcpCase {
     }
 
     @Test
-    @Tag("slow")
     void anExpiredAdministratorIsRefusedOnOpenAndNewConnections() throws IOException {
         TransportNode node = certified(N1, false);
         Path place = certificates.administrator("anna");

@@ -8,10 +8,12 @@ import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With the default settings, the election keeps a working leader and quickly replaces a crashed one. */
+@Tag("slow")
 class OmniPaxosElectionTest {
     private static final long LOSS_MILLIS = 37_500;
 

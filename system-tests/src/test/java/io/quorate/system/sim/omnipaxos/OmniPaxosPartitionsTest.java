@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Partial partitions: the cluster works if one node reaches a quorum. T is the heartbeat timeout of the ballot leader
  * election.
  */
+@Tag("slow")
 class OmniPaxosPartitionsTest {
     private static final long T = 450;
     private static final int BOUND = 5;

@@ -9,9 +9,11 @@ import io.quorate.testkit.sim.PartialPartition;
 import io.quorate.testkit.sim.PartialPartition.Kind;
 import io.quorate.testkit.sim.PartialPartition.Result;
 import io.quorate.testkit.sim.RandomPartitions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Partial partitions: the effects of pre-vote and check-quorum, and the limits of Raft. */
+@Tag("slow")
 class RaftPartitionsTest {
     private static final long E = 750;
     private static final int SEEDS = Level.seeds(1, 1, 10);

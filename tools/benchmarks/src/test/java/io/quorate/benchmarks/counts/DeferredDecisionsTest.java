@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A busy leader defers its decisions. Clients of other replicas must not notice that. */
+@Tag("slow")
 class DeferredDecisionsTest {
     private static final int ROUNDS = 150;
     private static final int SEEDS = 8;
@@ -124,7 +125,6 @@ class DeferredDecisionsTest {
 
     /** A closed leader has no next tick. Measured: 0.8 on average, and 0.65 to 1 with single seeds. */
     @Test
-    @Tag("slow")
     void aLeaderWithoutASuccessorSendsItsDecisionsBeforeItCloses() {
         double shares = 0;
         for (int run = 1; run <= SEEDS; run++) {
