@@ -87,7 +87,12 @@ public enum Metric {
             Kind.COUNTER,
             "quorate_snapshot_failures_total",
             "operation",
-            "Snapshots that this node could not take (write), and downloads that failed or did not let it catch up (fetch)");
+            "Snapshots that this node could not take (write), and downloads that failed or did not let it catch up (fetch)"),
+
+    CERTIFICATE_REMAINING(
+            Kind.GAUGE,
+            "quorate_certificate_remaining_seconds",
+            "Time until this node's certificate expires. Missing without a certificate");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

@@ -75,7 +75,8 @@ public final class ReplicaMetrics implements Metrics {
         value(Metric.SNAPSHOT_FETCH_SIZE, () -> fetched.length());
         value(Metric.MESSAGES_LOST, lost::sum);
         value(Metric.MESSAGES_SKIPPED, skipped::sum);
-        values.put(Metric.CERTIFICATE, this::certificate);
+        values.put(Metric.CERTIFICATE, () -> certificate(TimeUnit.DAYS));
+        values.put(Metric.CERTIFICATE_REMAINING, () -> certificate(TimeUnit.SECONDS));
     }
 
     private void ofStatus() {
@@ -137,10 +138,10 @@ public final class ReplicaMetrics implements Metrics {
         return value ? 1 : 0;
     }
 
-    private SortedMap<String, Double> certificate() {
+    private SortedMap<String, Double> certificate(TimeUnit unit) {
         return parts.transport()
                 .certifiedUntil()
-                .map(end -> one(Duration.between(Instant.now(), end).toSeconds() / (double) TimeUnit.DAYS.toSeconds(1)))
+                .map(end -> one(Duration.between(Instant.now(), end).toSeconds() / (double) unit.toSeconds(1)))
                 .orElseGet(Collections::emptySortedMap);
     }
 

@@ -99,7 +99,7 @@ class MonitoringServerTest extends ConfCase {
     }
 
     @Test
-    void tellsTheDaysUntilTheCertificateExpires() {
+    void tellsTheTimeUntilTheCertificateExpires() {
         Instant end = Instant.now().plus(Duration.ofHours(36));
         plugins.set(1, FakePlugin.none(new NoTransport() {
             @Override
@@ -109,6 +109,7 @@ class MonitoringServerTest extends ConfCase {
         }));
         try (Replica<Sum> replica = start(withLines())) {
             assertThat(replica.metrics().value(Metric.CERTIFICATE)).isBetween(1.4, 1.5);
+            assertThat(replica.metrics().value(Metric.CERTIFICATE_REMAINING)).isBetween(35 * 3600.0, 36 * 3600.0);
         }
     }
 
