@@ -56,13 +56,10 @@ spec:
                 matchLabels: { app: kv }
       containers:
         - name: kv
-          # Your program. It starts a replica with this file.
-          image: registry.example.com/kv:1
+          # examples/container/Dockerfile builds it. Load it into your cluster, or push it and put its name here.
+          image: quorate-kv
+          imagePullPolicy: IfNotPresent
           args: [kv, --config, /etc/quorate/node.conf]
-          env:
-            # A moved pod has a new IP address. By default, a JVM uses the old one for 30 s.
-            - name: JAVA_TOOL_OPTIONS
-              value: -Dsun.net.inetaddr.ttl=2 -Dsun.net.inetaddr.negative.ttl=1 -XX:MaxRAMPercentage=60
           ports:
             - { name: members, containerPort: 7400 }
             - { name: redis, containerPort: 6379 }

@@ -52,6 +52,15 @@ public final class Repository {
         }
     }
 
+    /** Returns the text of a file. */
+    public static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private static List<Path> readModules() {
         try {
             return Pom.read(ROOT.resolve("pom.xml")).modules().stream()

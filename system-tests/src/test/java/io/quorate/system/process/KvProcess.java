@@ -39,6 +39,14 @@ final class KvProcess {
         }
     }
 
+    /** Starts any command. */
+    KvProcess(ProcessBuilder builder, Path output) throws IOException {
+        this.output = output;
+        this.process = builder.redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+    }
+
     String output() {
         try {
             return Files.readString(output);

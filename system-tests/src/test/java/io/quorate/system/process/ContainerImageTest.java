@@ -1,0 +1,122 @@
+package io.quorate.system.process;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import io.quorate.system.Repository;
+import io.quorate.testkit.internal.platform.Linux;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
+import redis.clients.jedis.Jedis;
+
+/** Runs the files in {@code examples/container} as {@link Containers}. */
+@Timeout(180)
+@Tag("process")
+@Tag("search")
+class ContainerImageTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final JsonObject compose = new Gson()
+            .toJsonTree(new Yaml().<Object>load(Repository.read(Containers.FILES.resolve("compose.yaml"))))
+            .getAsJsonObject();
+    private final JsonObject services = compose.getAsJsonObject("services");
+
+    @TempDir
+    private Path root;
+
+    @Test
+    void theImageDoesNotRunAsRoot() {
+        assertThat(Containers.dockerfile("^USER (\\d+):"))
+                .isNotEqualTo("0")
+                .isEqualTo(Containers.dockerfile("^RUN install -d -o (\\d+) .*/data$"));
+    }
+
+    /** Asks the JVM for its policy, because it silently ignores most ways to set it. */
+    @Test
+    void aFailedLookupIsRetriedAfterOneSecond() throws IOException, InterruptedException {
+        Path program = Files.writeString(root.resolve("Policy.java"), """
+                class Policy {
+                    public static void main(String[] args) {
+                        System.out.println(sun.net.InetAddressCachePolicy.get() + " " + sun.net.InetAddressCachePolicy.getNegative());
+                    }
+                }""");
+        Linux.assume("the shell of the image");
+        Path launcher = Containers.fileOfImage(Containers.dockerfile("^ENTRYPOINT \\[\"(\\S+)\"]"));
+        ProcessBuilder builder = new ProcessBuilder(launcher.toString());
+        // The JVM runs the first program that its options name.
+        builder.environment().put("JAVA_OPTS", "--add-exports java.base/sun.net=ALL-UNNAMED " + program);
+        KvProcess policy = new KvProcess(builder, root.resolve("output"));
+        assertThat(policy.exitCode()).as(policy.output()).isZero();
+        assertThat(policy.output()).isEqualTo("2 1\n");
+    }
+
+    @Test
+    void theComposeFileStartsAClusterThatKeepsItsData() throws IOException, InterruptedException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
+        try (Containers containers = new Containers(root)) {
+            up(containers);
+            try (Jedis client = containers.client("kv-0")) {
+                client.set("greeting", "hello");
+            }
+            List<String> check = words(services.getAsJsonObject("kv-2").getAsJsonObject("healthcheck"), "test");
+            List<String> command = check.subList(1, check.size());
+            assertThat(containers.exec("kv-2", command).exitCode())
+                    .as("healthy")
+                    .isZero();
+
+            for (String service : services.keySet()) {
+                containers.get(service).terminate();
+                containers.get(service).exitCode();
+            }
+            assertThat(containers.exec("kv-2", command).exitCode())
+                    .as("stopped")
+                    .isNotZero();
+            up(containers);
+            try (Jedis client = containers.client("kv-2")) {
+                assertThat(client.get("greeting")).isEqualTo("hello");
+            }
+        }
+    }
+
+    private void up(Containers containers) throws IOException {
+        int number = 10;
+        for (String name : services.keySet()) {
+            JsonObject service = services.getAsJsonObject(name);
+            assertThat(service.get("image").getAsString()).isEqualTo(Containers.IMAGE);
+            assertThat(words(service, "volumes")).containsExactly(name + ":/data");
+            String ip = "127.75.0." + number++;
+            for (String alias : words(service.getAsJsonObject("networks").getAsJsonObject("default"), "aliases")) {
+                containers.resolve(alias, ip);
+            }
+            containers.start(service.get("hostname").getAsString(), ip, words(service, "command"), mount(service));
+        }
+        services.keySet().forEach(name -> await().atMost(PATIENCE).until(() -> containers.serves(name)));
+    }
+
+    private Map.Entry<String, Path> mount(JsonObject service) {
+        JsonObject mount = service.getAsJsonArray("configs").get(0).getAsJsonObject();
+        JsonObject source = compose.getAsJsonObject("configs")
+                .getAsJsonObject(mount.get("source").getAsString());
+        return Map.entry(
+                mount.get("target").getAsString(),
+                Containers.FILES.resolve(source.get("file").getAsString()));
+    }
+
+    private static List<String> words(JsonObject parent, String key) {
+        return parent.getAsJsonArray(key).asList().stream()
+                .map(JsonElement::getAsString)
+                .toList();
+    }
+}

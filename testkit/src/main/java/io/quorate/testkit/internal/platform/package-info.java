@@ -1,0 +1,2 @@
+/** Decides which tests can run on this operating system. */
+package io.quorate.testkit.internal.platform;
