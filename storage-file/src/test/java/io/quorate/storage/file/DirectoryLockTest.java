@@ -6,10 +6,10 @@ import static io.quorate.storage.file.OtherProcess.Action.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -172,7 +172,7 @@ final class DirectoryLockTest {
     }
 
     private static void assumeProcessesCanBeInspected() {
-        assumeThat(Path.of("/proc/self/fd")).as("this system is Linux").exists();
+        Linux.assume("/proc");
     }
 
     private String inUseBy(long pid) {

@@ -4,6 +4,7 @@ import static io.quorate.storage.file.OtherProcess.Action.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +26,8 @@ final class PermissionsTest {
 
     @BeforeAll
     static void startTheService() throws IOException {
+        Linux.assume("the program setpriv", Files.exists(Path.of("/usr/bin/setpriv")));
         assumeThat(System.getProperty("user.name")).isEqualTo("root");
-        assumeThat(Path.of("/usr/bin/setpriv")).exists();
         service = new OtherProcess("/usr/bin/setpriv", "--bounding-set=-all", "--inh-caps=-all");
     }
 

@@ -4,11 +4,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchIOException;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.disk.DiskFile;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -169,7 +169,7 @@ final class RealDiskTest {
     @Test
     void anUnknownFileSystemGetsNoDirectWrites() throws IOException {
         Path memory = Path.of("/dev/shm");
-        assumeThat(Files.isWritable(memory)).as("a tmpfs exists").isTrue();
+        Linux.assume("/dev/shm", Files.isWritable(memory));
         Path path = Files.createTempFile(memory, "quorate", null);
         try (DiskFile file = new RealDisk(memory).open(path.getFileName().toString())) {
             file.write(ByteBuffer.allocate(2 * DiskFile.PAGE), 0);

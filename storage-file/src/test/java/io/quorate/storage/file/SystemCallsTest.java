@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.disk.DiskFile;
 import io.quorate.testkit.disk.FaultyLibc;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -104,7 +105,7 @@ final class SystemCallsTest {
 
     @Test
     void filesAndDirectoriesAreSyncedAndShortWritesCompleted() throws Exception {
-        assumeThat(FaultyLibc.isAvailable()).as("gcc is on the PATH").isTrue();
+        Linux.assume("gcc", FaultyLibc.isAvailable());
         Path home = root.toRealPath();
         Path directory = Files.createDirectory(home.resolve("n1"));
         assertThat(run(Program.class, home, "short")).isZero();
@@ -126,7 +127,7 @@ final class SystemCallsTest {
     @ParameterizedTest
     @CsvSource({"none, 1, 0", "cached, 0, 1", "short, 1, 1"})
     void anAppendIsOneDirectWriteOrElseEndsWithASync(String fault, int direct, int syncs) throws Exception {
-        assumeThat(FaultyLibc.isAvailable()).as("gcc is on the PATH").isTrue();
+        Linux.assume("gcc", FaultyLibc.isAvailable());
         Path home = root.toRealPath();
         assumeThat(Files.getFileStore(home).type())
                 .as("a file system with direct writes")
@@ -144,7 +145,7 @@ final class SystemCallsTest {
     /** The replica then removes its unused files and frees space. */
     @Test
     void aFullDiskCanBeOpened() throws Exception {
-        assumeThat(FaultyLibc.isAvailable()).as("gcc is on the PATH").isTrue();
+        Linux.assume("gcc", FaultyLibc.isAvailable());
         Path home = root.toRealPath();
         assertThat(run(Opening.class, home, "space")).isZero();
         assertThat(home.resolve("n1/LOCK"))

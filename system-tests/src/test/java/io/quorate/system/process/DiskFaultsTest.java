@@ -1,10 +1,10 @@
 package io.quorate.system.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.testkit.disk.FaultyLibc;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,9 +35,7 @@ class DiskFaultsTest {
 
     @BeforeAll
     static void compile() throws IOException, InterruptedException {
-        assumeThat(FaultyLibc.isAvailable())
-                .as("gcc is on the PATH: without it no disk can be made to fail")
-                .isTrue();
+        Linux.assume("gcc", FaultyLibc.isAvailable());
         library = FaultyLibc.compile(root);
     }
 

@@ -3,6 +3,7 @@ package io.quorate.system.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,7 @@ class FaultsTest {
     }
 
     private static void skipWithoutNetwork() {
+        Linux.assume("network namespaces");
         String obstacle = Network.obstacle();
         if (!obstacle.isEmpty()) {
             String text = "FaultsTest is SKIPPED, because this machine cannot create networks: " + obstacle

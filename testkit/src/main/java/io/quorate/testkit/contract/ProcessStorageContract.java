@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.spi.LogStorage;
 import io.quorate.testkit.contract.KilledWriter.Shape;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
@@ -26,6 +27,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
 
     private void assumePowerCanFail() throws IOException {
         assumeTrue(!writesAfterItsSync(), "the storage changes pages again after their sync");
+        Linux.assume("/proc");
         assumeTrue(PowerFailure.isPossible(root), "this system does not tell which bytes are on the disk");
     }
 
@@ -156,7 +158,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
         long acknowledged;
         try (KilledWriter writer = new KilledWriter(this, shape, 2)) {
             writer.await(2);
-            assumeTrue(writer.fillDisk(0), "this system has no program prlimit");
+            Linux.assume("the program prlimit", writer.fillDisk(0));
             writer.writeAgain();
             acknowledged = writer.await(1);
         }
@@ -204,7 +206,7 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
         long acknowledged;
         try (KilledWriter writer = new KilledWriter(this, Shape.LARGE, 1)) {
             writer.await(1);
-            assumeTrue(writer.fillDisk(46 << 20), "this system has no program prlimit");
+            Linux.assume("the program prlimit", writer.fillDisk(46 << 20));
             writer.writeAgain();
             acknowledged = writer.await(1);
             if (acknowledged == 2) { // The limit is for each file, and this storage has small files.

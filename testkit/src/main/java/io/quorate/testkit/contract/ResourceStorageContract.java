@@ -6,6 +6,7 @@ import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.Mark;
 import io.quorate.spi.SnapshotStore.Draft;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,6 +40,7 @@ abstract class ResourceStorageContract extends StorageCase {
     @Tag("process")
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // A server needs a round trip for each read.
     public void readsKeepNoMemory() throws Exception {
+        Linux.assume("/proc");
         assertThat(RepeatedReader.growth(this, root.resolve("n1"), READS))
                 .as("bytes that %d reads keep", READS)
                 .isLessThan(READS * 50L);
@@ -52,6 +54,7 @@ abstract class ResourceStorageContract extends StorageCase {
      */
     @Test
     public void aWriteCostsTheSameAfterManyOthers() throws Exception {
+        Linux.assume("/proc");
         try (LogStorage storage = opened()) {
             long first = bytesOfWrites(storage, 1);
             bytesOfWrites(storage, 1 + WRITES);
@@ -80,6 +83,7 @@ abstract class ResourceStorageContract extends StorageCase {
      */
     @Test
     public void readsLeaveNoFilesOpen() throws Exception {
+        Linux.assume("/proc");
         int reads = 300;
         try (LogStorage storage = opened()) {
             storage.write(append(1, 1, "a", "b"));

@@ -1,5 +1,6 @@
 package io.quorate.testkit.disk;
 
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,13 +23,14 @@ public final class FaultyLibc {
     }
 
     /**
-     * True if a C compiler is installed.
+     * True if this system is Linux, and a C compiler is installed.
      *
      * @return false if {@link #compile} would fail
      */
     public static boolean isAvailable() {
-        return Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(directory -> Files.isExecutable(Path.of(directory, "gcc")));
+        return Linux.isThisSystem()
+                && Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+                        .anyMatch(directory -> Files.isExecutable(Path.of(directory, "gcc")));
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.spi.LogStorage;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
@@ -37,6 +38,9 @@ final class LogStorageContractBitesTest {
         assertThat(caught)
                 .as("what %s says of a storage that %s", flaw.clause(), flaw)
                 .isInstanceOf(InvocationTargetException.class);
+        if (caught.getCause() instanceof TestAbortedException skipped && !Linux.isThisSystem()) {
+            throw skipped;
+        }
         assertThat(caught.getCause()).as("the clause is not skipped").isNotInstanceOf(TestAbortedException.class);
         assertThat(caught.getCause().getMessage().length())
                 .as("the characters of the verdict, which shows only the first difference")

@@ -9,6 +9,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -46,6 +47,7 @@ final class HandshakeStormTest extends TcpCase {
 
     @Test
     void membersConnectDuringAStorm() throws Exception {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
         TlsCase certificates = new TlsCase(directory);
         Settings settings = new Settings();
         settings.maxHandshakes = 8;

@@ -10,6 +10,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.support.HostPort;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ConnectException;
@@ -112,6 +113,7 @@ final class ListenAddressTest extends TcpCase {
 
     @Test
     void onlyTheConfiguredAddressIsBound() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
         TransportNode node = start(N1, new Settings());
         String port = node.hello().address().replaceFirst(".*:", "");
         RawSocket.dial("127.0.0.1:" + port).close();

@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -98,6 +99,7 @@ final class NameLookupTest extends TcpCase {
     /** A node can have two networks, of which one is down. */
     @Test
     void aProbeTriesAllAddressesOfAName() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
         names.put("two", new InetAddress[] {address(2), address(1)});
         assertThat(Probe.of(transport, named()).toCompletableFuture())
                 .succeedsWithin(PATIENCE)

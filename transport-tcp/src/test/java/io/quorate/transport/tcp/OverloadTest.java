@@ -11,6 +11,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.wire.WireOutput;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -174,6 +175,7 @@ final class OverloadTest extends TcpCase {
 
     @Test
     void strangersOfOneHostTakeNoPlaceOfAnother() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
         settings.maxConnections = 3;
         TransportNode node = start(N1, settings);
         for (String name : List.of("n7", "n8", "n9")) {
@@ -208,6 +210,7 @@ final class OverloadTest extends TcpCase {
     /** The connections of one host replace each other, and not one of another host that is slow. */
     @Test
     void aHostWithManyHandshakesInterruptsNoOther() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
         settings.maxHandshakes = 8;
         TransportNode node = start(N1, settings);
         RawSocket slow = attack(node);
