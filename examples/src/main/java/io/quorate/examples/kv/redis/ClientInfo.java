@@ -3,15 +3,25 @@ package io.quorate.examples.kv.redis;
 import io.quorate.examples.kv.Reply;
 import java.util.List;
 
-/** Answers CLIENT and HELLO, the commands about the connection. */
+/** Keeps the state that a client gives its connection, and answers CLIENT and HELLO. */
 final class ClientInfo {
     private static final Reply NO_PROTOCOL = new Reply.Failure("NOPROTO unsupported protocol version");
 
     private final long id;
+    private final Transaction transaction = new Transaction();
     private Reply name = Reply.NULL;
+    private int protocol = 2;
 
     ClientInfo(long id) {
         this.id = id;
+    }
+
+    Transaction transaction() {
+        return transaction;
+    }
+
+    boolean usesResp3() {
+        return protocol == 3;
     }
 
     Reply client(Request request) {
@@ -30,24 +40,23 @@ final class ClientInfo {
         return Reply.OK;
     }
 
-    /**
-     * Answers {@code HELLO [version [SETNAME name]]}. Clients that ask for version 3 fall back to version 2 after the
-     * error.
-     */
-    Reply hello(Request request) {
-        if (request.size() > 1 && !request.text(1).equals("2")) {
-            return NO_PROTOCOL;
+    /** Answers {@code HELLO [version [SETNAME name]]}. After an error, the version of the protocol stays. */
+    Call hello(Request request) {
+        String version = request.size() > 1 ? request.text(1) : Integer.toString(protocol);
+        if (!version.equals("2") && !version.equals("3")) {
+            return new Call.Local(NO_PROTOCOL);
         }
         for (int i = 2; i < request.size(); i += 2) {
             if (!request.upper(i).equals("SETNAME") || i + 1 == request.size()) {
-                return Reply.error("Syntax error in HELLO option '" + request.text(i) + "'");
+                return new Call.Local(Reply.error("Syntax error in HELLO option '" + request.text(i) + "'"));
             }
             named(request.bytes(i + 1));
         }
-        return new Reply.Many(List.of(
+        protocol = Integer.parseInt(version);
+        return new Call.Pairs(List.of(
                 Reply.of("server"), Reply.of("redis"),
                 Reply.of("version"), Reply.of(Info.REDIS_VERSION),
-                Reply.of("proto"), new Reply.Int(2),
+                Reply.of("proto"), new Reply.Int(protocol),
                 Reply.of("id"), new Reply.Int(id),
                 Reply.of("mode"), Reply.of("standalone"),
                 Reply.of("role"), Reply.of("master"),

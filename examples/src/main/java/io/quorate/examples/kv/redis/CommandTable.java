@@ -1,7 +1,10 @@
 package io.quorate.examples.kv.redis;
 
+import static io.quorate.examples.kv.redis.CommandTable.InMulti.IMMEDIATE;
+import static io.quorate.examples.kv.redis.CommandTable.InMulti.QUEUED;
+import static io.quorate.examples.kv.redis.CommandTable.InMulti.REFUSED;
+
 import io.quorate.api.ReplicaStatus;
-import io.quorate.examples.kv.Glob;
 import io.quorate.examples.kv.KvCommand;
 import io.quorate.examples.kv.KvCommand.Op;
 import io.quorate.examples.kv.KvStore;
@@ -10,17 +13,29 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Translates the commands of clients into calls. Immutable and shared by all connections. */
 final class CommandTable {
-    private static final long KEYS_WEIGHT = 1 << 20;
+    static final Reply SYNTAX_ERROR = Reply.error("syntax error");
+
     private static final Map<String, Op> SET_OPTIONS = Map.of("NX", Op.SET_NX, "XX", Op.SET_XX);
+    /** A web page can make a browser send an HTTP request to this port. Its body must not run as commands. */
+    private static final Set<String> HTTP = Set.of("post", "host:");
+
+    /** The treatment of a command between MULTI and EXEC. */
+    enum InMulti {
+        QUEUED,
+        /** For searches, which every replica would have to repeat, and for commands about the connection. */
+        REFUSED,
+        IMMEDIATE
+    }
 
     /** A command. As in Redis, the arity includes the name, and a negative arity is a minimum. */
-    private record Entry(int arity, BiFunction<Request, ClientInfo, Call> parser) {
+    private record Entry(int arity, InMulti inMulti, BiFunction<Request, ClientInfo, Call> parser) {
         boolean takes(int words) {
             return arity < 0 ? words >= -arity : words == arity;
         }
@@ -29,44 +44,66 @@ final class CommandTable {
     private final Map<String, Entry> entries = new TreeMap<>();
 
     CommandTable(Supplier<ReplicaStatus> status) {
-        add("get", 2, store(Op.GET));
-        add("mget", -2, store(Op.MGET));
-        add("exists", -2, store(Op.EXISTS));
-        add("dbsize", 1, store(Op.DBSIZE));
-        add("keys", 2, (request, client) -> keys(request));
-        add("set", -3, (request, client) -> set(request));
-        add("getset", 3, store(Op.GETSET));
-        add("del", -2, store(Op.DEL));
-        add("incr", 2, (request, client) -> increment(request, 1L));
-        add("incrby", 3, (request, client) -> increment(request, KvStore.integer(request.bytes(2))));
-        add("append", 3, store(Op.APPEND));
-        add("mset", -3, (request, client) -> setAll(request));
-        local("ping", -1, (request, client) -> ping(request));
-        local("echo", 2, (request, client) -> Reply.of(request.bytes(1)));
-        local("info", -1, (request, client) -> Reply.of(Info.text(status.get(), request)));
-        local("config", -2, (request, client) -> ServerConfig.answer(request));
-        local("command", -1, (request, client) -> command(request));
-        local("client", -2, (request, client) -> client.client(request));
-        local("hello", -1, (request, client) -> client.hello(request));
-        add("quit", -1, (request, client) -> new Call.Local(Reply.OK, true));
+        add("get", 2, QUEUED, store(Op.GET));
+        add("mget", -2, QUEUED, store(Op.MGET));
+        add("exists", -2, QUEUED, store(Op.EXISTS));
+        add("dbsize", 1, QUEUED, store(Op.DBSIZE));
+        add("keys", 2, REFUSED, (request, client) -> KeySearch.keys(request));
+        add("scan", -2, REFUSED, (request, client) -> KeySearch.scan(request));
+        add("set", -3, QUEUED, (request, client) -> set(request));
+        add("getset", 3, QUEUED, store(Op.GETSET));
+        add("del", -2, QUEUED, store(Op.DEL));
+        add("incr", 2, QUEUED, (request, client) -> increment(request, 1L));
+        add("incrby", 3, QUEUED, (request, client) -> increment(request, KvStore.integer(request.bytes(2))));
+        add("decr", 2, QUEUED, (request, client) -> increment(request, -1L));
+        add("decrby", 3, QUEUED, (request, client) -> decrement(request, KvStore.integer(request.bytes(2))));
+        add("append", 3, QUEUED, store(Op.APPEND));
+        add("mset", -3, QUEUED, (request, client) -> setAll(request));
+        local("multi", 1, IMMEDIATE, (request, client) -> client.transaction().begin());
+        add("exec", 1, IMMEDIATE, (request, client) -> client.transaction().exec());
+        local("discard", 1, IMMEDIATE, (request, client) -> client.transaction().discard());
+        local("watch", -2, REFUSED, (request, client) -> client.transaction().watch());
+        local("unwatch", 1, QUEUED, (request, client) -> client.transaction().unwatch());
+        local("ping", -1, QUEUED, (request, client) -> ping(request));
+        local("echo", 2, QUEUED, (request, client) -> Reply.of(request.bytes(1)));
+        local("select", 2, QUEUED, (request, client) -> select(KvStore.integer(request.bytes(1))));
+        local("info", -1, QUEUED, (request, client) -> Reply.of(Info.text(status.get(), request)));
+        local("command", -1, QUEUED, (request, client) -> command(request));
+        add("config", -2, REFUSED, (request, client) -> ServerConfig.answer(request));
+        local("client", -2, REFUSED, (request, client) -> client.client(request));
+        add("hello", -1, REFUSED, (request, client) -> client.hello(request));
+        add("quit", -1, IMMEDIATE, (request, client) -> new Call.Local(Reply.OK, true));
     }
 
-    private void local(String name, int arity, BiFunction<Request, ClientInfo, Reply> answer) {
-        add(name, arity, (request, client) -> new Call.Local(answer.apply(request, client)));
+    private void local(String name, int arity, InMulti inMulti, BiFunction<Request, ClientInfo, Reply> answer) {
+        add(name, arity, inMulti, (request, client) -> new Call.Local(answer.apply(request, client)));
     }
 
-    private void add(String name, int arity, BiFunction<Request, ClientInfo, Call> parser) {
-        entries.put(name, new Entry(arity, parser));
+    private void add(String name, int arity, InMulti inMulti, BiFunction<Request, ClientInfo, Call> parser) {
+        entries.put(name, new Entry(arity, inMulti, parser));
+    }
+
+    /** Returns all commands by their names. */
+    Map<String, InMulti> commands() {
+        Map<String, InMulti> commands = new TreeMap<>();
+        entries.forEach((name, entry) -> commands.put(name, entry.inMulti()));
+        return commands;
     }
 
     Call call(Request request, ClientInfo client) {
-        Entry entry = entries.get(request.name().toLowerCase(Locale.ROOT));
+        String name = request.name().toLowerCase(Locale.ROOT);
+        Entry entry = entries.get(name);
+        Transaction transaction = client.transaction();
         if (entry == null) {
-            return new Call.Local(unknown(request));
+            return HTTP.contains(name) ? new Call.Close() : new Call.Local(transaction.refuse(unknown(request)));
+        } else if (!entry.takes(request.size())) {
+            return new Call.Local(transaction.refuse(wrongArity(name)));
+        } else if (!transaction.isOpen() || entry.inMulti() == IMMEDIATE) {
+            return entry.parser().apply(request, client);
+        } else if (entry.inMulti() == REFUSED) {
+            return new Call.Local(transaction.refuse(Reply.error(request.upper(0) + " inside MULTI is not allowed")));
         }
-        return entry.takes(request.size())
-                ? entry.parser().apply(request, client)
-                : new Call.Local(wrongArity(request.name()));
+        return new Call.Local(transaction.queue(request, entry.parser().apply(request, client)));
     }
 
     private static Reply unknown(Request request) {
@@ -99,17 +136,10 @@ final class CommandTable {
         return (request, client) -> replicated(request, new KvCommand(op, request.from(1)));
     }
 
-    /** Uses a fixed weight, because the reply may be much larger than the request. */
-    private static Call keys(Request request) {
-        return request.bytes(1).length > Glob.MAX_PATTERN
-                ? new Call.Local(Reply.error("pattern of more than " + Glob.MAX_PATTERN + " bytes"))
-                : new Call.Replicated(new KvCommand(Op.KEYS, request.from(1)), KEYS_WEIGHT);
-    }
-
     private static Call set(Request request) {
         Op op = request.size() == 3 ? Op.SET : SET_OPTIONS.get(request.upper(3));
         return op == null || request.size() > 4
-                ? new Call.Local(Reply.error("syntax error"))
+                ? new Call.Local(SYNTAX_ERROR)
                 : replicated(request, KvCommand.of(op, request.bytes(1), request.bytes(2)));
     }
 
@@ -120,6 +150,20 @@ final class CommandTable {
                         request,
                         KvCommand.of(
                                 Op.INCRBY, request.bytes(1), Long.toString(by).getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    private static Call decrement(Request request, Long by) {
+        if (by == null) {
+            return new Call.Local(KvStore.NOT_AN_INTEGER);
+        }
+        return by == Long.MIN_VALUE ? new Call.Local(Reply.error("decrement would overflow")) : increment(request, -by);
+    }
+
+    private static Reply select(Long database) {
+        if (database == null) {
+            return KvStore.NOT_AN_INTEGER;
+        }
+        return database == 0 ? Reply.OK : Reply.error("DB index is out of range");
     }
 
     private static Call setAll(Request request) {

@@ -16,13 +16,12 @@ final class InlineWords {
     /**
      * Splits a line into words.
      *
-     * @param line the line without its line break
+     * @param line the line without its line break, with one character for each byte
      * @return the words; may be empty
      * @throws ProtocolException if a quote is not closed or is not followed by a space
      */
     static List<byte[]> split(String line) {
-        // In this character set, each character is one byte.
-        String text = new String(line.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1) + " ";
+        String text = line + " ";
         List<byte[]> words = new ArrayList<>();
         for (int at = 0; at < text.length(); at++) {
             int end = end(text, at);

@@ -1,10 +1,12 @@
 package io.quorate.examples.kv.redis;
 
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
-import io.netty.handler.codec.redis.RedisMessage;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.examples.kv.KvCommand;
@@ -17,7 +19,10 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * The connection of one client. Requests take effect and are answered in the order in which they were sent:
@@ -33,26 +38,45 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * The server stops reading from a client with too many open requests or unread replies.
  */
 final class RedisConnection extends SimpleChannelInboundHandler<Request> {
+    /** The event that tells a connection to take no more requests, and to close after its replies. */
+    static final Object DRAIN = new Object();
+
     private static final GuardedLogger LOG = new GuardedLogger(RedisConnection.class);
+    private static final long LINGER_SECONDS = 1;
 
     private static final class Slot {
         final Call call;
         final long weight;
+        /** The protocol at the time of the request. A later HELLO must not change its reply. */
+        final boolean resp3;
+
         volatile Reply reply;
 
-        /** Creates a slot. A request counts with its own size, or with a larger weight if its reply may be larger. */
-        Slot(Call call, long weight) {
+        /** Creates a slot. A request counts with its own size, unless its call has a weight. */
+        Slot(Call call, long weight, boolean resp3) {
             this.call = call;
-            this.weight = call instanceof Call.Replicated replicated ? replicated.weight() : weight;
+            this.resp3 = resp3;
+            if (call instanceof Call.Replicated replicated) {
+                this.weight = replicated.weight();
+            } else {
+                this.weight = call instanceof Call.Exec exec ? exec.weight() : weight;
+            }
         }
 
         boolean isWrite() {
-            return call instanceof Call.Replicated replicated
-                    && replicated.command().op().isWrite();
+            return call instanceof Call.Exec
+                    || (call instanceof Call.Replicated replicated
+                            && replicated.command().op().isWrite());
         }
 
         boolean isRead() {
             return call instanceof Call.Replicated && !isWrite();
+        }
+
+        Stream<Object> messages() {
+            return call instanceof Call.Pairs pairs
+                    ? ReplyMessages.ofPairs(pairs.items(), resp3)
+                    : ReplyMessages.of(reply, resp3);
         }
     }
 
@@ -62,7 +86,7 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
     private final Bounds bounds;
     private final RequestMemory.Share memory;
     /** The unsent parts of the reply that is being sent. */
-    private Iterator<RedisMessage> reply = Collections.emptyIterator();
+    private Iterator<Object> reply = Collections.emptyIterator();
     /** The unanswered requests in the order of their arrival. */
     private final Deque<Slot> open = new ArrayDeque<>();
     /**
@@ -75,7 +99,10 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
     private int reading;
     private int writing;
     private long openBytes;
+    /** True if further requests are ignored. The connection ends when the open ones are answered. */
     private boolean closing;
+
+    private boolean ending;
 
     /**
      * The limits for the open requests of one client.
@@ -97,17 +124,23 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
     @Override
     protected void channelRead0(ChannelHandlerContext ctx, Request request) {
         if (!closing) {
-            take(ctx, new Slot(table.call(request, client), request.weight()));
+            take(ctx, table.call(request, client), request.weight());
         }
     }
 
-    private void take(ChannelHandlerContext ctx, Slot slot) {
+    private void take(ChannelHandlerContext ctx, Call call, long weight) {
+        if (call instanceof Call.Close) {
+            closing = true;
+            return;
+        }
+        Slot slot = new Slot(call, weight, client.usesResp3());
         open.add(slot);
-        openBytes += slot.weight;
-        memory.set(openBytes);
-        if (slot.call instanceof Call.Local local) {
+        count(slot.weight);
+        if (call instanceof Call.Local local) {
             slot.reply = local.reply();
             closing |= local.last();
+        } else if (call instanceof Call.Pairs pairs) {
+            slot.reply = new Reply.Many(pairs.items());
         } else if (!held.isEmpty() || !start(ctx, slot)) {
             held.add(slot);
         }
@@ -116,23 +149,41 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
 
     /** Starts a request. Returns false if it must wait for earlier requests. */
     private boolean start(ChannelHandlerContext ctx, Slot slot) {
-        KvCommand command = ((Call.Replicated) slot.call).command();
         if (slot.isWrite() ? reading > 0 : writing > 0) {
             return false;
         }
         reading += slot.isRead() ? 1 : 0;
         writing += slot.isWrite() ? 1 : 0;
-        await(ctx, slot, slot.isWrite() ? replica.propose(command) : replica.read(command));
+        if (slot.call instanceof Call.Exec exec) {
+            await(ctx, slot, replica.propose(exec.transaction()), exec.finish());
+        } else {
+            Call.Replicated call = (Call.Replicated) slot.call;
+            KvCommand command = call.command();
+            await(ctx, slot, slot.isWrite() ? replica.propose(command) : replica.read(command), call.finish());
+        }
         return true;
     }
 
-    private void await(ChannelHandlerContext ctx, Slot slot, CompletionStage<Outcome<Reply>> stage) {
+    private void await(
+            ChannelHandlerContext ctx, Slot slot, CompletionStage<Outcome<Reply>> stage, UnaryOperator<Reply> finish) {
         stage.whenComplete((outcome, failure) -> {
-            slot.reply = failure == null ? OutcomeReplies.of(outcome) : Reply.error("internal error: " + failure);
+            slot.reply = failure == null
+                    ? OutcomeReplies.of(outcome, finish)
+                    : OutcomeReplies.ofException(failure, slot.isWrite());
             if (wakeUp.compareAndSet(false, true)) {
                 ctx.executor().execute(() -> advance(ctx));
             }
         });
+    }
+
+    /** A client that has closed only its output still waits for its replies. */
+    @Override
+    public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+        if (event.equals(DRAIN) || event instanceof ChannelInputShutdownEvent) {
+            closing = true;
+            advance(ctx);
+        }
+        ctx.fireUserEventTriggered(event);
     }
 
     @Override
@@ -149,11 +200,9 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
             if (!reply.hasNext()) {
                 Slot answered = open.remove();
                 forget(answered);
-                reply = ReplyMessages.of(answered.reply).iterator();
+                reply = answered.messages().iterator();
             }
-            RedisMessage part = reply.next();
-            boolean isLast = closing && !reply.hasNext() && open.isEmpty();
-            ctx.write(part).addListener(isLast ? ChannelFutureListener.CLOSE : ChannelFutureListener.CLOSE_ON_FAILURE);
+            ctx.write(reply.next()).addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
             wrote = true;
         }
         while (!held.isEmpty() && start(ctx, held.peek())) {
@@ -163,6 +212,35 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
         if (wrote) {
             ctx.flush();
         }
+        if (closing && open.isEmpty() && !reply.hasNext()) {
+            end((SocketChannel) ctx.channel());
+        }
+    }
+
+    /** Ends the connection when its replies have been sent. */
+    private void end(SocketChannel channel) {
+        if (!ending) {
+            ending = true;
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(sent -> linger(channel));
+        } else if (channel.isShutdown()) {
+            var unused = channel.close();
+        }
+    }
+
+    /**
+     * Closes the connection, but first discards what the client is still sending. Closing with unread input would reset
+     * the connection, and the client could lose the replies to writes that were applied.
+     */
+    private static void linger(SocketChannel channel) {
+        if (channel.isInputShutdown()) {
+            var unused = channel.close();
+        } else {
+            var unused = channel.shutdownOutput();
+            Runnable close = () -> {
+                var unusedClose = channel.close();
+            };
+            var unusedTimer = channel.eventLoop().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
+        }
     }
 
     private boolean hasAnswer() {
@@ -170,15 +248,20 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
     }
 
     private void forget(Slot slot) {
-        openBytes -= slot.weight;
-        memory.set(openBytes);
+        count(-slot.weight);
         reading -= slot.isRead() ? 1 : 0;
         writing -= slot.isWrite() ? 1 : 0;
     }
 
+    /** An open transaction counts towards the memory of all clients. It must not stop the reading, or EXEC never comes. */
+    private void count(long bytes) {
+        openBytes += bytes;
+        memory.set(openBytes + client.transaction().weight());
+    }
+
     private void throttle(ChannelHandlerContext ctx) {
         boolean room = open.size() < bounds.requests() && openBytes < bounds.bytes();
-        boolean read = room && ctx.channel().isWritable();
+        boolean read = closing || (room && ctx.channel().isWritable());
         if (ctx.channel().config().isAutoRead() != read) {
             ctx.channel().config().setAutoRead(read);
         }
@@ -209,7 +292,7 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
             var unused = ctx.close();
         } else if (!closing) {
             Throwable reason = cause.getCause() == null ? cause : cause.getCause();
-            take(ctx, new Slot(new Call.Local(Reply.error("Protocol error: " + reason.getMessage()), true), 0));
+            take(ctx, new Call.Local(Reply.error("Protocol error: " + reason.getMessage()), true), 0);
             advance(ctx);
         }
     }

@@ -29,6 +29,9 @@ public final class RedisServer implements AutoCloseable {
     /** One thread gives the replica larger batches than two. More threads need idle processors to help. */
     private static final int THREADS = 1;
 
+    /** The time for open requests when the server closes. It exceeds the default deadline of a command. */
+    private static final long DRAIN_SECONDS = 7;
+
     private static final byte[] FULL = "-ERR max number of clients reached\r\n".getBytes(StandardCharsets.US_ASCII);
 
     private final Replica<KvStore> replica;
@@ -92,6 +95,7 @@ public final class RedisServer implements AutoCloseable {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
+                .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childHandler(new Pipeline())
                 .bind(address)
                 .awaitUninterruptibly();
@@ -121,12 +125,17 @@ public final class RedisServer implements AutoCloseable {
         }
     }
 
-    /** Stops listening, closes all connections and ends the threads. Idempotent. */
+    /**
+     * Stops listening, closes all connections and ends the threads. Blocks for some seconds at most to answer the open
+     * requests, because many clients send an unanswered write again. Idempotent.
+     */
     @Override
     public void close() {
         if (listener != null) {
             listener.close().awaitUninterruptibly();
         }
+        clients.forEach(client -> client.pipeline().fireUserEventTriggered(RedisConnection.DRAIN));
+        clients.newCloseFuture().awaitUninterruptibly(DRAIN_SECONDS, TimeUnit.SECONDS);
         clients.close().awaitUninterruptibly();
         loops.shutdownGracefully(0, 2, TimeUnit.SECONDS).awaitUninterruptibly();
     }

@@ -33,6 +33,8 @@ final class RequestDecoder extends ByteToMessageDecoder {
     private List<byte[]> words = new ArrayList<>();
     /** The weight of the complete words in the current request. */
     private int weight;
+    /** True after a protocol error. The connection then discards its input until it is closed. */
+    private boolean failed;
 
     RequestDecoder(RequestMemory memory) {
         this.memory = memory;
@@ -50,13 +52,30 @@ final class RequestDecoder extends ByteToMessageDecoder {
         super.channelInactive(ctx);
     }
 
-    /** Decodes the next line or word, if all of it has arrived. */
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
+        try {
+            if (!failed) {
+                decodeNext(in, out);
+            }
+        } catch (ProtocolException e) {
+            failed = true;
+            words = List.of();
+            share.close();
+            throw e;
+        } finally {
+            if (failed) {
+                in.skipBytes(in.readableBytes());
+            }
+        }
+    }
+
+    /** Decodes the next line or word, if all of it has arrived. */
+    private void decodeNext(ByteBuf in, List<Object> out) {
         int line = wordLength < 0 ? in.bytesBefore((byte) '\n') : -1;
         if (line >= 0) {
             take(
-                    in.readCharSequence(line + 1, StandardCharsets.UTF_8)
+                    in.readCharSequence(line + 1, StandardCharsets.ISO_8859_1)
                             .toString()
                             .strip(),
                     out);
@@ -95,8 +114,11 @@ final class RequestDecoder extends ByteToMessageDecoder {
             words = new ArrayList<>();
         } else if (line.startsWith("$")) {
             throw new ProtocolException("expected '*' or an inline command");
-        } else if (!line.isEmpty()) {
-            out.add(new Request(InlineWords.split(line)));
+        } else {
+            List<byte[]> inline = InlineWords.split(line);
+            if (!inline.isEmpty()) {
+                out.add(new Request(inline));
+            }
         }
     }
 

@@ -18,12 +18,12 @@ final class ServerConfig {
 
     private ServerConfig() {}
 
-    static Reply answer(Request request) {
+    static Call answer(Request request) {
         if (!request.upper(1).equals("GET")) {
-            return CommandTable.unknownSubcommand(request);
+            return new Call.Local(CommandTable.unknownSubcommand(request));
         }
         if (request.size() < 3) {
-            return CommandTable.wrongArity("config|get");
+            return new Call.Local(CommandTable.wrongArity("config|get"));
         }
         List<Reply> found = new ArrayList<>();
         for (int i = 2; i < request.size(); i++) {
@@ -33,6 +33,6 @@ final class ServerConfig {
                 found.add(Reply.of(VALUES.get(name)));
             }
         }
-        return new Reply.Many(found);
+        return new Call.Pairs(found);
     }
 }

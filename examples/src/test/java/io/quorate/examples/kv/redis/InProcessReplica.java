@@ -35,13 +35,20 @@ final class InProcessReplica implements Replica<KvStore> {
     private final Deque<Runnable> held = new ArrayDeque<>();
     private final List<String> seen = new ArrayList<>();
     private Optional<Outcome<?>> failure = Optional.empty();
+    private Supplier<CompletableFuture<Outcome<?>>> nextWrite;
     private boolean holding;
     private long index;
 
     @Override
     public synchronized <R> CompletableFuture<Outcome<R>> propose(Command<KvStore, R> command) {
-        seen.add("propose " + ((KvCommand) command).op());
+        seen.add("propose " + (command instanceof KvCommand single ? single.op() : "transaction"));
         index++;
+        if (nextWrite != null) {
+            Supplier<CompletableFuture<Outcome<?>>> instead = nextWrite;
+            nextWrite = null;
+            command.apply(store, null);
+            return instead.get().thenApply(InProcessReplica::withoutResult);
+        }
         return serve(() -> command.apply(store, null)); // The commands of this application use no context.
     }
 
@@ -63,10 +70,14 @@ final class InProcessReplica implements Replica<KvStore> {
     }
 
     @SuppressWarnings("unchecked") // A failure has no result.
+    private static <A> Outcome<A> withoutResult(Outcome<?> failure) {
+        return (Outcome<A>) failure;
+    }
+
     private <A> CompletableFuture<Outcome<A>> serve(Supplier<A> answer) {
         CompletableFuture<Outcome<A>> stage = new CompletableFuture<>();
         Runnable step = () -> stage.complete(
-                failure.isPresent() ? (Outcome<A>) failure.get() : new Outcome.Decided<>(index, answer.get()));
+                failure.isPresent() ? withoutResult(failure.get()) : new Outcome.Decided<>(index, answer.get()));
         if (holding) {
             held.add(step);
         } else {
@@ -97,6 +108,11 @@ final class InProcessReplica implements Replica<KvStore> {
 
     synchronized void failWith(Outcome<?> outcome) {
         failure = Optional.of(outcome);
+    }
+
+    /** Applies the next write, but gives the server what the function returns or throws. */
+    synchronized void hideNextResult(Supplier<CompletableFuture<Outcome<?>>> instead) {
+        nextWrite = instead;
     }
 
     synchronized void recover() {

@@ -13,24 +13,22 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.examples.kv.Glob;
 import io.quorate.examples.kv.KvStore;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Response;
@@ -52,38 +50,6 @@ class RedisServerTest {
     @AfterEach
     void close() {
         server.close();
-    }
-
-    /** A client that sees the raw bytes. */
-    private final class Wire implements AutoCloseable {
-        private final Socket socket = new Socket(InetAddress.getLoopbackAddress(), port);
-        private final BufferedReader in =
-                new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1));
-
-        Wire() throws IOException {}
-
-        void send(String text) throws IOException {
-            OutputStream out = socket.getOutputStream();
-            out.write(text.getBytes(StandardCharsets.ISO_8859_1));
-            out.flush();
-        }
-
-        String line() throws IOException {
-            return in.readLine();
-        }
-
-        List<String> lines(int count) throws IOException {
-            List<String> lines = new ArrayList<>();
-            for (int i = 0; i < count; i++) {
-                lines.add(line());
-            }
-            return lines;
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
-        }
     }
 
     @Test
@@ -133,15 +99,27 @@ class RedisServerTest {
                 "CLIENT WHAT => -ERR unknown subcommand 'WHAT'. Try CLIENT HELP.",
                 "CONFIG SET a b => -ERR unknown subcommand 'SET'. Try CONFIG HELP.",
                 "CONFIG GET => -ERR wrong number of arguments for 'config|get' command",
-                "HELLO 3 => -NOPROTO unsupported protocol version",
+                "HELLO 4 => -NOPROTO unsupported protocol version",
+                "HELLO 2 => *14",
+                "HELLO 3 => %7",
+                "SELECT 0 => +OK",
+                "SELECT 1 => -ERR DB index is out of range",
+                "DECR k => :-1",
+                "DECRBY k -7 => :7",
+                "DECRBY k -9223372036854775808 => -ERR decrement would overflow",
+                "SCAN 7 => -ERR invalid cursor",
+                "SCAN 0 MATCH => -ERR syntax error",
+                "SCAN 0 COUNT 0 => -ERR syntax error",
+                "EXEC => -ERR EXEC without MULTI",
+                "DISCARD => -ERR DISCARD without MULTI",
                 "CLIENT ID => :1",
-                "COMMAND COUNT => :20",
+                "COMMAND COUNT => :29",
                 "echo 'a b' => $3",
                 "echo \"\\x41\\n\" => $2",
                 "quit => +OK"
             })
     void answersAsRedisDoes(String request, String answer) throws IOException {
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             wire.send(request + "\r\n");
             assertThat(wire.line().strip()).isEqualTo(answer);
         }
@@ -165,7 +143,7 @@ class RedisServerTest {
                 "echo \"a\\r\\n => -ERR Protocol error: unbalanced quotes in request"
             })
     void aViolationIsAnsweredAndEndsTheConnection(String request, String answer) throws IOException {
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             wire.send("PING\r\n" + request.replace("\\r\\n", "\r\n"));
             assertThat(wire.line()).isEqualTo("+PONG");
             assertThat(wire.line()).isEqualTo(answer);
@@ -176,7 +154,7 @@ class RedisServerTest {
     @Test
     void aRequestOfManyLargeWordsIsRefusedBeforeItIsRead() throws IOException {
         String word = "$" + KvStore.MAX_VALUE + "\r\n" + "x".repeat(KvStore.MAX_VALUE) + "\r\n";
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             wire.send("*5\r\n$4\r\nMSET\r\n" + word + word.substring(0, word.length() / 2));
             assertThat(wire.line()).startsWith("-ERR Protocol error: too big request");
         }
@@ -184,8 +162,8 @@ class RedisServerTest {
 
     @Test
     void emptyRequestsGetNoAnswer() throws IOException {
-        try (Wire wire = new Wire()) {
-            wire.send("\r\n*0\r\n*-1\r\n  \r\nPING\r\n");
+        try (Wire wire = new Wire(port)) {
+            wire.send("\r\n*0\r\n*-1\r\n  \r\n\1\r\nPING\r\n");
             assertThat(wire.line()).isEqualTo("+PONG");
         }
     }
@@ -236,7 +214,7 @@ class RedisServerTest {
     @Test
     void aReadWaitsForTheWritesBeforeItAndAWriteForTheReads() throws IOException {
         replica.hold();
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             wire.send("SET k a\r\nGET k\r\n");
             await().until(() -> replica.seen().size() == 1);
             replica.releaseOne();
@@ -253,7 +231,7 @@ class RedisServerTest {
 
     @Test
     void questionsNeverGoIntoTheLog() throws IOException {
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             wire.send("SET k a\r\nKEYS *\r\nMGET k\r\nKEYS " + "*".repeat(Glob.MAX_PATTERN + 1) + "\r\n");
             assertThat(wire.lines(7)).containsExactly("+OK", "*1", "$1", "k", "*1", "$1", "a");
             assertThat(wire.line()).isEqualTo("-ERR pattern of more than 1024 bytes");
@@ -266,8 +244,8 @@ class RedisServerTest {
     void clientsThatReadNothingTakeLittleMemory() throws IOException {
         String value = "x".repeat(KvStore.MAX_VALUE);
         try (Jedis jedis = new Jedis("127.0.0.1", port);
-                Wire slow = new Wire();
-                Wire slower = new Wire()) {
+                Wire slow = new Wire(port);
+                Wire slower = new Wire(port)) {
             jedis.set("k", value);
             long before = PlatformDependent.usedDirectMemory();
             String question = "MGET" + " k".repeat(200) + "\r\n";
@@ -329,14 +307,14 @@ class RedisServerTest {
     @Test
     void noMoreIsReadFromAClientWithManyOpenRequests() throws IOException {
         replica.hold();
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             for (int i = 0; i < 4; i++) {
                 wire.send("INCR n\r\n");
                 int sent = i + 1;
                 await().until(() -> replica.seen().size() == sent);
             }
             wire.send("INCR n\r\n");
-            try (Wire other = new Wire()) {
+            try (Wire other = new Wire(port)) {
                 other.send("GET n\r\n");
                 await().until(() -> replica.seen().contains("read GET"));
                 other.send("PING\r\n");
@@ -349,14 +327,14 @@ class RedisServerTest {
 
     @Test
     void oneClientTooManyIsToldSo() throws IOException {
-        try (Wire first = new Wire();
-                Wire second = new Wire();
-                Wire third = new Wire()) {
+        try (Wire first = new Wire(port);
+                Wire second = new Wire(port);
+                Wire third = new Wire(port)) {
             for (Wire wire : List.of(first, second, third)) {
                 wire.send("PING\r\n");
                 assertThat(wire.line()).isEqualTo("+PONG");
             }
-            try (Wire fourth = new Wire()) {
+            try (Wire fourth = new Wire(port)) {
                 assertThat(fourth.line()).isEqualTo("-ERR max number of clients reached");
                 assertThat(fourth.line()).isNull();
             }
@@ -366,12 +344,101 @@ class RedisServerTest {
     @Test
     void quitAnswersWhatCameBefore() throws IOException {
         replica.hold();
-        try (Wire wire = new Wire()) {
+        try (Wire wire = new Wire(port)) {
             wire.send("INCR n\r\nQUIT\r\nINCR n\r\n");
             await().until(() -> replica.seen().size() == 1);
             replica.release();
             assertThat(wire.lines(3)).containsExactly(":1", "+OK", null);
             assertThat(replica.seen()).hasSize(1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST / HTTP/1.1", "host: 127.0.0.1"})
+    void anHttpRequestEndsTheConnectionBeforeItsBody(String line) throws IOException {
+        try (Wire wire = new Wire(port)) {
+            wire.send("PING\r\n" + line + "\r\n\r\nSET k v\r\n");
+            assertThat(wire.lines(2)).containsExactly("+PONG", null);
+            assertThat(replica.seen()).isEmpty();
+        }
+    }
+
+    @Test
+    void aClientThatClosesItsOutputGetsItsReplies() throws IOException {
+        replica.hold();
+        try (Wire wire = new Wire(port)) {
+            wire.send("INCR n\r\nGET n\r\nINCR n");
+            wire.closeOutput();
+            await().until(() -> replica.seen().size() == 1);
+            replica.release();
+            assertThat(wire.lines(4)).containsExactly(":1", "$1", "1", null);
+        }
+    }
+
+    /** Most clients send a whole pipeline before they read, and some send it again if that fails. */
+    @Test
+    void aClientCanFinishARefusedRequestAndReadItsReplies() throws IOException {
+        try (Wire wire = new Wire(port)) {
+            int length = 16 << 20;
+            wire.send("INCR n\r\n*2\r\n$4\r\nECHO\r\n$" + length + "\r\n" + "x".repeat(length) + "\r\nINCR n\r\n");
+            assertThat(wire.lines(3)).containsExactly(":1", "-ERR Protocol error: invalid bulk length", null);
+            assertThat(replica.seen()).hasSize(1);
+        }
+    }
+
+    @Test
+    void aClosingServerAnswersItsOpenRequests() throws IOException {
+        replica.hold();
+        try (Wire busy = new Wire(port);
+                Wire idle = new Wire(port)) {
+            assertThat(idle.ask("PING")).isEqualTo("+PONG");
+            busy.send("INCR n\r\n");
+            await().until(() -> replica.seen().size() == 1);
+            CompletableFuture<Void> closed =
+                    CompletableFuture.runAsync(server::close, task -> new Thread(task).start());
+            assertThat(idle.line()).isNull();
+            replica.release();
+            assertThat(busy.lines(2)).containsExactly(":1", null);
+            closed.join();
+        }
+    }
+
+    @Test
+    void anExceptionInsteadOfAnOutcomeLeavesAWriteUnknown() throws IOException {
+        replica.hideNextResult(() -> CompletableFuture.failedFuture(new IllegalStateException("broken")));
+        try (Wire wire = new Wire(port)) {
+            assertThat(wire.ask("INCR n")).startsWith("-UNKNOWN may have been applied: internal error");
+        }
+    }
+
+    @Test
+    void eachReplyUsesTheProtocolOfItsRequest() throws IOException {
+        replica.hold();
+        try (Wire wire = new Wire(port)) {
+            wire.send("GET k\r\nHELLO 3\r\nHELLO 2 WHAT\r\nMGET k\r\nCONFIG GET maxmemory\r\n");
+            await().until(() -> replica.seen().size() == 2);
+            replica.release();
+            assertThat(wire.reply()).isEqualTo("$-1");
+            assertThat(wire.reply()).startsWith("%7 ").contains("proto :3");
+            assertThat(wire.reply()).startsWith("-ERR Syntax error");
+            assertThat(wire.reply()).isEqualTo("*1 _");
+            assertThat(wire.reply()).isEqualTo("%1 $9 maxmemory $1 0");
+        }
+    }
+
+    @Test
+    void scanReturnsAllMatchingKeysAtOnce() throws IOException {
+        try (Wire wire = new Wire(port)) {
+            wire.ask("MSET a1 v a2 v b v");
+            assertThat(wire.ask("SCAN 0 COUNT 1 MATCH a* TYPE string")).isEqualTo("*2 $1 0 *2 $2 a1 $2 a2");
+            assertThat(wire.ask("SCAN 0 TYPE list")).isEqualTo("*2 $1 0 *0");
+        }
+    }
+
+    @Test
+    void anInlineCommandKeepsBytesThatAreNoText() throws IOException {
+        try (Wire wire = new Wire(port)) {
+            assertThat(wire.ask("ECHO \377\205")).isEqualTo("$2 \377\205");
         }
     }
 

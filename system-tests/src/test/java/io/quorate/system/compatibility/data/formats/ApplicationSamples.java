@@ -7,6 +7,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.examples.kv.KvCommand;
 import io.quorate.examples.kv.KvStore;
+import io.quorate.examples.kv.KvTransaction;
 import io.quorate.examples.kv.Reply;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
@@ -101,6 +102,10 @@ final class ApplicationSamples {
                         new KvCommand(op, op == KvCommand.Op.DEL ? List.of(key) : List.of(key, new byte[] {'7'})));
             }
         }
+        // It repeats a write, so that the recorded state stays the same.
+        commands.put(
+                "transaction",
+                new KvTransaction(List.of((KvCommand) commands.get("set"), KvCommand.of(KvCommand.Op.DBSIZE))));
         List<Sample<?>> samples = commandsAndState("kv", KvStore.MACHINE, commands);
         Reply reply = new Reply.Many(List.of(
                 new Reply.Text("OK"),

@@ -1,0 +1,28 @@
+package io.quorate.examples.kv;
+
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Several commands in one entry of the log, so that no client and no crash can come between them. As in Redis, a
+ * command that fails does not undo or stop the others. The result is a {@link Reply.Many} with the reply of each command.
+ *
+ * @param commands the reads and writes, in order
+ */
+public record KvTransaction(List<KvCommand> commands) implements Command<KvStore, Reply> {
+    /** Copies the list. */
+    public KvTransaction {
+        commands = List.copyOf(commands);
+    }
+
+    @Override
+    public Reply apply(KvStore store, Context context) {
+        List<Reply> replies = new ArrayList<>();
+        for (KvCommand command : commands) {
+            replies.add(command.op().isWrite() ? store.write(command) : store.read(command));
+        }
+        return new Reply.Many(replies);
+    }
+}
