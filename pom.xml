@@ -86,6 +86,7 @@
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.17.2</micrometer.version>
     <jedis.version>8.0.2</jedis.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <shedlock.version>7.10.1</shedlock.version>
     <gson.version>2.15.0</gson.version>
     <uplot.version>1.6.30</uplot.version>
@@ -113,6 +114,11 @@
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
+      <dependency>
+        <groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version>
+        <!-- Jedis brings another version. Only authentication with tokens uses it. -->
+        <exclusions><exclusion><groupId>redis.clients.authentication</groupId><artifactId>redis-authx-core</artifactId></exclusion></exclusions>
+      </dependency>
       <dependency><groupId>net.javacrumbs.shedlock</groupId><artifactId>shedlock-core</artifactId><version>${shedlock.version}</version></dependency>
       <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId><version>${gson.version}</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>${uplot.version}</version></dependency>
