@@ -1,6 +1,7 @@
 package io.quorate.system.process;
 
 import io.quorate.testkit.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -121,6 +122,13 @@ final class KvCluster implements AutoCloseable {
 
     void start(String node) {
         processes.put(node, start(node, config(node), host(node)));
+    }
+
+    /** Starts a node with the jars of another release. */
+    void start(String node, List<Path> jars) throws IOException {
+        String classPath = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        Path config = Files.writeString(directory.resolve(node + ".conf"), config(node));
+        processes.put(node, new KvProcess(config, host(node), List.of("-cp", classPath)));
     }
 
     /** Starts a second process of a node on another host, which has a copy of its directory. */

@@ -17,6 +17,11 @@ final class KvProcess {
     private final Path output;
 
     KvProcess(Path config, KvHost host) {
+        this(config, host, KvJvm.options());
+    }
+
+    /** Starts a process with other options for the JVM, which include the class path. */
+    KvProcess(Path config, KvHost host, List<String> options) {
         try {
             output = Files.createTempFile(
                     config.getParent(), config.getFileName().toString(), ".log");
@@ -27,7 +32,7 @@ final class KvProcess {
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
                     "-Xshare:auto"));
-            command.addAll(KvJvm.options());
+            command.addAll(options);
             Class<?> program = host.environment().containsKey(LockingNode.FILE) ? LockingNode.class : AllCommands.class;
             command.addAll(List.of(program.getName(), "kv", "--config", config.toString()));
             ProcessBuilder builder =
