@@ -140,7 +140,7 @@ class RedisComparisonTest {
             for (; from < to; from++) {
                 List<String> request = requests.get(from);
                 assertThat(reply(kv, request).replace(Transaction.OTHERS_APPLIED, ""))
-                        .as("seed %d, request %d: %s", seed, from, request)
+                        .as("seed %s, request %s: %s", seed, from, request)
                         .isEqualTo(reply(redis, request));
             }
         }
