@@ -48,7 +48,7 @@ public final class KvNode implements AutoCloseable {
      * @throws io.quorate.api.StartException if the storage or an address cannot be used
      */
     public static String serve(Path file, PrintStream out) {
-        return start(file, out, KvStore.MACHINE).halted().join();
+        return start(file, out, KvTransaction.MACHINE).halted().join();
     }
 
     /**
@@ -58,7 +58,7 @@ public final class KvNode implements AutoCloseable {
      * @throws IOException if the input fails
      */
     public static void main(String[] args) throws IOException {
-        KvNode node = start(Path.of(args[0]), System.out, KvStore.MACHINE);
+        KvNode node = start(Path.of(args[0]), System.out, KvTransaction.MACHINE);
         var unused = node.halted().thenRun(() -> Runtime.getRuntime().halt(1));
         System.in.transferTo(OutputStream.nullOutputStream());
         node.close();
@@ -69,7 +69,7 @@ public final class KvNode implements AutoCloseable {
      *
      * @param file the configuration file with the sections {@code quorate} and {@code kv}
      * @param out the stream for the message that the node is ready
-     * @param machine {@link KvStore#MACHINE}, perhaps with other parts
+     * @param machine {@link KvTransaction#MACHINE} or {@link KvStore#MACHINE}, perhaps with other parts
      * @return the node
      * @throws ConfigurationException if the settings cannot be used
      * @throws io.quorate.api.StartException if the storage or an address cannot be used

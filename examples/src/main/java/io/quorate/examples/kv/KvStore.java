@@ -22,7 +22,7 @@ public final class KvStore {
     /** The reply to an argument or value that is not a number. */
     public static final Reply NOT_AN_INTEGER = Reply.error("value is not an integer or out of range");
 
-    /** The store with its commands and replies. Transactions are refused until all members can read them. */
+    /** The store with its commands and replies. {@link KvTransaction#MACHINE} adds transactions. */
     public static final StateMachine<KvStore> MACHINE = StateMachine.of(KvStore::new)
             .command(1, KvCommand.class)
             .value(2, KvCommand.Op.class)
@@ -32,9 +32,7 @@ public final class KvStore {
             .value(6, Reply.Bulk.class)
             .value(7, Reply.Null.class)
             .value(8, Reply.Many.class)
-            .replacingValues()
-            .version(2)
-            .command(9, KvTransaction.class);
+            .replacingValues();
 
     private final TreeMap<byte[], byte[]> values = new TreeMap<>(Arrays::compareUnsigned);
 

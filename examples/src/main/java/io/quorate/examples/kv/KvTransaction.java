@@ -1,5 +1,6 @@
 package io.quorate.examples.kv;
 
+import io.quorate.api.StateMachine;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import java.util.ArrayList;
@@ -12,6 +13,9 @@ import java.util.List;
  * @param commands the reads and writes, in order
  */
 public record KvTransaction(List<KvCommand> commands) implements Command<KvStore, Reply> {
+    /** The store with transactions. They are refused until all members can read them. */
+    public static final StateMachine<KvStore> MACHINE = KvStore.MACHINE.version(2).command(9, KvTransaction.class);
+
     /** Copies the list. */
     public KvTransaction {
         commands = List.copyOf(commands);

@@ -1,5 +1,7 @@
 package io.quorate.examples.kv.redis;
 
+import io.quorate.examples.kv.KvTransaction;
+import java.util.concurrent.CompletableFuture;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -155,13 +157,21 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
         reading += slot.isRead() ? 1 : 0;
         writing += slot.isWrite() ? 1 : 0;
         if (slot.call instanceof Call.Exec exec) {
-            await(ctx, slot, replica.propose(exec.transaction()), exec.finish());
+            await(ctx, slot, propose(exec.transaction()), exec.finish());
         } else {
             Call.Replicated call = (Call.Replicated) slot.call;
             KvCommand command = call.command();
             await(ctx, slot, slot.isWrite() ? replica.propose(command) : replica.read(command), call.finish());
         }
         return true;
+    }
+
+    private CompletionStage<Outcome<Reply>> propose(KvTransaction transaction) {
+        try {
+            return replica.propose(transaction);
+        } catch (IllegalArgumentException e) { // The replica runs a state machine without transactions.
+            return CompletableFuture.completedFuture(new Outcome.Dropped<>(e.getMessage()));
+        }
     }
 
     private void await(

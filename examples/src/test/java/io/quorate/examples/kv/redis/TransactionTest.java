@@ -165,7 +165,7 @@ class TransactionTest {
             table.call(request, client);
         }
         KvTransaction largest = ((Call.Exec) client.transaction().exec()).transaction();
-        assertThat(new Application<>(KvStore.MACHINE).commands().encode(largest).length)
+        assertThat(new Application<>(KvTransaction.MACHINE).commands().encode(largest).length)
                 .isBetween(1 << 19, 1 << 20);
     }
 

@@ -6,7 +6,6 @@ import io.quorate.api.Command;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.examples.kv.KvCommand;
-import io.quorate.examples.kv.KvStore;
 import io.quorate.examples.kv.KvTransaction;
 import io.quorate.examples.kv.Reply;
 import io.quorate.internal.format.Application;
@@ -106,14 +105,14 @@ final class ApplicationSamples {
         commands.put(
                 "transaction",
                 new KvTransaction(List.of((KvCommand) commands.get("set"), KvCommand.of(KvCommand.Op.DBSIZE))));
-        List<Sample<?>> samples = commandsAndState("kv", KvStore.MACHINE, commands);
+        List<Sample<?>> samples = commandsAndState("kv", KvTransaction.MACHINE, commands);
         Reply reply = new Reply.Many(List.of(
                 new Reply.Text("OK"),
                 new Reply.Failure("no"),
                 new Reply.Int(7),
                 new Reply.Bulk(ByteBuffer.wrap(new byte[] {1})),
                 new Reply.Null()));
-        samples.add(result("kv/result", KvStore.MACHINE, commands.get("set"), reply));
+        samples.add(result("kv/result", KvTransaction.MACHINE, commands.get("set"), reply));
         return samples;
     }
 
