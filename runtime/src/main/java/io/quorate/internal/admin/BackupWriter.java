@@ -1,5 +1,6 @@
 package io.quorate.internal.admin;
 
+import io.quorate.spi.disk.PortableFiles;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +9,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -75,13 +75,12 @@ final class BackupWriter implements AutoCloseable {
         }
         try {
             channel.force(true);
+            channel.close();
             if (!replaces && Files.exists(file)) {
                 throw new FileAlreadyExistsException(file.toString());
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-            try (FileChannel directory = FileChannel.open(file.getParent(), StandardOpenOption.READ)) {
-                directory.force(true);
-            }
+            PortableFiles.replace(draft, file);
+            PortableFiles.syncDirectory(file.getParent());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -92,7 +91,7 @@ final class BackupWriter implements AutoCloseable {
     public void close() {
         try {
             channel.close();
-            Files.deleteIfExists(draft);
+            PortableFiles.delete(draft);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

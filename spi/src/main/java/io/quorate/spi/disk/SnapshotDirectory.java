@@ -9,7 +9,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,15 +46,13 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     }
 
     /**
-     * Syncs a directory, which makes the names of its files durable.
+     * Syncs a directory, which makes the names of its files durable. Does nothing on Windows: see {@link PortableFiles}.
      *
      * @param directory the directory
      * @throws IOException if the disk fails
      */
     public static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
-        }
+        PortableFiles.syncDirectory(directory);
     }
 
     private static String name(Snapshot snapshot, boolean fetched) {
@@ -109,14 +106,22 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         if (rivals.size() < 2) {
             return rivals;
         }
-        rivals.sort(Comparator.<Path>comparingLong(file -> -file.toFile().lastModified())
-                .thenComparing(Comparator.naturalOrder()));
+        rivals.sort(
+                Comparator.<Path>comparingLong(file -> -lastModified(file)).thenComparing(Comparator.naturalOrder()));
         for (int i = 0; i < rivals.size() && !winners.containsKey(rivals); i++) {
             if (isGood(rivals.get(i), published(rivals.get(i)).snapshot())) {
                 winners.put(rivals, List.of(rivals.get(i)));
             }
         }
         return winners.getOrDefault(rivals, rivals);
+    }
+
+    private static long lastModified(Path file) {
+        try {
+            return Files.getLastModifiedTime(file).toMillis();
+        } catch (IOException e) {
+            return 0; // The running node has just removed it.
+        }
     }
 
     private static boolean isGood(Path file, Snapshot wanted) throws IOException {
@@ -147,7 +152,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         Path path = directory.resolve(DRAFT + name);
         for (Path other : files(DRAFT)) {
             if (wanted.isEmpty() || !other.equals(path)) {
-                Files.delete(other);
+                PortableFiles.delete(other);
             }
         }
         last = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
@@ -174,7 +179,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     private void deleteBut(Optional<Path> kept, Mark mark) throws IOException {
         for (Path file : files(PUBLISHED + mark.index() + "-")) {
             if (!kept.equals(Optional.of(file))) {
-                Files.delete(file);
+                PortableFiles.delete(file);
             }
         }
         sync(directory);
@@ -230,7 +235,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             }
             file.close();
             Path published = directory.resolve(name(made, wanted.isPresent()));
-            Files.move(path, published, StandardCopyOption.ATOMIC_MOVE);
+            PortableFiles.replace(path, published);
             // The new snapshot replaces others of the same index.
             sync(directory);
             deleteBut(Optional.of(published), mark);
@@ -241,7 +246,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
         public void discard() throws IOException {
             if (file.isOpen()) {
                 file.close();
-                Files.deleteIfExists(path);
+                PortableFiles.delete(path);
             }
         }
     }

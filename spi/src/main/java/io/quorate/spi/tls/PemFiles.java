@@ -1,11 +1,14 @@
 package io.quorate.spi.tls;
 
+import io.quorate.spi.disk.PortableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.AclEntry;
+import java.nio.file.attribute.AclEntryPermission;
+import java.nio.file.attribute.AclEntryType;
+import java.nio.file.attribute.AclFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
@@ -24,6 +27,7 @@ public record PemFiles(String authorities, String certificate, String key) {
     static final String AUTHORITIES = "ca.pem";
     static final String CERTIFICATE = "cert.pem";
     static final String KEY = "key.pem";
+    private static final String SECRET = "rw-------";
 
     /**
      * Reads {@code ca.pem}, {@code cert.pem} and {@code key.pem} of a directory. Does not check their content.
@@ -49,23 +53,36 @@ public record PemFiles(String authorities, String certificate, String key) {
      */
     public void write(Path directory) throws IOException {
         Files.createDirectories(directory);
-        write(directory.resolve(KEY), key, "rw-------");
+        write(directory.resolve(KEY), key, SECRET);
         write(directory.resolve(CERTIFICATE), certificate, "rw-r--r--");
         write(directory.resolve(AUTHORITIES), authorities, "rw-r--r--");
     }
 
     private static void write(Path file, String text, String permissions) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
-        boolean isPosix = file.getFileSystem().supportedFileAttributeViews().contains("posix");
-        FileAttribute<?>[] attributes = isPosix
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-                }
-                : new FileAttribute<?>[0];
-        Files.createFile(fresh, attributes);
+        PortableFiles.delete(fresh);
+        if (PortableFiles.isPosix(file)) {
+            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
+        } else {
+            Files.createFile(fresh);
+            if (permissions.equals(SECRET)) {
+                allowOnlyOwner(fresh);
+            }
+        }
         Files.writeString(fresh, text, StandardCharsets.ISO_8859_1);
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        PortableFiles.replace(fresh, file);
+    }
+
+    /** Replaces the access control list that a file has inherited. FAT has no such lists. */
+    private static void allowOnlyOwner(Path file) throws IOException {
+        if (Files.getFileStore(file).supportsFileAttributeView(AclFileAttributeView.class)) {
+            AclFileAttributeView access = Files.getFileAttributeView(file, AclFileAttributeView.class);
+            access.setAcl(List.of(AclEntry.newBuilder()
+                    .setType(AclEntryType.ALLOW)
+                    .setPrincipal(access.getOwner())
+                    .setPermissions(AclEntryPermission.values())
+                    .build()));
+        }
     }
 
     /**
