@@ -1,5 +1,6 @@
 package io.quorate.storage.file;
 
+import io.quorate.spi.disk.PortableFiles;
 import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.nio.channels.OverlappingFileLockException;
@@ -23,7 +24,8 @@ import java.util.concurrent.TimeUnit;
  *   <li>The holder renews its locks every second, for the starts that cannot see its process.
  * </ul>
  *
- * <p>All of these end with the process, so a start after a crash needs no cleanup.
+ * <p>All of these end with the process, so a start after a crash needs no cleanup. On Windows, one file is enough: a
+ * lock belongs to its channel there, and the file cannot be deleted while it is open.
  */
 final class DirectoryLock implements AutoCloseable {
     /** A start that is about to be refused holds a lock for a moment, so one failed renewal means nothing. */
@@ -37,7 +39,7 @@ final class DirectoryLock implements AutoCloseable {
     private final Path real;
     private final Semaphore closing = new Semaphore(0);
     private LockFile lock;
-    /** Null if the file could not be created. */
+    /** Null on Windows, or if the file could not be created. */
     private LockFile owner;
 
     private boolean acquired;
@@ -77,7 +79,7 @@ final class DirectoryLock implements AutoCloseable {
         }
         lock = LockFile.open(directory.resolve(RealDisk.LOCK));
         lock.lock();
-        if (owner == null) {
+        if (owner == null && PortableFiles.isPosix(directory)) {
             createOwner(ownerPath);
         }
         lock.sign();

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.spi.disk.PortableFiles;
 import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -22,7 +23,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * A file with a POSIX lock and the number of the process that holds it. The lock covers two bytes separately, so that
+ * A file with a lock and the number of the process that holds it. The lock covers two bytes separately, so that
  * one stays locked while the other is renewed. Both conflict with the first release, which locks the whole file.
  */
 final class LockFile implements AutoCloseable {
@@ -32,8 +33,8 @@ final class LockFile implements AutoCloseable {
     private static final int FIRST_LOCKED_BYTE = 64;
 
     /**
-     * Channels to files that another class loader has locked, by file key. Closing one would end that lock, so it stays
-     * open for the next attempt.
+     * Channels to files that another class loader has locked, by file key. Closing one would end a POSIX lock, so it
+     * stays open for the next attempt.
      */
     private static final Map<Object, FileChannel> KEPT_OPEN = new ConcurrentHashMap<>();
 
@@ -56,7 +57,7 @@ final class LockFile implements AutoCloseable {
         if (kept != null) {
             return new LockFile(path, kept, before);
         }
-        FileChannel channel = FileChannel.open(path, Set.of(READ, WRITE, CREATE, NOFOLLOW_LINKS), RealDisk.ONLY_OWNER);
+        FileChannel channel = FileAccess.open(path, Set.of(READ, WRITE, CREATE, NOFOLLOW_LINKS));
         try {
             return new LockFile(path, channel, keyOf(path));
         } catch (IOException e) {
@@ -151,7 +152,7 @@ final class LockFile implements AutoCloseable {
 
     @Override
     public synchronized void close() throws IOException {
-        if (!lockedByThisProcess) {
+        if (!lockedByThisProcess || !PortableFiles.isPosix(path)) {
             channel.close();
             return;
         }

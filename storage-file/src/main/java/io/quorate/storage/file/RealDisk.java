@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
 import io.quorate.spi.disk.FileErrors;
-import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.disk.PortableFiles;
 import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -18,12 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -31,7 +27,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 
 /**
- * A directory of a POSIX file system. It creates the directory with mode 0700 and files with mode 0600.
+ * A directory of a real file system. With POSIX, it creates the directory with mode 0700 and files with mode 0600. On
+ * Windows, they inherit their permissions.
  *
  * <p>{@link #acquire} keeps other processes and other class loaders out of the directory.
  */
@@ -39,15 +36,11 @@ public final class RealDisk implements Disk {
     /** The lock on this file protects the directory. */
     public static final String LOCK = "LOCK";
 
-    static final FileAttribute<?> ONLY_OWNER =
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-
     private static final GuardedLogger LOG = new GuardedLogger(RealDisk.class);
-    private static final Set<PosixFilePermission> ONLY_OWNER_ENTERS = PosixFilePermissions.fromString("rwx------");
     private static final String DEVICE = "unix:dev";
-    private static final Set<PosixFilePermission> OTHERS = PosixFilePermissions.fromString("------rwx");
 
     private final Path directory;
+    private final boolean isPosix;
     private final LongSupplier nanos;
     /** The buffer of a closed {@link DirectAppender}. Only a garbage collection would free it, so it is reused. */
     private final AtomicReference<ByteBuffer> unusedBuffer = new AtomicReference<>();
@@ -69,6 +62,7 @@ public final class RealDisk implements Disk {
     RealDisk(Path directory, LongSupplier nanos, boolean writesDirectly) {
         this.writesDirectly = writesDirectly;
         this.directory = directory.toAbsolutePath().normalize();
+        this.isPosix = PortableFiles.isPosix(directory);
         this.nanos = nanos;
     }
 
@@ -76,7 +70,9 @@ public final class RealDisk implements Disk {
     public void acquire() throws IOException {
         try {
             makeDirectory();
-            syncNames(directory.toRealPath());
+            if (isPosix) {
+                syncNames(directory.toRealPath());
+            }
         } catch (FileSystemException e) {
             throw new IOException(
                     directory + " cannot be used: " + FileErrors.explain(e)
@@ -98,31 +94,13 @@ public final class RealDisk implements Disk {
 
     private void makeDirectory() throws IOException {
         if (Files.notExists(directory, LinkOption.NOFOLLOW_LINKS)) {
-            Files.createDirectories(directory, PosixFilePermissions.asFileAttribute(ONLY_OWNER_ENTERS));
+            FileAccess.createDirectories(directory);
         } else if (!Files.isDirectory(directory)) {
             throw new IOException(directory + " is not a directory: name one that belongs to this node alone");
         } else if (list().isEmpty()) {
-            closeToOthers();
+            FileAccess.closeToOthers(directory);
         }
-        refuseOthers(directory);
-    }
-
-    /** Only the owner may do this. A volume of another user is still good if only its group has access. */
-    private void closeToOthers() throws IOException {
-        try {
-            Files.setPosixFilePermissions(directory, ONLY_OWNER_ENTERS);
-        } catch (FileSystemException e) {
-            if (Files.getPosixFilePermissions(directory).stream().anyMatch(OTHERS::contains)) {
-                throw new IOException(
-                        directory + " is open to other users, and this user cannot change that; name a new directory"
-                                + " within it, or let its owner run: " + closingCommand(directory),
-                        e);
-            }
-        }
-    }
-
-    private static String closingCommand(Path path) {
-        return "chmod o-rwx " + ForeignText.shellWord(path.toString());
+        FileAccess.refuseOthers(directory);
     }
 
     /**
@@ -134,17 +112,9 @@ public final class RealDisk implements Disk {
         Path parent = real.getParent();
         while (parent != null && Files.getAttribute(parent, DEVICE).equals(device)) {
             if (Files.isReadable(parent)) {
-                syncDirectory(parent);
+                PortableFiles.syncDirectory(parent);
             }
             parent = parent.getParent();
-        }
-    }
-
-    private static void refuseOthers(Path path) throws IOException {
-        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
-        if (permissions.stream().anyMatch(OTHERS::contains)) {
-            throw new IOException(path + " is open to other users (" + PosixFilePermissions.toString(permissions)
-                    + "), who could read or change the log: " + closingCommand(path));
         }
     }
 
@@ -157,7 +127,7 @@ public final class RealDisk implements Disk {
     public DiskFile create(String name) throws IOException {
         delete(name);
         Path file = directory.resolve(name);
-        return new RealFile(file, FileChannel.open(file, Set.of(READ, WRITE, CREATE_NEW), ONLY_OWNER));
+        return new RealFile(file, FileAccess.open(file, Set.of(READ, WRITE, CREATE_NEW)));
     }
 
     @Override
@@ -174,8 +144,8 @@ public final class RealDisk implements Disk {
     }
 
     private DiskFile open(Path file, Set<OpenOption> options) throws IOException {
-        refuseOthers(file);
-        return new RealFile(file, FileChannel.open(file, options));
+        FileAccess.refuseOthers(file);
+        return new RealFile(file, FileAccess.open(file, options));
     }
 
     @Override
@@ -189,23 +159,17 @@ public final class RealDisk implements Disk {
 
     @Override
     public void replace(String from, String to) throws IOException {
-        Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+        PortableFiles.replace(directory.resolve(from), directory.resolve(to));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        Files.deleteIfExists(directory.resolve(name));
+        PortableFiles.delete(directory.resolve(name));
     }
 
     @Override
     public void sync() throws IOException {
-        syncDirectory(directory);
-    }
-
-    private static void syncDirectory(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, READ)) {
-            channel.force(true);
-        }
+        PortableFiles.syncDirectory(directory);
     }
 
     @Override
@@ -225,7 +189,7 @@ public final class RealDisk implements Disk {
     /**
      * A file with its file key. The key shows if another file has taken its name, or if the name was deleted, while a
      * replica uses it. Reading the key makes the next sync of the file slower. So a sync reads it only after a change of
-     * the directory.
+     * the directory. Windows has no such keys, and {@link FileAccess} protects the name instead.
      */
     private final class RealFile implements DiskFile {
         private final Path path;
@@ -303,13 +267,13 @@ public final class RealDisk implements Disk {
             if (lock != null) {
                 lock.checkHeld();
             }
-            if (watch.isDue((FileTime) Files.getAttribute(directory, "unix:ctime"))) {
+            if (isPosix && watch.isDue((FileTime) Files.getAttribute(directory, "unix:ctime"))) {
                 checkNotReplaced();
             }
         }
 
         private void checkNotReplaced() throws IOException {
-            if (!keyOf(path).equals(key)) {
+            if (isPosix && !keyOf(path).equals(key)) {
                 throw new IOException(path + " was replaced by another file while it was in use");
             }
         }
