@@ -5,6 +5,7 @@
   <formats><format>tar.gz</format></formats>
   <files>
     <file><source>src/main/archive/quorate</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
+    <file><source>src/main/archive/quorate.cmd</source><outputDirectory>bin</outputDirectory><lineEnding>crlf</lineEnding></file>
     <file><source>../../LICENSE</source></file>
   </files>
   <dependencySets>

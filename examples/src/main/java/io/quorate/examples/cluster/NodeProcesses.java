@@ -1,5 +1,6 @@
 package io.quorate.examples.cluster;
 
+import com.typesafe.config.ConfigUtil;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.examples.kv.KvNode;
 import io.quorate.internal.admin.AdminClient;
@@ -84,7 +85,7 @@ public final class NodeProcesses implements AutoCloseable {
                 quorate {
                   cluster = example, node = %s, protocol = %s, address = "%s"
                   members { %s }
-                  storage-file.directory = "%s"
+                  storage-file.directory = %s
                   snapshots { entries = 10000000, bytes = 1TiB, max-log-bytes = 1TiB, margin-entries = 0 }
                 }
                 kv.redis = "127.0.0.1:%d"
@@ -93,7 +94,7 @@ public final class NodeProcesses implements AutoCloseable {
                         protocol,
                         address(name),
                         members,
-                        home.resolve("data"),
+                        ConfigUtil.quoteString(home.resolve("data").toString()),
                         redis(List.of(name)).get(0)));
         running.put(
                 name,

@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.spi.disk.PortableFiles;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Spec;
         })
 final class CertsCommand implements Callable<Integer> {
     private static final String AUTHORITY = "authority";
+    private static final String WINDOWS_DEVICES = "con|prn|aux|nul|(com|lpt)[1-9]";
     private static final int MAX_DAYS = 3650;
     /** Certificates are valid a little earlier, for machines with a slow clock. */
     private static final Duration SLOW_CLOCK = Duration.ofHours(1);
@@ -135,8 +137,11 @@ final class CertsCommand implements Callable<Integer> {
         return wanted.isEmpty() ? present : wanted;
     }
 
-    private static String checked(String name) {
+    private String checked(String name) {
         UsageException.check(!name.equals(AUTHORITY), "'" + AUTHORITY + "' is reserved; choose another name");
+        UsageException.check(
+                PortableFiles.isPosix(directory) || !name.matches(WINDOWS_DEVICES),
+                "'" + name + "' names a device on Windows, so no directory can have this name; choose another name");
         return AdminCommand.node(name).text();
     }
 

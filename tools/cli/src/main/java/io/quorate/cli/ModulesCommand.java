@@ -4,7 +4,6 @@ import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.config.NodeModules;
 import io.quorate.internal.config.Plugins;
 import io.quorate.spi.plugin.Plugin;
-import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.List;
 import java.util.Map;
@@ -69,15 +68,18 @@ final class ModulesCommand implements Callable<Integer> {
     private static String source(Plugin plugin) {
         return Optional.ofNullable(plugin.getClass().getProtectionDomain().getCodeSource())
                 .map(CodeSource::getLocation)
-                .map(location -> Path.of(location.getPath()))
-                .filter(path -> path.getNameCount() > 0)
+                .map(location -> Stream.of(location.getPath().split("/", -1))
+                        .filter(name -> !name.isEmpty())
+                        .toList())
+                .filter(names -> !names.isEmpty())
                 .map(ModulesCommand::shortName)
                 .orElse("unknown");
     }
 
-    private static String shortName(Path path) {
-        return path.endsWith("target/classes") && path.getNameCount() > 2
-                ? path.getName(path.getNameCount() - 3).toString()
-                : path.getFileName().toString();
+    /** Takes the parts of a URL, because its path is no valid {@code Path} on Windows. */
+    private static String shortName(List<String> names) {
+        int count = names.size();
+        boolean isModule = count > 2 && names.subList(count - 2, count).equals(List.of("target", "classes"));
+        return names.get(isModule ? count - 3 : count - 1);
     }
 }

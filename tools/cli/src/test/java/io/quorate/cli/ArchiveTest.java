@@ -88,6 +88,7 @@ class ArchiveTest {
     void itContainsNoToolsOfDevelopers() throws IOException {
         Path home = program.toRealPath().getParent().getParent();
         assertThat(names(home)).containsExactlyInAnyOrder("LICENSE", "bin", "lib");
+        assertThat(names(home.resolve("bin"))).containsExactlyInAnyOrder("quorate", "quorate.cmd");
         assertThat(names(home.resolve("lib")))
                 .anyMatch(name -> name.startsWith("quorate-cli-"))
                 .noneMatch(name -> name.matches(".*(testkit|benchmarks|examples|junit|archunit|assertj|jmh).*"));

@@ -1,0 +1,38 @@
+@echo off
+rem Builds what is needed on first use, then runs a command: .\quorate demo, .\quorate --help
+rem After a change of the sources, run "mvn clean", so that the next command builds again.
+rem JAVA_OPTS adds options for the JVM. QUORATE_CLASSPATH adds the jars of your own plugins to the class path.
+setlocal
+set "root=%~dp0"
+set "target=%root%examples\target"
+if "%~1"=="test" goto notOnWindows
+if "%~1"=="bench" goto notOnWindows
+
+rem Versions before 17 do not know this option.
+java --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+if not "%errorlevel%"=="0" goto noJava
+if exist "%target%\lib" goto run
+
+echo quorate: building; the first time takes a minute or two, and downloads what is missing 1>&2
+call mvn -B -q -f "%root%pom.xml" -Pquick -DskipTests -pl examples -am package dependency:copy-dependencies -DincludeScope=runtime 1>&2
+if not "%errorlevel%"=="0" goto noBuild
+rem Only a complete build has this name.
+move "%target%\dependency" "%target%\lib" >nul
+
+:run
+set "libraries=%target%\classes;%target%\lib\*"
+if defined QUORATE_CLASSPATH set "libraries=%libraries%;%QUORATE_CLASSPATH%"
+java --enable-native-access=ALL-UNNAMED -Xmx1g -XX:+ExitOnOutOfMemoryError %JAVA_OPTS% -cp "%libraries%" io.quorate.examples.cli.AllCommands %*
+exit /b %errorlevel%
+
+:notOnWindows
+echo quorate: the command %1 needs bash: run it with ./quorate, for instance in WSL 1>&2
+exit /b 2
+
+:noJava
+echo quorate: install a JDK, version 17 or newer, and put it on the PATH 1>&2
+exit /b 2
+
+:noBuild
+echo quorate: the build has failed. It needs Maven 3.8.7 or newer on the PATH, and a JDK 1>&2
+exit /b 2
