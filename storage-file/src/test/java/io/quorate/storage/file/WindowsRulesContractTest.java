@@ -5,7 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.google.common.jimfs.Configuration;
 import com.google.common.jimfs.Jimfs;
+import io.quorate.api.EntryKind;
+import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogStorage;
+import io.quorate.spi.LogWrite;
+import io.quorate.spi.Mark;
 import io.quorate.testkit.contract.LogStorageContract;
 import java.io.IOException;
 import java.lang.reflect.Field;
@@ -13,10 +17,13 @@ import java.nio.file.FileSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -47,6 +54,24 @@ final class WindowsRulesContractTest extends LogStorageContract {
     void noOpenFileHasLostItsName() throws IOException {
         windows.close();
         assertThat(violations).isEmpty();
+    }
+
+    @Test
+    void aSegmentThatWasReadIsClosedBeforeItIsRetired() throws IOException {
+        Path directory = windows.getPath("C:\\n1");
+        try (LogStorage storage = open(directory)) {
+            storage.recover();
+            for (long index = 1; index <= 3; index++) {
+                EntryBlock entry = new EntryBlock.Builder()
+                        .add(EntryKind.COMMAND, Optional.empty(), new byte[(int) SEGMENT_BYTES / 2])
+                        .build();
+                entry.stamp(1);
+                storage.write(new LogWrite(0, Mark.NONE, index, List.of(entry), Map.of()));
+            }
+            storage.read(1, 1, 1);
+            storage.write(new LogWrite(0, new Mark(3, 1), 0, List.of(), Map.of()));
+            assertThat(directory.resolve(SegmentHeader.name(1))).doesNotExist();
+        }
     }
 
     @Override
