@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /**
  * Compares the user's settings with the known ones. Finds unknown keys, and values with another type than their
- * default. Also checks the sections of modules that are not chosen.
+ * default. Also checks the sections of modules that are not chosen. Drops {@link KubernetesVariables} silently.
  */
 final class KeyCheck {
     private static final String MEMBERS = ReferenceSettings.ROOT + ".members";
@@ -26,6 +26,7 @@ final class KeyCheck {
     private final ConfigObject known;
     private final Problems problems;
     private final List<String> wrong = new ArrayList<>();
+    private final List<String> ignored = new ArrayList<>();
 
     private KeyCheck(ConfigObject known, Problems problems) {
         this.known = known;
@@ -53,6 +54,9 @@ final class KeyCheck {
         for (String path : check.wrong) {
             sound = sound.withoutPath(path);
         }
+        for (String path : check.ignored) {
+            sound = sound.withoutPath(path);
+        }
         return sound;
     }
 
@@ -68,12 +72,18 @@ final class KeyCheck {
 
     private void value(List<String> path, ConfigValue given, ConfigValue standard) {
         if (given instanceof ConfigObject section && standard instanceof ConfigObject settings) {
-            if (!settings.isEmpty()) {
-                section(path, section, settings);
-            }
+            section(path, section, settings);
             return;
         }
         String key = ConfigUtil.joinPath(path);
+        if (KubernetesVariables.are(path, given)) {
+            // The framework has dropped the value of the user, so the default could be wrong.
+            refuse(
+                    key,
+                    "the environment variables of the Kubernetes Service " + String.join("-", path)
+                            + " hide this setting; set enableServiceLinks: false for the pod, or rename the Service");
+            return;
+        }
         if (key.equals(MEMBERS) && given.valueType() != ConfigValueType.NULL) {
             refuse(
                     key,
@@ -89,13 +99,15 @@ final class KeyCheck {
             List<String> inner = new ArrayList<>(path);
             inner.add(name);
             ConfigValue standard = settings.get(name);
-            if (standard == null) {
+            if (standard != null) {
+                value(inner, given.get(name), standard);
+            } else if (KubernetesVariables.are(inner, given.get(name))) {
+                ignored.add(ConfigUtil.joinPath(inner));
+            } else if (!settings.isEmpty()) {
                 refuse(ConfigUtil.joinPath(inner), unknown(path, name, settings));
                 if (given.get(name) instanceof ConfigObject unread) {
                     unread.keySet().forEach(key -> problems.misspelt(ConfigUtil.joinPath(inner) + "." + key));
                 }
-            } else {
-                value(inner, given.get(name), standard);
             }
         }
     }

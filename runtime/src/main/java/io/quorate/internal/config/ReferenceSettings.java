@@ -22,7 +22,7 @@ import java.util.TreeMap;
  *
  * @param defaults a fallback for the user's configuration
  */
-record ReferenceSettings(Config defaults) {
+public record ReferenceSettings(Config defaults) {
     /** The root of all settings of this library. Other keys are ignored. */
     static final String ROOT = "quorate";
 
@@ -41,7 +41,7 @@ record ReferenceSettings(Config defaults) {
      * @return the merged settings
      * @throws IllegalStateException if the settings of the runtime are missing
      */
-    static ReferenceSettings load(Collection<ClassLoader> loaders) {
+    public static ReferenceSettings load(Collection<ClassLoader> loaders) {
         ConfigParseOptions hocon = ConfigParseOptions.defaults().setSyntax(ConfigSyntax.CONF);
         Config all = ConfigFactory.empty();
         for (URL url : files(loaders).values()) {
@@ -77,7 +77,7 @@ record ReferenceSettings(Config defaults) {
      *
      * @return sections and defaults
      */
-    ConfigObject root() {
+    public ConfigObject root() {
         return defaults.getObject(ROOT);
     }
 }

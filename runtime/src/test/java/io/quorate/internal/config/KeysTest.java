@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unknown keys, and the sections of plugins. */
 class KeysTest extends ConfCase {
@@ -44,6 +45,42 @@ class KeysTest extends ConfCase {
         }));
         start(withLines("protocol-solo.pause = 20ms", "storage-memory.labels { a = 1, b.c = x }"))
                 .close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "port = \"tcp://10.96.0.7:7400\"",
+                "port.\"7400\".tcp { proto = tcp, port = 7400, addr = \"fd00::7\" }",
+                "port.\"53\".udp = \"udp://[fd00::7]:53\"",
+                "service { host = 10.96.0.7, port = 7400 }",
+                "headless.service.port.http.metrics = 9401",
+                "admin.port = \"tcp://10.96.0.7:7400\"",
+                "members.service.host = 10.96.0.7"
+            })
+    void theVariablesOfAKubernetesServiceAreIgnored(String line) {
+        start(withLines(line)).close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "port = 7400",
+                "service.host = db.example.org",
+                "service { host = 10.96.0.7, name = orders }",
+                "service {}",
+                "storage-memory.port = \"tcp://10.96.0.7:7400\""
+            })
+    void settingsThatOnlyResembleSuchVariablesAreRefused(String line) {
+        assertThat(problems(withLines(line))).singleElement().asString().contains("unknown setting");
+    }
+
+    @Test
+    void aSettingThatSuchVariablesHideDoesNotGetItsDefault() {
+        assertThat(problems(withLines("reconfiguration.service.host = 10.96.0.7")))
+                .singleElement()
+                .asString()
+                .contains("Service quorate-reconfiguration hide this setting", "enableServiceLinks: false");
     }
 
     @Test
