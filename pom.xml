@@ -32,6 +32,7 @@
     <module>packaging/starter</module>
     <module>extensions/coordination</module>
     <module>extensions/metrics-micrometer</module>
+    <module>extensions/spring-boot-starter</module>
     <module>tools/cli</module>
     <module>tools/browser</module>
     <module>examples</module>

@@ -28,6 +28,11 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId><scope>test</scope></dependency>
+    <dependency>
+      <groupId>io.quorate</groupId><artifactId>quorate-spring-boot-starter</artifactId><scope>test</scope>
+      <!-- Spring's own choice of Micrometer is older than that of this build. -->
+      <exclusions><exclusion><groupId>io.micrometer</groupId><artifactId>micrometer-observation</artifactId></exclusion></exclusions>
+    </dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-examples</artifactId><version>${project.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-benchmarks</artifactId><version>${project.version}</version><scope>test</scope></dependency>

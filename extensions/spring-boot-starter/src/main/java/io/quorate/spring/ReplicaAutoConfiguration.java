@@ -1,0 +1,63 @@
+package io.quorate.spring;
+
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.coordination.Coordination;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * Starts a replica with the settings {@code quorate.*}, unless the application defines its own. The replica is never lazy,
+ * because the other nodes need its vote.
+ */
+@AutoConfiguration
+public final class ReplicaAutoConfiguration {
+    private static final String REPLICA = "quorateReplica";
+
+    ReplicaAutoConfiguration() {}
+
+    @Bean
+    static ShutdownOrder quorateReplicaShutdownOrder() {
+        return new ShutdownOrder(Replica.class);
+    }
+
+    private static <S> Replica<S> start(StateMachine<S> machine, ConfigurableApplicationContext context) {
+        return new BeanPlugins(context.getBeanFactory())
+                .builder()
+                .start(EnvironmentSettings.read(context.getEnvironment(), context.getClassLoader()), machine);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnBean(StateMachine.class)
+    @ConditionalOnMissingBean(Replica.class)
+    static class WithMachine {
+        @Bean(REPLICA)
+        @Lazy(false)
+        Replica<?> replica(StateMachine<?> machine, ConfigurableApplicationContext context) {
+            return start(machine, context);
+        }
+
+        @Bean
+        static StateTypePostProcessor quorateStateTypePostProcessor() {
+            return new StateTypePostProcessor(REPLICA, Replica.class);
+        }
+    }
+
+    /** The replica has the same log as that of {@code Coordination.start}. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Coordination.class)
+    @ConditionalOnMissingBean({StateMachine.class, Replica.class, Coordination.class})
+    static class CoordinationAlone {
+        @Bean(REPLICA)
+        @Lazy(false)
+        Replica<?> replica(ConfigurableApplicationContext context) {
+            return start(Coordination.MACHINE, context);
+        }
+    }
+}

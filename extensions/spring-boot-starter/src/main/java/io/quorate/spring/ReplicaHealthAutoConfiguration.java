@@ -1,0 +1,70 @@
+package io.quorate.spring;
+
+import io.quorate.api.Replica;
+import java.util.Map;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.PropertySource;
+
+/** Adds the health indicator {@code quorate}, and lets all replicas take part in the readiness and liveness probes. */
+@AutoConfiguration(
+        after = ReplicaAutoConfiguration.class,
+        before = ApplicationAvailabilityAutoConfiguration.class,
+        beforeName = "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityProbesAutoConfiguration")
+@ConditionalOnBean(Replica.class)
+@ConditionalOnExpression("${management.health.quorate.enabled:${management.health.defaults.enabled:true}}")
+@PropertySource("classpath:io/quorate/spring/probes.properties")
+public final class ReplicaHealthAutoConfiguration {
+    private static final String INDICATOR = "quorateHealthIndicator";
+    private static final String BOOT_3 = "org.springframework.boot.actuate.health.HealthIndicator";
+    private static final String BOOT_4 = "org.springframework.boot.health.contributor.HealthIndicator";
+
+    ReplicaHealthAutoConfiguration() {}
+
+    @Bean
+    @ConditionalOnMissingBean(ApplicationAvailability.class)
+    ReplicaAvailability applicationAvailability(Map<String, Replica<?>> replicas) {
+        return new ReplicaAvailability(() -> ReplicaHealth.of(replicas));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = BOOT_3)
+    @ConditionalOnMissingClass(BOOT_4)
+    @ConditionalOnMissingBean(name = INDICATOR)
+    static class Boot3 {
+        @Bean(INDICATOR)
+        org.springframework.boot.actuate.health.HealthIndicator indicator(Map<String, Replica<?>> replicas) {
+            return () -> {
+                ReplicaHealth health = ReplicaHealth.of(replicas);
+                return org.springframework.boot.actuate.health.Health.status(health.code())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = BOOT_4)
+    @ConditionalOnMissingBean(name = INDICATOR)
+    static class Boot4 {
+        @Bean(INDICATOR)
+        HealthIndicator indicator(Map<String, Replica<?>> replicas) {
+            return () -> {
+                ReplicaHealth health = ReplicaHealth.of(replicas);
+                return Health.status(health.code())
+                        .withDetails(health.details())
+                        .build();
+            };
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.quorate.spring;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import io.quorate.Quorate;
+import io.quorate.api.ConfigurationException;
+import io.quorate.internal.config.ReferenceSettings;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.env.YamlPropertySourceLoader;
+import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.io.ByteArrayResource;
+
+class EnvironmentSettingsTest {
+    private static final String VALID = """
+            quorate:
+              cluster: counter
+              node: node-1
+              protocol: raft
+              storage-file.directory: data/${quorate.node}
+              members:
+                node-1: 127.0.0.1:7421
+            """;
+    private static final ConfigObject KNOWN = ConfigFactory.parseString("storage-tape { drives = [], robots = null }")
+            .root()
+            .withFallback(ReferenceSettings.load(List.of(EnvironmentSettingsTest.class.getClassLoader()))
+                    .root());
+
+    private static Config read(String yaml, String... variables) throws IOException {
+        ConfigurableEnvironment environment = new AbstractEnvironment() {};
+        environment.getPropertySources().addLast(StarterCase.variables(variables));
+        new YamlPropertySourceLoader()
+                .load("yaml", new ByteArrayResource(yaml.getBytes(UTF_8), "application.yaml"))
+                .forEach(environment.getPropertySources()::addLast);
+        ConfigurationPropertySources.attach(environment);
+        return EnvironmentSettings.read(environment, KNOWN);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            QUORATE_STORAGEFILE_DIRECTORY            | storage-file.directory
+            QUORATE_STORAGE_FILE_DIRECTORY           | storage-file.directory
+            QUORATE_STORAGE                          | storage
+            QUORATE_TRANSPORTTCP_TLS_DIRECTORY       | transport-tcp.tls.directory
+            QUORATE_SESSIONS_MAX                     | sessions.max
+            QUORATE_SESSIONS_MAX_BYTES               | sessions.max-bytes
+            QUORATE_MEMBERS_NODE1                    | members.node-1
+            QUORATE_MEMBERS_NODE_1                   | members.node-1
+            QUORATE_MEMBERS_NODE_2                   | members.node-2
+            """)
+    void aVariableOverridesTheSettingWithItsRelaxedName(String variable, String key) throws IOException {
+        assertThat(read(VALID, variable + "=other").getString("quorate." + key)).isEqualTo("other");
+    }
+
+    @Test
+    void aFileMayUseCamelCaseAndPlaceholders() throws IOException {
+        Config config = read(VALID + "  limits.pendingBytes: ${PENDING:2MiB}", "QUORATE_NODE=n2");
+
+        assertThat(config.getString("quorate.limits.pending-bytes")).isEqualTo("2MiB");
+        assertThat(config.getString("quorate.storage-file.directory")).isEqualTo("data/n2");
+    }
+
+    @Test
+    void membersKeepTheirNames() throws IOException {
+        Config config = read("quorate.members: { n1: a, n-2: b }\nquorate: { members: { 0: c } }");
+
+        assertThat(config.getObject("quorate.members").unwrapped()).isEqualTo(Map.of("n1", "a", "n-2", "b", "0", "c"));
+        assertThat(read("quorate.members: { 0: a }").getString("quorate.members.0"))
+                .isEqualTo("a");
+    }
+
+    @Test
+    void aListIsReplacedAsAWhole() throws IOException {
+        String yaml = "quorate.storage-tape: { drives: [a, '${B:b}', c], robots: [{ arm: left }] }";
+        String drives = "quorate.storage-tape.drives";
+
+        assertThat(read(yaml).getStringList(drives)).containsExactly("a", "b", "c");
+        assertThat(read(yaml).getAnyRef("quorate.storage-tape.robots")).isEqualTo(List.of(Map.of("arm", "left")));
+        assertThat(read(yaml, "QUORATE_STORAGETAPE_DRIVES_0=x").getStringList(drives))
+                .containsExactly("x");
+        assertThat(read(yaml, "QUORATE_STORAGETAPE_DRIVES=x, y").getStringList(drives))
+                .containsExactly("x", "y");
+        assertThat(read(drives + ": []").getStringList(drives)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"QUORATE", "QUORATE_HEADLESS", "QUORATE_CLUSTER", "QUORATE_MEMBERS", "QUORATE_NODE_0"})
+    void theVariablesOfAKubernetesServiceChangeNothing(String name) throws IOException {
+        assertThat(read(VALID, StarterCase.service(name))).isEqualTo(read(VALID));
+    }
+
+    @Test
+    void thePasswordForTlsIsNoSetting() throws IOException {
+        assertThat(read(VALID, "QUORATE_TLS_PASSWORD=secret")).isEqualTo(read(VALID));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            `  limits.deadlien: 5s`   | quorate.limits.deadlien: unknown setting; did you mean 'deadline'?
+            `  limts.deadline: 5s`    | quorate.limts: unknown setting; did you mean 'limits'?
+            `  limits.deadline: soon` | 'soon' is not a duration
+            `  port: 7400`            | quorate.port: unknown setting
+            `    Node-2: a:1`         | not a node name: 'Node-2'
+            `    db.example: a:1`     | not a node name: 'db.example'
+            `    "[db.Two]": a:1`     | not a node name: 'db.Two'
+            """)
+    void aMistakeInAFileIsReportedWithItsLine(String line, String problem) throws IOException {
+        assertThat(Quorate.check(read(VALID + line)))
+                .singleElement()
+                .asString()
+                .contains(problem, "application.yaml] - 8:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"QUORATE_PROTOCOLL", "QUORATE_PORT", "QUORATE_NODE_NAME", "QUORATE_STORAGE_FILE_DIRECTRY"})
+    void aMistakeInAVariableIsReportedWithItsName(String variable) throws IOException {
+        assertThat(Quorate.check(read(VALID, variable + "=7400")))
+                .singleElement()
+                .asString()
+                .contains("unknown setting", '"' + variable + '"')
+                .doesNotContain("application.yaml");
+    }
+
+    @Test
+    void aPlaceholderNeedsAValueUnlessItIsOverridden() throws IOException {
+        String yaml = "quorate.address: hunter2${HOST}";
+
+        assertThatThrownBy(() -> read(yaml))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContainingAll("quorate.address", "'HOST'", "application.yaml] - 1:")
+                .hasMessageNotContaining("hunter2");
+        assertThat(read(yaml, "QUORATE_ADDRESS=a:1").getString("quorate.address"))
+                .isEqualTo("a:1");
+    }
+}
