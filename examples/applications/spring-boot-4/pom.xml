@@ -12,6 +12,10 @@
   <artifactId>spring-boot-4</artifactId>
   <version>1</version>
 
+  <properties>
+    <start-class>io.quorate.applications.starter.CounterApplication</start-class>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -31,13 +35,19 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-starter</artifactId>
+      <artifactId>quorate-spring-boot-starter</artifactId>
     </dependency>
-    <!-- Only for metrics. -->
+    <!-- Only for @SchedulerLock. -->
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>quorate-metrics-micrometer</artifactId>
+      <artifactId>quorate-coordination</artifactId>
     </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-spring</artifactId>
+      <version>7.10.1</version>
+    </dependency>
+    <!-- Only for health and metrics. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>

@@ -1,5 +1,5 @@
 server.port: 8081
-management.endpoints.web.exposure.include: prometheus
+management.endpoints.web.exposure.include: health, prometheus
 
 quorate:
   cluster: counter
