@@ -41,7 +41,7 @@ public final class TcpTransport implements Transport {
     private final AtomicBoolean closed = new AtomicBoolean();
     private Optional<Reception> reception = Optional.empty();
     /** Present if a thread of the caller does the work. */
-    private Optional<TransportLoop> polled = Optional.empty();
+    private Optional<PolledLoop> polled = Optional.empty();
 
     /** Null until started. Set before the port is open. */
     private volatile Running running;
@@ -69,8 +69,10 @@ public final class TcpTransport implements Transport {
 
     @Override
     public Optional<Poll> polled() {
-        polled = Optional.of(new TransportLoop(sockets));
-        return Optional.of(polled.get());
+        if (sockets.canBePolled()) {
+            polled = Optional.of(new PolledLoop(sockets));
+        }
+        return polled.map(Poll.class::cast);
     }
 
     @Override
@@ -88,7 +90,7 @@ public final class TcpTransport implements Transport {
         TransportContext transport = new TransportContext(
                 settings,
                 self,
-                polled.orElseGet(() -> running(threads)),
+                polled.isPresent() ? polled.get() : TransportLoop.start(sockets, threads),
                 new Resolver(threads + "-names"),
                 links,
                 new GuardedReceiver(receiver),
@@ -140,12 +142,6 @@ public final class TcpTransport implements Transport {
             throw ListenAddress.failure(place, step.cause());
         }
         return step.channel();
-    }
-
-    private TransportLoop running(String name) {
-        TransportLoop loop = new TransportLoop(sockets);
-        loop.run(name);
-        return loop;
     }
 
     @Override

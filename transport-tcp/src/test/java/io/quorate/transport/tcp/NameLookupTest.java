@@ -42,8 +42,7 @@ final class NameLookupTest extends TcpCase {
     void startOther() throws IOException {
         other = start(N2, new Settings());
         receiver = node(N1, FreePorts.address(), new Settings().build());
-        TransportLoop loop = new TransportLoop(SocketTypes.best());
-        loop.run("names");
+        TransportLoop loop = TransportLoop.start(SocketTypes.best(), "names");
         transport = new TransportContext(
                 new Settings().build(),
                 receiver.hello(),

@@ -8,7 +8,7 @@ import java.util.Optional;
 final class NioTransportContractTest extends TcpTransportContractTest {
     @Override
     Transport transport(TcpSettings settings) {
-        return new TcpTransport(settings, SocketTypes.nio());
+        return new TcpTransport(settings, SocketTypes.NIO);
     }
 
     /** The superclass tests visitors. */

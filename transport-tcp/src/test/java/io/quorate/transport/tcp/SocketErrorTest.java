@@ -29,7 +29,7 @@ final class SocketErrorTest extends TcpCase {
     }
 
     static Stream<SocketTypes> sockets() {
-        return Stream.of(SocketTypes.best(), SocketTypes.nio());
+        return Stream.of(SocketTypes.best(), SocketTypes.NIO);
     }
 
     @ParameterizedTest

@@ -17,19 +17,7 @@ public final class TcpTransportPlugin extends Plugin {
 
     /** Creates the plugin. */
     public TcpTransportPlugin() {
-        super(Role.TRANSPORT, "tcp", SPI_VERSION, settings -> create(read(settings)));
-    }
-
-    private static TcpTransport create(TcpSettings settings) {
-        try {
-            return new TcpTransport(settings);
-        } catch (NoClassDefFoundError e) {
-            throw new SettingException(
-                    "",
-                    "the class path has an old version of Netty, without " + e.getMessage()
-                            + ". Use Netty 4.2. With Spring Boot 3, set the property netty.version of your build to"
-                            + " 4.2.18.Final");
-        }
+        super(Role.TRANSPORT, "tcp", SPI_VERSION, settings -> new TcpTransport(read(settings)));
     }
 
     static TcpSettings read(Settings settings) {

@@ -11,7 +11,6 @@ import io.quorate.spi.plugin.SettingException;
 import io.quorate.spi.plugin.Settings;
 import io.quorate.transport.tcp.TcpSettings;
 import io.quorate.transport.tcp.TcpTransport;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -82,35 +81,5 @@ final class TcpTransportPluginTest {
         assertThatThrownBy(() -> new TcpTransportPlugin().module(section(key + " = \"" + value + "\"")))
                 .isInstanceOfSatisfying(
                         SettingException.class, e -> assertThat(e.key()).isEqualTo(key));
-    }
-
-    /** Netty 4.1, which Spring Boot 3 chooses, has no {@code IoHandler}. */
-    @Test
-    void anOldNettyIsReported() throws Exception {
-        ClassLoader present = TcpTransportPlugin.class.getClassLoader();
-        ClassLoader old = new ClassLoader(present) {
-            @Override
-            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-                if (name.endsWith("IoHandler")) {
-                    throw new ClassNotFoundException(name);
-                }
-                if (!name.startsWith("io.quorate.transport.tcp.")) {
-                    return super.loadClass(name, resolve);
-                }
-                try (var bytes = present.getResourceAsStream(name.replace('.', '/') + ".class")) {
-                    byte[] type = bytes.readAllBytes();
-                    return defineClass(name, type, 0, type.length);
-                } catch (IOException e) {
-                    throw new ClassNotFoundException(name, e);
-                }
-            }
-        };
-        Plugin plugin = (Plugin) old.loadClass(TcpTransportPlugin.class.getName())
-                .getConstructor()
-                .newInstance();
-        assertThatThrownBy(() -> plugin.module(section("")))
-                .isInstanceOf(SettingException.class)
-                .hasMessageContaining("IoHandler")
-                .hasMessageContaining("Use Netty 4.2");
     }
 }
