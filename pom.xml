@@ -166,7 +166,9 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
+              <!-- Guice, HOCON and Kryo are automatic modules, and a qualified export names a module that is built later.
+                   Some internal packages are exported for a few published types, which PublishedApiTest checks. -->
+              <arg>-Xlint:all,-processing,-serial,-classfile,-options,-requires-automatic,-requires-transitive-automatic,-module,-exports,-missing-explicit-ctor</arg>
               <arg>-Werror</arg>
               <arg>-Xdoclint:${doclint}</arg>
               <arg>-XDcompilePolicy=simple</arg>
@@ -185,6 +187,7 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
+                <useModulePath>false</useModulePath>
                 <compilerArgs combine.self="override">
                   <arg>-Xlint:all,-processing,-serial,-classfile,-options,-try</arg>
                   <arg>-Xdoclint:none</arg>
@@ -222,6 +225,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <!-- The applications in examples/applications test the module path. -->
+            <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
             <excludedGroups>${tests.excluded}</excludedGroups>
             <systemPropertyVariables>
@@ -231,7 +236,7 @@
               <contract.seeds>${tests.search-seeds}</contract.seeds>
               <seeds>${tests.search-seeds}</seeds>
             </systemPropertyVariables>
-            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
+            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
               <configurationParameters>junit.jupiter.execution.timeout.default = 10 m
@@ -316,6 +321,8 @@
         <configuration>
           <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</configLocation>
           <consoleOutput>true</consoleOutput>
+          <!-- Checkstyle cannot parse module declarations. -->
+          <excludes>**/module-info.java</excludes>
           <excludeGeneratedSources>true</excludeGeneratedSources>
           <includeTestSourceDirectory>true</includeTestSourceDirectory>
           <violationSeverity>warning</violationSeverity>

@@ -24,14 +24,14 @@
 
   <profiles>
     <profile>
-      <!-- Maven Central requires these jars, even if there are no classes. -->
+      <!-- Maven Central requires a jar with Javadoc, even if there are no classes. -->
       <id>release</id>
+      <properties><maven.javadoc.skip>true</maven.javadoc.skip></properties>
       <build>
         <plugins>
           <plugin>
             <artifactId>maven-jar-plugin</artifactId>
             <executions>
-              <execution><id>sources</id><goals><goal>jar</goal></goals><configuration><classifier>sources</classifier></configuration></execution>
               <execution><id>javadoc</id><goals><goal>jar</goal></goals><configuration><classifier>javadoc</classifier></configuration></execution>
             </executions>
           </plugin>

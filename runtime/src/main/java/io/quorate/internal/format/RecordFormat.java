@@ -7,6 +7,7 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -39,8 +40,7 @@ final class RecordFormat implements PartsFormat {
                 .map(RecordComponent::getType)
                 .toArray(Class<?>[]::new);
         this.constructor = access(() -> {
-            Constructor<?> canonical = type.getDeclaredConstructor(types);
-            canonical.setAccessible(true);
+            Constructor<?> canonical = Reflection.open(type.getDeclaredConstructor(types));
             return MethodHandles.lookup()
                     .unreflectConstructor(canonical)
                     .asSpreader(Object[].class, types.length)
@@ -61,9 +61,8 @@ final class RecordFormat implements PartsFormat {
     }
 
     void add(RecordComponent component, int version, ValueFormat format) {
-        component.getAccessor().setAccessible(true);
-        readers.add(access(
-                () -> MethodHandles.lookup().unreflect(component.getAccessor()).asType(READ)));
+        Method accessor = Reflection.open(component.getAccessor());
+        readers.add(access(() -> MethodHandles.lookup().unreflect(accessor).asType(READ)));
         formats.add(format);
         places.add("component " + component.getName() + " of " + name);
         since.add(version);

@@ -2,6 +2,7 @@ package io.quorate.internal.format;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -9,9 +10,23 @@ import java.util.List;
 final class Reflection {
     private Reflection() {}
 
-    static <T extends AccessibleObject> T open(T member) {
-        member.setAccessible(true);
+    /**
+     * Makes a member accessible.
+     *
+     * @throws IllegalArgumentException if its module does not allow this; the message tells the developer what to add
+     */
+    static <T extends AccessibleObject & Member> T open(T member) {
+        if (!member.trySetAccessible()) {
+            throw new IllegalArgumentException(notOpen(member.getDeclaringClass()));
+        }
         return member;
+    }
+
+    /** Advises a line without {@code to}, because the testkit reads the same fields from another module. */
+    private static String notOpen(Class<?> type) {
+        return type.getName() + " is stored by reflection, but its package is not open to "
+                + Reflection.class.getModule() + ". Add this line to the module-info.java of " + type.getModule()
+                + ": opens " + type.getPackageName() + ";";
     }
 
     /** Returns a class and its superclasses except {@code Object}, beginning with the class. */

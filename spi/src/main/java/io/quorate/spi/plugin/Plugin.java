@@ -219,8 +219,13 @@ public abstract class Plugin {
     }
 
     private static boolean isSet(Field field, Object owner) {
+        if (!field.trySetAccessible()) {
+            Class<?> type = field.getDeclaringClass();
+            throw new IllegalArgumentException(type.getName() + " has fields with @Inject, but its package is not open."
+                    + " Add this line to the module-info.java of " + type.getModule() + ": opens "
+                    + type.getPackageName() + ";");
+        }
         try {
-            field.setAccessible(true);
             return field.get(owner) != null;
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(field + " cannot be read", e);

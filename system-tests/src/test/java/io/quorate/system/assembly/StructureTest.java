@@ -40,7 +40,8 @@ class StructureTest {
 
     private static List<Path> sources(String module) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-            return files.filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
+            return files.filter(file -> file.toString().endsWith(".java")
+                            && !file.toString().endsWith("-info.java"))
                     .toList();
         }
     }

@@ -1,0 +1,26 @@
+// Runs a replica under any protocol. The module is open, because the testkit and the tools use its internal packages,
+// from the module path or from the class path.
+open module io.quorate {
+    requires transitive io.quorate.spi;
+
+    exports io.quorate;
+    // These packages contain published types.
+    exports io.quorate.internal.admin;
+    exports io.quorate.internal.catchup;
+    exports io.quorate.internal.change;
+    exports io.quorate.internal.config;
+    exports io.quorate.internal.data;
+    exports io.quorate.internal.session;
+    exports io.quorate.internal.state;
+    exports io.quorate.internal.request to
+            io.quorate.coordination;
+
+    uses io.quorate.spi.plugin.Dialer;
+    uses io.quorate.spi.plugin.Plugin;
+    uses io.quorate.spi.plugin.StorageInspector;
+
+    provides io.quorate.spi.plugin.Plugin with
+            io.quorate.internal.plugin.PolicyPlugin.Automatic,
+            io.quorate.internal.plugin.PolicyPlugin.Joint,
+            io.quorate.internal.plugin.PolicyPlugin.StopSign;
+}
