@@ -104,6 +104,7 @@ public final class NodeProcesses implements AutoCloseable {
                                 "-Xmx" + heap + "m",
                                 "-XX:+UseG1GC",
                                 "-XX:TieredStopAtLevel=1",
+                                "--enable-native-access=ALL-UNNAMED",
                                 "-Dquorate.log=INFO",
                                 "-cp",
                                 System.getProperty("java.class.path"),
