@@ -1,0 +1,3 @@
+module visits {
+    requires io.quorate.coordination;
+}

@@ -1,0 +1,7 @@
+module shop {
+    requires io.quorate;
+
+    exports shop.commands;
+
+    opens shop.state;
+}
