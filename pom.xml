@@ -212,6 +212,8 @@
           <configuration>
             <doclint>all,-missing</doclint>
             <failOnWarnings>true</failOnWarnings>
+            <!-- Uses the class path, because the testkit and the tools import packages that the runtime does not export. -->
+            <legacyMode>true</legacyMode>
             <notimestamp>true</notimestamp>
             <quiet>true</quiet>
             <detectLinks>false</detectLinks>
