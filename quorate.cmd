@@ -22,7 +22,7 @@ move "%target%\dependency" "%target%\lib" >nul
 :run
 set "libraries=%target%\classes;%target%\lib\*"
 if defined QUORATE_CLASSPATH set "libraries=%libraries%;%QUORATE_CLASSPATH%"
-java --enable-native-access=ALL-UNNAMED -Xmx1g -XX:+ExitOnOutOfMemoryError %JAVA_OPTS% -cp "%libraries%" io.quorate.examples.cli.AllCommands %*
+java --enable-native-access=ALL-UNNAMED -Dguice_custom_class_loading=CHILD -Xmx1g -XX:+ExitOnOutOfMemoryError %JAVA_OPTS% -cp "%libraries%" io.quorate.examples.cli.AllCommands %*
 exit /b %errorlevel%
 
 :notOnWindows

@@ -14,8 +14,6 @@
 
   <properties>
     <start-class>io.quorate.applications.starter.CounterApplication</start-class>
-    <!-- Spring Boot 3 chooses Netty 4.1, but Quorate needs 4.2. -->
-    <netty.version>4.2.18.Final</netty.version>
   </properties>
 
   <dependencyManagement>

@@ -12,7 +12,7 @@ rem Versions before 17 do not know this option.
 "%java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
 if not "%errorlevel%"=="0" goto noJava
 
-"%java%" --enable-native-access=ALL-UNNAMED -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %JAVA_OPTS% -cp "%libraries%" io.quorate.cli.Main %*
+"%java%" --enable-native-access=ALL-UNNAMED -Dguice_custom_class_loading=CHILD -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %JAVA_OPTS% -cp "%libraries%" io.quorate.cli.Main %*
 exit /b %errorlevel%
 
 :noJava

@@ -1,8 +1,8 @@
 package io.quorate.examples.kv;
 
-import io.quorate.api.StateMachine;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,8 @@ import java.util.List;
  */
 public record KvTransaction(List<KvCommand> commands) implements Command<KvStore, Reply> {
     /** The store with transactions. They are refused until all members can read them. */
-    public static final StateMachine<KvStore> MACHINE = KvStore.MACHINE.version(2).command(9, KvTransaction.class);
+    public static final StateMachine<KvStore> MACHINE =
+            KvStore.MACHINE.version(2).command(9, KvTransaction.class);
 
     /** Copies the list. */
     public KvTransaction {

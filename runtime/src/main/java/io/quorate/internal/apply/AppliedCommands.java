@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /**
  * Finds the applied commands in the log. Most commands were applied as they stand there, so this object keeps only the
  * exceptions: commands that were proposed twice, and the commands of timers, which the log does not contain. It learns
- * them from the {@link Applier}, and so knows none before the snapshot with which this process began. Owned by the
+ * them from the {@code Applier}, and so knows none before the snapshot with which this process began. Owned by the
  * loop.
  */
 public final class AppliedCommands {
@@ -62,7 +62,7 @@ public final class AppliedCommands {
     /**
      * Adds the exceptions of applied entries.
      *
-     * @param added see {@link Applier#takeExceptions}
+     * @param added see {@code Applier.takeExceptions}
      * @param base the last index before the log
      */
     public void add(Map<Long, Optional<byte[]>> added, long base) {

@@ -16,7 +16,7 @@ import java.util.function.Predicate;
 /**
  * Finds members that have moved, for instance all at once. If a member cannot be reached at its address in the
  * configuration, this node also asks at the address in the settings. It connects to that address only if the member
- * itself answers, with its name and its directory. {@link StartGuard} judges the answering start as usual. Owned by the
+ * itself answers, with its name and its directory. {@code StartGuard} judges the answering start as usual. Owned by the
  * loop.
  */
 public final class AddressSearch {

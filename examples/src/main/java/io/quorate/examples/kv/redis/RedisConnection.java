@@ -1,7 +1,5 @@
 package io.quorate.examples.kv.redis;
 
-import io.quorate.examples.kv.KvTransaction;
-import java.util.concurrent.CompletableFuture;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -13,6 +11,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.examples.kv.KvCommand;
 import io.quorate.examples.kv.KvStore;
+import io.quorate.examples.kv.KvTransaction;
 import io.quorate.examples.kv.Reply;
 import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
@@ -20,6 +19,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;

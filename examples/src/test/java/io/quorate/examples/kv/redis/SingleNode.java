@@ -2,8 +2,8 @@ package io.quorate.examples.kv.redis;
 
 import static org.awaitility.Awaitility.await;
 
-import io.quorate.examples.kv.KvTransaction;
 import io.quorate.examples.kv.KvNode;
+import io.quorate.examples.kv.KvTransaction;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +22,8 @@ final class SingleNode implements AutoCloseable {
                 quorate.storage-file.directory = "%s"
                 kv.redis = "127.0.0.1:%d"
                 """, FreePorts.next(), directory.resolve("n1"), port);
-        node = KvNode.start(Files.writeString(directory.resolve("n1.conf"), settings), System.out, KvTransaction.MACHINE);
+        node = KvNode.start(
+                Files.writeString(directory.resolve("n1.conf"), settings), System.out, KvTransaction.MACHINE);
         await().atMost(Duration.ofSeconds(30))
                 .until(() -> node.replica().status().version() == 2);
     }
