@@ -28,7 +28,7 @@ class PackageOrderTest {
                 .layer("model")
                 .definedBy(KIT + ".model")
                 .layer("tools")
-                .definedBy(KIT + ".(arch|core|disk|election|history|mutant|toy)", KIT + ".internal.verdict")
+                .definedBy(KIT + ".(arch|core|disk|election|history|mutant|toy)", KIT + ".internal.(platform|verdict)")
                 .whereLayer("contract")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("sim")

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -38,8 +39,9 @@ final class EnvironmentSettings {
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(ROOT);
     private static final ConfigObject EMPTY = ConfigValueFactory.fromMap(Map.of());
 
-    /** The variable QUORATE_TLS_PASSWORD, which the transport reads itself. */
-    private static final List<String> TLS_PASSWORD = List.of(ROOT, "tls", "password");
+    /** The variables that the transport, the commands for operators and the launchers read themselves. */
+    private static final Set<List<String>> OTHER_VARIABLES = Set.of(
+            List.of(ROOT, "tls", "password"), List.of(ROOT, "tls"), List.of(ROOT, "classpath"), List.of(ROOT, "peers"));
 
     private final Environment environment;
     private final ConfigObject known;
@@ -104,7 +106,7 @@ final class EnvironmentSettings {
     }
 
     private static boolean isNoSetting(List<String> words, ConfigValue value) {
-        return words.equals(TLS_PASSWORD) || KubernetesVariables.are(words, value);
+        return OTHER_VARIABLES.contains(words) || KubernetesVariables.are(words, value);
     }
 
     private static ConfigValue value(ConfigurationProperty property) {

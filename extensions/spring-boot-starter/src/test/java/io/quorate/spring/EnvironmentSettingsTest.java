@@ -101,9 +101,10 @@ class EnvironmentSettingsTest {
         assertThat(read(VALID, StarterCase.service(name))).isEqualTo(read(VALID));
     }
 
-    @Test
-    void thePasswordForTlsIsNoSetting() throws IOException {
-        assertThat(read(VALID, "QUORATE_TLS_PASSWORD=secret")).isEqualTo(read(VALID));
+    @ParameterizedTest
+    @ValueSource(strings = {"TLS_PASSWORD", "TLS", "CLASSPATH", "PEERS"})
+    void theVariablesOfTheTransportAndTheLaunchersAreNoSettings(String name) throws IOException {
+        assertThat(read(VALID, "QUORATE_" + name + "=x")).isEqualTo(read(VALID));
     }
 
     @ParameterizedTest

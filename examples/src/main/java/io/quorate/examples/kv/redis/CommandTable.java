@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** Translates the commands of clients into calls. Immutable and shared by all connections. */
 final class CommandTable {
@@ -102,8 +103,17 @@ final class CommandTable {
             return entry.parser().apply(request, client);
         } else if (entry.inMulti() == REFUSED) {
             return new Call.Local(transaction.refuse(Reply.error(request.upper(0) + " inside MULTI is not allowed")));
+        } else if (hasUnsupportedOption(request)) {
+            return new Call.Local(transaction.refuse(SYNTAX_ERROR));
         }
         return new Call.Local(transaction.queue(request, entry.parser().apply(request, client)));
+    }
+
+    /** True for a SET that Redis would apply. A transaction must not be applied without it. */
+    private static boolean hasUnsupportedOption(Request request) {
+        return request.upper(0).equals("SET")
+                && IntStream.range(3, request.size())
+                        .anyMatch(i -> request.upper(i).matches("[EP]X(AT)?|KEEPTTL|GET"));
     }
 
     private static Reply unknown(Request request) {

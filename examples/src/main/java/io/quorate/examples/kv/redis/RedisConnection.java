@@ -7,6 +7,7 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.DecoderException;
+import io.netty.handler.timeout.ReadTimeoutHandler;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.examples.kv.KvCommand;
@@ -21,6 +22,7 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
@@ -44,7 +46,10 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
     static final Object DRAIN = new Object();
 
     private static final GuardedLogger LOG = new GuardedLogger(RedisConnection.class);
-    private static final long LINGER_SECONDS = 1;
+    /** A closing connection discards input until the client pauses for this long. */
+    private static final int PAUSE_SECONDS = 1;
+
+    private static final int MOST_LINGER_SECONDS = 30;
 
     private static final class Slot {
         final Call call;
@@ -246,10 +251,17 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
             var unused = channel.close();
         } else {
             var unused = channel.shutdownOutput();
+            channel.pipeline().addFirst(new ReadTimeoutHandler(PAUSE_SECONDS) {
+                @Override
+                protected void readTimedOut(ChannelHandlerContext ctx) {
+                    var unusedClose = ctx.close();
+                }
+            });
             Runnable close = () -> {
                 var unusedClose = channel.close();
             };
-            var unusedTimer = channel.eventLoop().schedule(close, LINGER_SECONDS, TimeUnit.SECONDS);
+            Future<?> limit = channel.eventLoop().schedule(close, MOST_LINGER_SECONDS, TimeUnit.SECONDS);
+            channel.closeFuture().addListener(closed -> limit.cancel(false));
         }
     }
 
@@ -283,9 +295,10 @@ final class RedisConnection extends SimpleChannelInboundHandler<Request> {
         ctx.fireChannelInactive();
     }
 
+    /** Netty also calls this in the middle of a reply, where the connection must not end. */
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        advance(ctx);
+        ctx.executor().execute(() -> advance(ctx));
         ctx.fireChannelWritabilityChanged();
     }
 

@@ -375,6 +375,21 @@ class RedisServerTest {
         }
     }
 
+    @Test
+    void aLastReplyThatFillsTheSocketArrivesWhole() throws IOException {
+        String large = "x".repeat(70_000);
+        try (Wire wire = new Wire(port)) {
+            wire.send(Wire.request(List.of("SET", "k", large)));
+            assertThat(wire.line()).isEqualTo("+OK");
+            replica.hold();
+            wire.send("GETSET k small\r\n");
+            wire.closeOutput();
+            await().until(() -> replica.seen().size() == 2);
+            replica.release();
+            assertThat(wire.lines(3)).containsExactly("$70000", large, null);
+        }
+    }
+
     /** Most clients send a whole pipeline before they read, and some send it again if that fails. */
     @Test
     void aClientCanFinishARefusedRequestAndReadItsReplies() throws IOException {

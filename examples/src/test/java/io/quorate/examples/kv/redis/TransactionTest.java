@@ -100,7 +100,18 @@ class TransactionTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"NOPE", "GET", "KEYS *", "SCAN 0", "WATCH n", "HELLO 3", "CONFIG GET save", "CLIENT ID"})
+    @ValueSource(
+            strings = {
+                "NOPE",
+                "GET",
+                "SET n 1 ex 9",
+                "KEYS *",
+                "SCAN 0",
+                "WATCH n",
+                "HELLO 3",
+                "CONFIG GET save",
+                "CLIENT ID"
+            })
     void aRefusedCommandAbortsOnlyItsTransaction(String refused) throws IOException {
         begin("INCR n");
         assertThat(wire.ask(refused)).startsWith("-ERR ");
