@@ -55,7 +55,7 @@ final class EnvironmentSettings {
     /**
      * Reads the settings of the modules that a class loader finds.
      *
-     * @throws ConfigurationException if a placeholder has no value
+     * @throws ConfigurationException if a placeholder has no value, or if the members are a list
      */
     static Config read(Environment environment, ClassLoader loader) {
         return read(environment, ReferenceSettings.load(List.of(loader)).root());
@@ -64,11 +64,28 @@ final class EnvironmentSettings {
     static Config read(Environment environment, ConfigObject known) {
         EnvironmentSettings reader = new EnvironmentSettings(environment, known);
         ConfigValue settings = reader.resolved(List.of(ROOT), reader.merged(), known);
+        reader.refuseListOfMembers(settings);
         if (!reader.problems.isEmpty()) {
             throw new ConfigurationException(reader.problems);
         }
         return settings.withOrigin(ConfigOriginFactory.newSimple("the properties of the application"))
                 .atKey(ROOT);
+    }
+
+    /** Spring numbers the items of a list. Numbers are valid names, but then the node would have one, too. */
+    private void refuseListOfMembers(ConfigValue settings) {
+        ConfigValue node = standard(settings, "node");
+        if (standard(settings, "members") instanceof ConfigObject members
+                && !members.isEmpty()
+                && members.keySet().stream().allMatch(name -> name.matches("\\d+(\\..*)?"))
+                && members.keySet().stream().anyMatch(name -> name.matches("0(\\..*)?"))
+                && node != null
+                && !node.unwrapped().toString().matches("\\d+")) {
+            problems.add(new Problem(
+                    ROOT + ".members",
+                    "this is a list, but each member needs a name; write lines such as n1: 10.0.0.1:7400, without a dash",
+                    Optional.of(members.origin().description())));
+        }
     }
 
     /** Merges the sources. As in Spring Boot, sections are merged, and a list replaces another one as a whole. */
@@ -97,6 +114,16 @@ final class EnvironmentSettings {
             List<String> words = IntStream.range(0, name.getNumberOfElements())
                     .mapToObj(index -> name.getElement(index, Form.ORIGINAL))
                     .toList();
+            if (property != null
+                    && !variables
+                    && FIRST_OF_A_LIST.matcher(name.toString()).lookingAt()) {
+                String text = "this is a list, but each member needs a name; write lines such as n1: 10.0.0.1:7400,"
+                        + " without a dash";
+                throw new ConfigurationException(List.of(new Problem(
+                        ROOT + ".members",
+                        text,
+                        Optional.of(value(property).origin().description()))));
+            }
             if (property != null && !(variables && isNoSetting(words, value(property)))) {
                 List<String> path = SettingNames.path(words.subList(1, words.size()), names, variables ? "-" : ".");
                 settings = settings.withFallback(value(property).atPath(ConfigUtil.joinPath(path)));

@@ -37,10 +37,11 @@ public final class ReplicaAutoConfiguration {
     @ConditionalOnBean(StateMachine.class)
     @ConditionalOnMissingBean(Replica.class)
     static class WithMachine {
+        /** Among several machines, Spring would silently choose a bean with the name of the parameter. */
         @Bean(REPLICA)
         @Lazy(false)
-        Replica<?> replica(StateMachine<?> machine, ConfigurableApplicationContext context) {
-            return start(machine, context);
+        Replica<?> replica(StateMachine<?> onlyOrPrimaryMachine, ConfigurableApplicationContext context) {
+            return start(onlyOrPrimaryMachine, context);
         }
 
         @Bean
@@ -54,10 +55,12 @@ public final class ReplicaAutoConfiguration {
     @ConditionalOnClass(Coordination.class)
     @ConditionalOnMissingBean({StateMachine.class, Replica.class, Coordination.class})
     static class CoordinationAlone {
+        /** A wildcard would let Spring inject it as the replica of any state, if the application forgot its machine. */
         @Bean(REPLICA)
         @Lazy(false)
-        Replica<?> replica(ConfigurableApplicationContext context) {
-            return start(Coordination.MACHINE, context);
+        @SuppressWarnings("unchecked") // No code outside of coordination can name its state.
+        Replica<Void> replica(ConfigurableApplicationContext context) {
+            return (Replica<Void>) start(Coordination.MACHINE, context);
         }
     }
 }

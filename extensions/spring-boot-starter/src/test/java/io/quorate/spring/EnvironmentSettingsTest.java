@@ -101,6 +101,12 @@ class EnvironmentSettingsTest {
         assertThat(read(VALID, StarterCase.service(name))).isEqualTo(read(VALID));
     }
 
+    @Test
+    void aListOfMembersIsRefused() {
+        assertThatThrownBy(() -> read("quorate:\n  node: n1\n  members:\n    - 127.0.0.1:7400\n"))
+                .hasMessageContaining("this is a list, but each member needs a name");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"TLS_PASSWORD", "TLS", "CLASSPATH", "PEERS"})
     void theVariablesOfTheTransportAndTheLaunchersAreNoSettings(String name) throws IOException {

@@ -74,6 +74,15 @@ class SchedulerLockTest extends StarterCase {
         });
     }
 
+    record NeedsItsState(Replica<Counter> replica) {}
+
+    @Test
+    void theReplicaForLocksDoesNotStandInForAForgottenMachine() {
+        withAllLibraries()
+                .withUserConfiguration(NeedsItsState.class)
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("No qualifying bean"));
+    }
+
     @Test
     void theAnnotationSharesTheReplicaAndKeepsTheDefaultsOfTheApplication() {
         withAllLibraries()

@@ -147,6 +147,7 @@ final class HandshakeStormTest extends TcpCase {
     /** Each address of the attacker has only one handshake, and that of the peer is the oldest. */
     @Test
     void manyHostsDoNotInterruptTheHandshakeOfAPeer() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
         Settings settings = new Settings();
         settings.maxHandshakes = 2;
         TransportNode node = start(N1, settings);

@@ -61,14 +61,10 @@ final class NameLookupTest extends TcpCase {
     }
 
     private Thread thread(Runnable task) {
-        Thread thread = refusals.getAndUpdate(left -> Math.max(0, left - 1)) == 0
-                ? new Thread(task)
-                : new Thread(task) {
-                    @Override
-                    public synchronized void start() {
-                        throw new OutOfMemoryError("unable to create a thread, says a test");
-                    }
-                };
+        if (refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
+            throw new OutOfMemoryError("unable to create a thread, says a test");
+        }
+        Thread thread = new Thread(task);
         lookups.add(thread);
         return thread;
     }
