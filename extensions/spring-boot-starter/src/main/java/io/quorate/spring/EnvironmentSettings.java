@@ -114,16 +114,6 @@ final class EnvironmentSettings {
             List<String> words = IntStream.range(0, name.getNumberOfElements())
                     .mapToObj(index -> name.getElement(index, Form.ORIGINAL))
                     .toList();
-            if (property != null
-                    && !variables
-                    && FIRST_OF_A_LIST.matcher(name.toString()).lookingAt()) {
-                String text = "this is a list, but each member needs a name; write lines such as n1: 10.0.0.1:7400,"
-                        + " without a dash";
-                throw new ConfigurationException(List.of(new Problem(
-                        ROOT + ".members",
-                        text,
-                        Optional.of(value(property).origin().description()))));
-            }
             if (property != null && !(variables && isNoSetting(words, value(property)))) {
                 List<String> path = SettingNames.path(words.subList(1, words.size()), names, variables ? "-" : ".");
                 settings = settings.withFallback(value(property).atPath(ConfigUtil.joinPath(path)));
