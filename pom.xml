@@ -22,7 +22,9 @@
     <module>packaging/bom</module>
     <module>api</module>
     <module>spi</module>
+    <module>common</module>
     <module>runtime</module>
+    <module>client</module>
     <module>testkit</module>
     <module>leader-election-ble</module>
     <module>protocol-omnipaxos</module>

@@ -2,6 +2,12 @@
 // from the module path or from the class path.
 open module io.quorate {
     requires transitive io.quorate.spi;
+    requires transitive com.google.guice;
+    requires transitive jakarta.inject;
+    requires transitive typesafe.config;
+    requires io.quorate.common;
+    // Guice needs Guava, but cannot say so, because it is an automatic module.
+    requires com.google.common;
 
     exports io.quorate;
     // These packages contain published types.
@@ -12,8 +18,6 @@ open module io.quorate {
     exports io.quorate.internal.data;
     exports io.quorate.internal.session;
     exports io.quorate.internal.state;
-    exports io.quorate.internal.request to
-            io.quorate.coordination;
 
     uses io.quorate.spi.plugin.Dialer;
     uses io.quorate.spi.plugin.Plugin;

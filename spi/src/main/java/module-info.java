@@ -1,14 +1,13 @@
 // The interfaces for plugins, and ready-made parts for them.
 open module io.quorate.spi {
     requires transitive io.quorate.api;
-    requires transitive com.google.guice;
-    requires transitive jakarta.inject;
     requires transitive org.slf4j;
-    requires transitive typesafe.config;
     requires java.logging;
     requires com.esotericsoftware.kryo.kryo5;
-    // Guice needs Guava, but cannot say so, because it is an automatic module.
-    requires com.google.common;
+    // Only plugins need these, and the runtime requires them. A client works without them.
+    requires static com.google.guice;
+    requires static jakarta.inject;
+    requires static typesafe.config;
 
     exports io.quorate.spi;
     exports io.quorate.spi.disk;

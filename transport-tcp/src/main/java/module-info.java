@@ -1,6 +1,9 @@
 // The default transport. Applications need not require it, because the runtime finds it as a service.
 open module io.quorate.transport.tcp {
     requires transitive io.quorate.spi;
+    requires com.google.guice;
+    requires jakarta.inject;
+    requires typesafe.config;
     requires com.esotericsoftware.kryo.kryo5;
     requires io.netty.buffer;
     requires io.netty.codec;

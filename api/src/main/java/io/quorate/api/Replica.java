@@ -20,7 +20,7 @@ import java.util.function.Function;
  *
  * @param <S> the type of the state
  */
-public interface Replica<S> extends AutoCloseable {
+public interface Replica<S> extends Client<S> {
     /**
      * Proposes a command. It is applied at most once. Commands that one thread proposes on one replica are applied in
      * that order, or not at all.
@@ -30,6 +30,7 @@ public interface Replica<S> extends AutoCloseable {
      * @return the outcome
      * @throws IllegalArgumentException if the state machine does not contain the command, or if it cannot be encoded
      */
+    @Override
     <R> CompletableFuture<Outcome<R>> propose(Command<S, R> command);
 
     /**
@@ -39,6 +40,7 @@ public interface Replica<S> extends AutoCloseable {
      * @return the session, once its opening is decided. The future fails with an {@link IllegalStateException} if this
      *     replica is closed, halts, or is no longer a member, or if too many session commands wait
      */
+    @Override
     CompletableFuture<Session<S>> session();
 
     /**
@@ -49,6 +51,7 @@ public interface Replica<S> extends AutoCloseable {
      * @return the session
      * @throws IllegalArgumentException if the token belongs to another cluster
      */
+    @Override
     Session<S> session(SessionToken token);
 
     /**
@@ -93,6 +96,36 @@ public interface Replica<S> extends AutoCloseable {
      */
     <A> CompletableFuture<A> await(Function<? super S, Optional<A>> question);
 
+    @Override
+    default <A> CompletableFuture<Outcome<A>> query(Query<S, A> query) {
+        return read(query::ask);
+    }
+
+    @Override
+    default <A> CompletableFuture<Outcome<A>> query(Query<S, A> query, long atLeast) {
+        // A linearizable read sees the index of every outcome, so a replica that is behind need not wait for it.
+        Consistency enough = status().applied() >= atLeast ? Consistency.LOCAL : Consistency.LINEARIZABLE;
+        return this.<A>read(query::ask, enough)
+                .thenApply(outcome -> outcome instanceof Outcome.Decided<A> decided && decided.index() < atLeast
+                        ? new Outcome.Dropped<>("the cluster has not reached index " + atLeast)
+                        : outcome);
+    }
+
+    @Override
+    default <A> CompletableFuture<A> watch(Query<S, Optional<A>> query) {
+        return await(query::ask);
+    }
+
+    @Override
+    default Subscription subscribeWithResults(long after, ResultSubscriber subscriber) {
+        throw new IllegalStateException("this replica keeps no results");
+    }
+
+    @Override
+    default ReplicaStatus.Health health() {
+        return status().health();
+    }
+
     /**
      * Delivers the commands that this replica applies, each once and in order. This includes the commands of sessions
      * and timers, and commands that were applied before this call. A slow subscriber does not delay the replica.
@@ -111,6 +144,7 @@ public interface Replica<S> extends AutoCloseable {
      * @param subscriber receives the commands
      * @return the subscription
      */
+    @Override
     Subscription subscribe(long after, Subscriber subscriber);
 
     /**
@@ -121,6 +155,7 @@ public interface Replica<S> extends AutoCloseable {
      * @return the same replica with the commands, reads and sessions of the part; closing the view has no effect
      * @throws IllegalArgumentException if this replica does not contain the part
      */
+    @Override
     <P> Replica<P> part(StateMachine<P> part);
 
     /**

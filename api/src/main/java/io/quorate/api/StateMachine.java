@@ -52,6 +52,11 @@ public final class StateMachine<S> {
         public boolean isCommand() {
             return Command.class.isAssignableFrom(type);
         }
+
+        /** True if objects of this class are queries. */
+        public boolean isQuery() {
+            return Query.class.isAssignableFrom(type) && !isCommand();
+        }
     }
 
     /**
@@ -91,7 +96,8 @@ public final class StateMachine<S> {
             Optional<SnapshotFormat<S>> format,
             boolean replacesValues,
             Map<Class<?>, Mapping<?, ?>> mappings,
-            Set<String> accepted) {}
+            Set<String> accepted,
+            boolean keepsResults) {}
 
     private StateMachine(
             Supplier<S> empty,
@@ -120,7 +126,7 @@ public final class StateMachine<S> {
      * @return the description
      */
     public static <S> StateMachine<S> of(Supplier<S> empty) {
-        Options<S> none = new Options<>(Optional.empty(), false, Map.of(), Set.of());
+        Options<S> none = new Options<>(Optional.empty(), false, Map.of(), Set.of(), false);
         return new StateMachine<>(empty, new TreeMap<>(), none, 1, new TreeMap<>());
     }
 
@@ -148,6 +154,21 @@ public final class StateMachine<S> {
      */
     public <C extends Command<S, ?>> StateMachine<S> command(int number, Class<C> type, Codec<C> codec) {
         return add(new Type(number, type, Optional.of(codec), version));
+    }
+
+    /**
+     * Adds a query. Queries are never stored, so a new one needs no new {@linkplain #version(int) version}.
+     *
+     * @param number a number above 0 that no other type of this application may ever have
+     * @param type a record that is no command
+     * @return a description with this query
+     * @throws IllegalArgumentException if the number or the class is used already
+     */
+    public StateMachine<S> query(int number, Class<? extends Query<S, ?>> type) {
+        if (Command.class.isAssignableFrom(type)) {
+            throw new IllegalArgumentException(type.getName() + " is also a command: write a record for each");
+        }
+        return add(new Type(number, type, Optional.empty(), version));
     }
 
     /**
@@ -187,7 +208,9 @@ public final class StateMachine<S> {
             Function<? super V, ? extends T> restore) {
         Map<Class<?>, Mapping<?, ?>> all = new HashMap<>(options.mappings);
         all.put(type, new Mapping<T, V>(stored, store, restore));
-        return value(number, type).using(new Options<>(options.format, options.replacesValues, all, options.accepted));
+        return value(number, type)
+                .using(new Options<>(
+                        options.format, options.replacesValues, all, options.accepted, options.keepsResults));
     }
 
     /**
@@ -215,7 +238,8 @@ public final class StateMachine<S> {
     public StateMachine<S> accepting(String change) {
         Set<String> all = new TreeSet<>(options.accepted);
         all.add(change);
-        return using(new Options<>(options.format, options.replacesValues, options.mappings, all));
+        return using(
+                new Options<>(options.format, options.replacesValues, options.mappings, all, options.keepsResults));
     }
 
     private StateMachine<S> using(Options<S> other) {
@@ -229,7 +253,8 @@ public final class StateMachine<S> {
      * @return a description with this format
      */
     public StateMachine<S> snapshots(SnapshotFormat<S> other) {
-        return using(new Options<>(Optional.of(other), options.replacesValues, options.mappings, options.accepted));
+        return using(new Options<>(
+                Optional.of(other), options.replacesValues, options.mappings, options.accepted, options.keepsResults));
     }
 
     /**
@@ -239,7 +264,17 @@ public final class StateMachine<S> {
      * @return a description with this promise
      */
     public StateMachine<S> replacingValues() {
-        return using(new Options<>(options.format, true, options.mappings, options.accepted));
+        return using(new Options<>(options.format, true, options.mappings, options.accepted, options.keepsResults));
+    }
+
+    /**
+     * Lets every replica keep the results of the newest commands, for {@link Client#subscribeWithResults}. This costs the
+     * encoding of each result, and 16 MiB of memory. It covers the parts; on a part itself, it has no effect.
+     *
+     * @return a description that keeps results
+     */
+    public StateMachine<S> keepingResults() {
+        return using(new Options<>(options.format, options.replacesValues, options.mappings, options.accepted, true));
     }
 
     /**
@@ -369,6 +404,15 @@ public final class StateMachine<S> {
      */
     public boolean replacesValues() {
         return options.replacesValues;
+    }
+
+    /**
+     * Tells if replicas keep results for subscribers.
+     *
+     * @return true after {@link #keepingResults}
+     */
+    public boolean keepsResults() {
+        return options.keepsResults;
     }
 
     /**

@@ -51,12 +51,31 @@ public interface Reception {
         boolean isLocal();
 
         /**
-         * Returns the name in the certificate of an administrator. A transport that requires certificates refuses all
-         * other visitors itself.
+         * Returns the name in the certificate of an administrator. A transport that requires certificates refuses
+         * visitors without one itself.
          *
          * @return the name; empty for a visitor without a certificate
          */
         default Optional<String> administrator() {
+            return Optional.empty();
+        }
+
+        /**
+         * Tells if the visitor has connected as a client of the application. It is then never treated as an
+         * administrator, and the reception limits the number of such visitors itself.
+         *
+         * @return false for an administrator, or if the transport cannot tell
+         */
+        default boolean isClient() {
+            return false;
+        }
+
+        /**
+         * Returns the name in the certificate of a client.
+         *
+         * @return the name; empty for a visitor without such a certificate
+         */
+        default Optional<String> client() {
             return Optional.empty();
         }
 

@@ -18,6 +18,7 @@ import io.quorate.internal.change.ChangeRequest.RemoveLearner;
 import io.quorate.internal.change.ChangeRequest.TransferLeadership;
 import io.quorate.internal.change.ChangeRequest.UpdateAddress;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.messages.TaggedCodec;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Reception;
 import io.quorate.spi.Snapshot;

@@ -27,6 +27,9 @@ public final class ApplierTasks {
 
         /** Shows clients the applied index while the loop sleeps. Called on the lane of the applier. */
         void appliedMeanwhile(long index);
+
+        /** Sends the answers that a task has produced for remote clients. Called on the lane of the applier. */
+        default void answered() {}
     }
 
     private final Applier applier;
@@ -132,6 +135,7 @@ public final class ApplierTasks {
                 long began = nanos.getAsLong();
                 work.run();
                 questions.askAll();
+                results.answered();
                 // The callbacks come first: their commands belong to the batch that the report lets the loop send.
                 lanes.afterCallbacks(() -> report(isTimed ? applier.applied() - before : 0, began));
             } catch (ApplyFailure e) {

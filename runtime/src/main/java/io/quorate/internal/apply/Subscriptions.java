@@ -75,27 +75,22 @@ public final class Subscriptions {
         this.loop = loop;
     }
 
-    /** The position of a subscriber. It has at most one task on its lane. */
-    private final class Delivery implements Subscription, AppliedCommands.Receiver {
-        final Subscriber subscriber;
-        /** The last index that the subscriber does not need any more. Its lane changes it during a task. */
-        volatile long after;
+    /** Receives one part of the log, or the reason why there is none. Called on the loop. */
+    public interface Puller {
+        /** Handles the next applied entries. */
+        void pulled(AppliedCommands.Part part);
 
-        /** True from the wait for a thread until the end of the task. */
-        boolean isBusy;
+        /** Called like {@link Subscriber#behind}. */
+        void behind(long index);
+    }
 
-        int blockBytes;
-        long notBefore;
-        volatile boolean isClosed;
+    /** Delivers to a subscriber of the application, on a thread of its own. */
+    private final class ToSubscriber extends Delivery implements AppliedCommands.Receiver {
+        private final Subscriber subscriber;
 
-        Delivery(long after, Subscriber subscriber) {
-            this.after = after;
+        ToSubscriber(long after, Subscriber subscriber) {
+            super(after, subscriber.getClass(), threads, messageBytes);
             this.subscriber = subscriber;
-        }
-
-        @Override
-        public void close() {
-            isClosed = true;
         }
 
         @Override
@@ -107,22 +102,85 @@ public final class Subscriptions {
             return !isClosed;
         }
 
+        @Override
         void deliver(AppliedCommands.Part part) {
             part.forEach(this);
             after = part.last();
         }
 
+        @Override
+        void behind(long index) {
+            subscriber.behind(index);
+        }
+    }
+
+    /** Delivers a single part. It needs no thread, and the log does not wait for it. */
+    private final class ToPuller extends Delivery {
+        private final Puller puller;
+
+        ToPuller(long after, int mostBytes, Puller puller) {
+            super(after, puller.getClass(), loop, mostBytes);
+            this.puller = puller;
+        }
+
+        @Override
+        void deliver(AppliedCommands.Part part) {
+            close();
+            puller.pulled(part);
+        }
+
+        @Override
+        void behind(long index) {
+            puller.behind(index);
+        }
+    }
+
+    /** The position of a receiver. It has at most one task on its lane. */
+    private abstract class Delivery implements Subscription {
+        private final Class<?> receiver;
+        private final Executor lane;
+        private final int mostBytes;
+        /** The last index that the receiver does not need any more. Its lane changes it during a task. */
+        volatile long after;
+        /** True from the wait for a thread until the end of the task. */
+        boolean isBusy;
+
+        int blockBytes;
+        long notBefore;
+        volatile boolean isClosed;
+
+        Delivery(long after, Class<?> receiver, Executor lane, int mostBytes) {
+            this.after = after;
+            this.receiver = receiver;
+            this.lane = lane;
+            this.mostBytes = mostBytes;
+        }
+
+        abstract void deliver(AppliedCommands.Part part);
+
+        abstract void behind(long index);
+
+        @Override
+        public void close() {
+            isClosed = true;
+        }
+
         void endBehind(long index) {
             if (!isClosed) {
-                subscriber.behind(index);
+                behind(index);
                 isClosed = true;
             }
         }
 
-        /** Runs a task on a thread of the subscriber. */
+        int blockBudget() {
+            long share = Math.max(LEAST_BYTES, (BUDGET_BYTES - heldBytes) / PARTS_OF_BUDGET);
+            return (int) Math.min(share, mostBytes);
+        }
+
+        /** Runs a task on the lane of the receiver. */
         void run(Runnable task) {
             try {
-                threads.execute(() -> {
+                lane.execute(() -> {
                     boolean succeeded = succeeds(task);
                     loop.execute(() -> done(succeeded));
                 });
@@ -145,7 +203,7 @@ public final class Subscriptions {
                         () -> LOG.warn(
                                 "{}: the subscriber {} failed after index {}; the same call follows again in a second",
                                 self,
-                                subscriber.getClass().getName(),
+                                receiver.getName(),
                                 after,
                                 e));
                 return false;
@@ -197,11 +255,6 @@ public final class Subscriptions {
         }
     }
 
-    private int blockBudget() {
-        long share = Math.max(LEAST_BYTES, (BUDGET_BYTES - heldBytes) / PARTS_OF_BUDGET);
-        return (int) Math.min(share, messageBytes);
-    }
-
     /** Begins the tasks for which there is a thread. Only one reads from disk at a time, so writes wait for one read. */
     private void startWaiting() {
         while (busy < MOST_BUSY && !waitingForThread.isEmpty()) {
@@ -215,7 +268,7 @@ public final class Subscriptions {
             Delivery next = waitingForDisk.remove();
             if (!next.beginsFromMemory()) {
                 readsDisk = true;
-                entries.writer().read(next.after + 1, applied, blockBudget(), block -> {
+                entries.writer().read(next.after + 1, applied, next.blockBudget(), block -> {
                     readsDisk = false;
                     next.loaded(block);
                     startWaiting();
@@ -235,7 +288,15 @@ public final class Subscriptions {
 
     /** Creates a subscription. Any thread may call this. */
     public Subscription open(long after, Subscriber subscriber) {
-        Delivery added = new Delivery(after, subscriber);
+        return open(new ToSubscriber(after, subscriber));
+    }
+
+    /** Asks for the next applied entries after an index, once. Any thread may call this. */
+    public Subscription pull(long after, int mostBytes, Puller puller) {
+        return open(new ToPuller(after, mostBytes, puller));
+    }
+
+    private Subscription open(Delivery added) {
         loop.execute(() -> {
             if (!ended) {
                 open.add(added);
@@ -271,7 +332,7 @@ public final class Subscriptions {
         }
         List<Long> needed = new ArrayList<>(open.size());
         for (Delivery one : open) {
-            if (one.after >= begin()) {
+            if (one instanceof ToSubscriber && one.after >= begin()) {
                 needed.add(one.after);
             }
         }

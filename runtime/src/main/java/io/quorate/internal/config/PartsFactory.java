@@ -92,6 +92,8 @@ final class PartsFactory {
      */
     <S> ReplicaParts<S> create(StateMachine<S> machine, ReplicaObserver observer) {
         Draft draft = check();
+        replica.checkRights(draft.settings.clients(), machine);
+        problems.throwIfAny(plugins.leftOut());
         doubts.forEach(doubt -> LOG.warn(
                 "{}: {}{}",
                 doubt.key(),

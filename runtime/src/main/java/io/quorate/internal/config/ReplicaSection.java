@@ -1,14 +1,18 @@
 package io.quorate.internal.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
+import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
+import io.quorate.internal.clients.RightNames;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.setup.ClientSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.plugin.Plugin;
@@ -16,6 +20,7 @@ import io.quorate.spi.plugin.SettingException;
 import io.quorate.spi.plugin.Settings;
 import io.quorate.spi.support.Ticks;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +41,7 @@ import java.util.function.Supplier;
 record ReplicaSection(Config config, SectionReader reader, Problems problems) {
     private static final int MAX_CLUSTER_CHARACTERS = 64;
     private static final String ADDRESS = "address";
+    private static final String ALLOWED = "clients.allow";
     private static final long MAX_MESSAGE_BYTES = 1 << 30;
     private static final long MAX_BYTES = 1L << 50;
     private static final long MAX_ENTRIES = 1L << 40;
@@ -66,6 +72,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
         Optional<TransferSettings> transfers = reader.read(ReplicaSection::transfers);
         Optional<SessionBounds> sessions = reader.read(ReplicaSection::sessions);
         Optional<Integer> maxVersion = reader.read(ReplicaSection::maxVersion);
+        Optional<ClientSettings> clients = reader.read(this::clients);
         return () -> new ReplicaSettings(
                 node.orElseThrow(),
                 address.orElseThrow(),
@@ -75,7 +82,8 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
                 transfers.orElseThrow(),
                 config.getBoolean("admin.insecure"),
                 sessions.orElseThrow(),
-                maxVersion.orElseThrow());
+                maxVersion.orElseThrow(),
+                clients.orElseThrow());
     }
 
     /**
@@ -224,6 +232,38 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
     private static int maxVersion(Settings settings) {
         String key = "max-application-version";
         return settings.config().hasPath(key) ? settings.count(key, 1, Integer.MAX_VALUE) : Integer.MAX_VALUE;
+    }
+
+    private ClientSettings clients(Settings settings) {
+        Map<String, List<String>> allowed = new TreeMap<>();
+        config.getObject(ALLOWED).forEach((name, value) -> {
+            String key = allowedKey(name);
+            node(key, name); // Certificates have such names.
+            if (value instanceof ConfigList rights) {
+                allowed.put(
+                        name, rights.unwrapped().stream().map(String::valueOf).toList());
+            } else if (value.unwrapped() instanceof String rights) { // A properties file has no lists.
+                allowed.put(name, List.of(rights.strip().split("\\s*,\\s*", -1)));
+            } else if (value.unwrapped() != null) {
+                problem(key, "this is no list of rights; write for instance " + name + " = [Transfer, subscribe]");
+            }
+        });
+        return new ClientSettings(
+                allowed, settings.count("clients.max", 1, 1_000_000), config.getBoolean("clients.insecure"));
+    }
+
+    /** Checks that the application has the rights that the settings grant. */
+    void checkRights(ClientSettings clients, StateMachine<?> machine) {
+        if (!clients.allowed().isEmpty()) {
+            RightNames names = new RightNames(machine);
+            new TreeMap<>(clients.allowed())
+                    .forEach((client, rights) -> rights.forEach(
+                            right -> names.problem(right).ifPresent(text -> problem(allowedKey(client), text))));
+        }
+    }
+
+    private static String allowedKey(String client) {
+        return ALLOWED + "." + ConfigUtil.joinPath(client);
     }
 
     private static SessionBounds sessions(Settings settings) {

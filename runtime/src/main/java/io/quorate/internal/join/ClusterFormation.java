@@ -82,6 +82,14 @@ public final class ClusterFormation {
         return forming.map(FormationProtocol::waitsFor);
     }
 
+    /** Returns the text for its callers while this node waits to be added to the cluster. */
+    public Optional<String> outside() {
+        return forming.filter(FormationProtocol::isOutside)
+                .map(waiting -> me.node() + " is no member of cluster " + me.cluster()
+                        + ": add it with admin reconfigure."
+                        + " A process that only uses the cluster needs no replica, but a client (docs/clients.md)");
+    }
+
     /** Returns the members that form the cluster, with their addresses. Empty if the formation is complete. */
     public Map<NodeId, String> firstMembers() {
         return forming.isPresent() ? forming.get().firstMembers() : Map.of();

@@ -120,6 +120,11 @@ final class FormationProtocol {
         return members;
     }
 
+    /** True if this directory is no first member, so that only a change of the members can add it. */
+    boolean isOutside() {
+        return earlier.isPresent() || !plan.members().containsKey(self);
+    }
+
     /** True if a node has sent a message. */
     public boolean hasHeard(NodeId node) {
         return heard.contains(node);

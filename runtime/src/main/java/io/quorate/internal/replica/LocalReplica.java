@@ -8,8 +8,10 @@ import io.quorate.api.DecidedEntry;
 import io.quorate.api.Metrics;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.api.Query;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.api.StartException;
@@ -18,7 +20,9 @@ import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
 import io.quorate.internal.admin.AdminHandler;
 import io.quorate.internal.admin.AdminServer;
+import io.quorate.internal.apply.ResultDelivery;
 import io.quorate.internal.change.ChangeRequest;
+import io.quorate.internal.clients.FrontDesk;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.format.TooLargeException;
@@ -28,15 +32,16 @@ import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Loop;
 import io.quorate.internal.lanes.Reply;
+import io.quorate.internal.lanes.UrgentCommand;
 import io.quorate.internal.request.PendingRead;
 import io.quorate.internal.request.Proposals;
 import io.quorate.internal.request.Reads;
 import io.quorate.internal.request.Sessions;
-import io.quorate.internal.request.UrgentCommand;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.setup.ReplicaSettings;
+import io.quorate.internal.state.AppliedResults;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.wire.Frame;
 import io.quorate.spi.Hello;
@@ -126,8 +131,9 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             RememberedTypes types = RememberedTypes.check(me.node(), parts.storage(), application.shape());
             LocalReplica<S> replica = new LocalReplica<>(parts, application, recovered, types, me);
             AdminHandler admin = replica.assembly.adminHandler(replica);
-            parts.transport()
-                    .receive(new AdminServer(admin::serve, parts.settings().insecureAdmin()));
+            AdminServer administration =
+                    new AdminServer(admin::serve, parts.settings().insecureAdmin());
+            parts.transport().receive(new FrontDesk(administration, replica.assembly.clients));
             parts.transport().start(me, replica);
             recovered.writeStart(parts.storage());
             replica.loop.execute(replica.replicaLoop::begin);
@@ -220,7 +226,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             long most = parts.settings().limits().waitingReads();
             return CompletableFuture.completedFuture(new Outcome.Overloaded<>(most, most));
         }
-        PendingRead<A> read = new PendingRead<>(() -> query(question));
+        PendingRead<A> read = new PendingRead<>(() -> ask(question));
         CompletableFuture<Outcome<A>> reply = Reply.of(read.outcome(), callbacks());
         loop.execute(() -> {
             if (consistency == Consistency.LOCAL) {
@@ -232,8 +238,28 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         return reply;
     }
 
+    // These refuse the same queries as a remote client, so that code which works here also works there.
+
+    @Override
+    public <A> CompletableFuture<Outcome<A>> query(Query<S, A> query) {
+        application.queries().check(query);
+        return Replica.super.query(query);
+    }
+
+    @Override
+    public <A> CompletableFuture<Outcome<A>> query(Query<S, A> query, long atLeast) {
+        application.queries().check(query);
+        return Replica.super.query(query, atLeast);
+    }
+
+    @Override
+    public <A> CompletableFuture<A> watch(Query<S, Optional<A>> query) {
+        application.queries().check(query);
+        return Replica.super.watch(query);
+    }
+
     /** Asks the state machine. Runs on the lane of the applier. */
-    private <A> Outcome<A> query(Function<? super S, ? extends A> question) {
+    private <A> Outcome<A> ask(Function<? super S, ? extends A> question) {
         Applier applier = assembly.applier;
         if (applier.failure().isPresent()) {
             return new Outcome.Dropped<>(applier.failure().get().getMessage());
@@ -245,7 +271,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     public <A> CompletableFuture<A> await(Function<? super S, Optional<A>> question) {
         return request(answer -> assembly.requests
                 .questions()
-                .add(() -> query(question).orThrow(), answer, assembly.directories::whenOpen));
+                .add(() -> ask(question).orThrow(), answer, assembly.directories::whenOpen));
     }
 
     /** Lets the loop begin a request with the future for its result, and returns the future for the client. */
@@ -269,6 +295,17 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             throw new IllegalArgumentException("commands after index " + after);
         }
         return assembly.subscriptions.open(after, Objects.requireNonNull(subscriber, "subscriber"));
+    }
+
+    @Override
+    public Subscription subscribeWithResults(long after, ResultSubscriber subscriber) {
+        AppliedResults results = assembly.applier
+                .results()
+                .orElseThrow(() -> new IllegalStateException(
+                        "this replica keeps no results: add .keepingResults() to its state machine"));
+        ResultDelivery delivery =
+                new ResultDelivery(results, assembly.commands, Objects.requireNonNull(subscriber, "subscriber"));
+        return delivery.through(subscribe(after, delivery));
     }
 
     @Override

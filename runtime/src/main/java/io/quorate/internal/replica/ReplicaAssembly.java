@@ -16,6 +16,8 @@ import io.quorate.internal.catchup.EntryServer;
 import io.quorate.internal.catchup.SnapshotStoreTasks;
 import io.quorate.internal.catchup.SnapshotTransfers;
 import io.quorate.internal.change.ConfigurationChanges;
+import io.quorate.internal.clients.ClientServer;
+import io.quorate.internal.clients.RequestHandler;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.epoch.CurrentEpoch;
@@ -31,6 +33,7 @@ import io.quorate.internal.health.StateReports;
 import io.quorate.internal.health.StatusPublisher;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
+import io.quorate.internal.join.Lineage;
 import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.lanes.Loop;
@@ -64,6 +67,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * Creates the parts of a replica in the order of their dependencies, and gives each one its collaborators. No part sees
@@ -114,6 +118,7 @@ final class ReplicaAssembly {
     final HealthMonitor monitor;
     final StateReports reports;
     final BusyLeader busyLeader;
+    final ClientServer clients;
     final ReplicaMetrics metrics;
     final Pacing pacing;
     final MessageRouter router;
@@ -170,6 +175,7 @@ final class ReplicaAssembly {
         monitor = new HealthMonitor(me, peerReports);
         reports = stateReports(replica);
         busyLeader = new BusyLeader(reports, changes.release(), applier, feeder, epoch, stamps);
+        clients = clientServer(application);
         metrics = new ReplicaMetrics(
                 parts, publisher, requests, connected, writer.times(), scheduler::failures, transfers::failures);
         pacing = pacing();
@@ -264,6 +270,23 @@ final class ReplicaAssembly {
     private StateReports stateReports(ReplicaControl control) {
         return new StateReports(
                 me.node(), applier, lanes.applier(), loop, epoch, announcer, scheduler, versions, monitor, control);
+    }
+
+    private ClientServer clientServer(Application<?> application) {
+        RequestHandler handler = new RequestHandler(
+                settings,
+                application,
+                applier,
+                requests,
+                subscriptions,
+                loop,
+                directories::whenOpen,
+                publisher::status);
+        LongSupplier lineage = () -> formation
+                .genesis()
+                .map(genesis -> Lineage.fingerprint(me.cluster(), genesis))
+                .orElse(0L);
+        return new ClientServer(settings, parts.machine(), lanes, publisher::status, lineage, handler);
     }
 
     private Pacing pacing() {

@@ -181,6 +181,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
                 .ifPresentOrElse(
                         this::enter, () -> formation.begin(parts.settings().initialCluster()));
         formation.others().ifPresent(connections::dial);
+        requests.outside(formation.outside());
     }
 
     /** Asks the other members to accept this start before it opens the epoch. Even a new directory can be a copy. */
@@ -327,6 +328,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         metrics.tick(writer.ticksUnderWay(), transfers.fetched());
         directories.tick();
         requests.tick();
+        assembly.clients.tick();
         if (!writer.hangs()) {
             formation.tick();
             scheduler.tick(epoch.running()
@@ -368,6 +370,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         if (epoch.active().isPresent()) {
             turn(epoch.get());
         }
+        requests.outside(formation.outside());
         Optional<String> missing = formation.waitsFor();
         missing = missing.isPresent() ? missing : directories.waitsFor();
         if (missing.isPresent()) {
@@ -473,6 +476,11 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     @Override
     public void appliedMeanwhile(long index) {
         publisher.applied(index);
+    }
+
+    @Override
+    public void answered() {
+        assembly.clients.flush();
     }
 
     @Override

@@ -33,6 +33,13 @@ public record ClientRequests<S>(
         proposals.tick();
         reads.tick();
         sessions.tick();
+        questions.tick();
+    }
+
+    /** Answers commands and reads at once while there is a reason why this node is no member yet. */
+    public void outside(Optional<String> reason) {
+        proposals.outside(reason);
+        reads.outside(reason);
     }
 
     /**

@@ -1,13 +1,16 @@
 package io.quorate.internal.request;
 
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The questions that wait until the state has an answer. The loop adds and ends them, and the applier's lane asks them
@@ -30,7 +33,15 @@ public final class OpenQuestions {
     private final int most;
     private final Executor applier;
     private final NavigableMap<Long, Question<?>> waiting = new ConcurrentSkipListMap<>();
-    /** The size of {@link #waiting}, which would take long to count. */
+    /** The questions that are asked at most once a tick, because there can be very many. */
+    private final NavigableMap<Long, Question<?>> patient = new ConcurrentSkipListMap<>();
+    /** True if the state has changed since the patient questions were asked. */
+    private volatile boolean isNews;
+    /** True if they were asked in this tick. */
+    private final AtomicBoolean isPaused = new AtomicBoolean();
+    /** True while a task of the applier's lane is going to ask them. */
+    private volatile boolean isDue;
+    /** The number of all questions, which would take long to count. */
     private final AtomicInteger size = new AtomicInteger();
 
     private Optional<String> closed = Optional.empty();
@@ -56,6 +67,16 @@ public final class OpenQuestions {
      * @param <A> the type of the answer
      */
     public <A> void add(Supplier<Optional<A>> question, CompletableFuture<A> answer, Executor start) {
+        add(new Question<>(question, answer), waiting, start);
+    }
+
+    /** Adds a question like {@link #add}, but asks it again at most once a tick. */
+    public <A> void addPatient(Supplier<Optional<A>> question, CompletableFuture<A> answer, Executor start) {
+        add(new Question<>(question, answer), patient, start);
+    }
+
+    private <A> void add(Question<A> added, Map<Long, Question<?>> group, Executor start) {
+        CompletableFuture<A> answer = added.answer;
         if (closed.isPresent()) {
             answer.completeExceptionally(new IllegalStateException(closed.get()));
         } else if (size.get() >= most) {
@@ -63,12 +84,11 @@ public final class OpenQuestions {
                     most + " questions wait for an answer already; the limit is limits.waiting-reads"));
         } else {
             long number = ++last;
-            Question<A> added = new Question<>(question, answer);
-            waiting.put(number, added);
+            group.put(number, added);
             size.incrementAndGet();
             CompletionStage<A> end = answer;
             end.whenComplete((given, failure) -> {
-                waiting.remove(number);
+                group.remove(number);
                 size.decrementAndGet();
             });
             start.execute(() -> applier.execute(added::ask));
@@ -80,6 +100,29 @@ public final class OpenQuestions {
         if (!waiting.isEmpty()) {
             waiting.values().forEach(Question::ask);
         }
+        if (!patient.isEmpty()) {
+            isNews = true;
+            askPatient();
+        }
+    }
+
+    private void askPatient() {
+        if (isNews && isPaused.compareAndSet(false, true)) {
+            isNews = false;
+            patient.values().forEach(Question::ask);
+        }
+    }
+
+    /** Advances time by one tick. */
+    void tick() {
+        isPaused.set(false);
+        if (isNews && !isDue) {
+            isDue = true;
+            applier.execute(() -> {
+                isDue = false;
+                askPatient();
+            });
+        }
     }
 
     /** True if no question waits. */
@@ -89,7 +132,8 @@ public final class OpenQuestions {
 
     /** Ends the waiting questions, because the state does not change any more. */
     void end(String reason) {
-        waiting.values().forEach(question -> question.answer.completeExceptionally(new IllegalStateException(reason)));
+        Stream.concat(waiting.values().stream(), patient.values().stream())
+                .forEach(question -> question.answer.completeExceptionally(new IllegalStateException(reason)));
     }
 
     /** Ends the waiting questions, and refuses new ones from now on. */

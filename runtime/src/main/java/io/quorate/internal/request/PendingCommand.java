@@ -16,6 +16,8 @@ class PendingCommand {
     final Reply<Outcome<Object>> future;
     /** True if the command was ever sent. Only then may a log contain it. */
     boolean exposed;
+    /** True if the command was dropped because a member lacks its version. */
+    boolean isTooNew;
     /** The time of the proposal, from {@link CommandCounters#began}. */
     int began;
 

@@ -52,6 +52,7 @@ public final class Proposals {
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
     private Optional<String> barred = Optional.empty();
+    private Optional<String> outside = Optional.empty();
     private long now;
     /**
      * Invariant: taken <= sent. All commands up to {@code sent} went to the current leader, and it has confirmed those
@@ -112,7 +113,7 @@ public final class Proposals {
         return propose(payload, version, callbacks);
     }
 
-    /** Proposes an {@link UrgentCommand}, like {@link #propose}. Thread-safe. */
+    /** Proposes an {@code UrgentCommand}, like {@link #propose}. Thread-safe. */
     public CompletableFuture<Outcome<Object>> proposeUrgently(byte[] payload, int version) {
         return propose(payload, version, Callbacks.DIRECT);
     }
@@ -124,7 +125,7 @@ public final class Proposals {
         }
         return answers.isFull()
                 ? refused(new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING))
-                : offer(new PendingCommand(payload, version, answers));
+                : admit(new PendingCommand(payload, version, answers));
     }
 
     /**
@@ -137,12 +138,16 @@ public final class Proposals {
     }
 
     /**
-     * Proposes a command after a check of its size. Thread-safe.
+     * Proposes the entry of a session, after a check of its size. Thread-safe.
      *
      * @param command a new command
      * @return the outcome
      */
-    CompletableFuture<Outcome<Object>> offer(PendingCommand command) {
+    public CompletableFuture<Outcome<Object>> offer(SessionProposal command) {
+        return admit(command);
+    }
+
+    private CompletableFuture<Outcome<Object>> admit(PendingCommand command) {
         if (!open.bytes().take(command.bytes(), limits.pendingBytes())) {
             return refused(new Outcome.Overloaded<>(open.bytes().now(), limits.pendingBytes()));
         }
@@ -173,6 +178,8 @@ public final class Proposals {
         open.add(command);
         if (refusal().isPresent()) {
             open.settle(command.sequence, new Outcome.Dropped<>(refusal().get()));
+        } else if (outside.isPresent() && !command.isOfSession()) {
+            open.settle(command.sequence, new Outcome.Dropped<>(outside.get()));
         }
     }
 
@@ -321,6 +328,7 @@ public final class Proposals {
     private boolean isRefused(PendingCommand command) {
         Optional<String> reason = refusal(command.version);
         if (reason.isPresent()) {
+            command.isTooNew = true;
             open.settle(command.sequence, new Outcome.Dropped<>(reason.get()));
         }
         return reason.isPresent();
@@ -350,6 +358,11 @@ public final class Proposals {
         if (reason.isPresent()) {
             open.settleAll(reason.get());
         }
+    }
+
+    /** Drops new commands while there is a reason why this node is no member yet. Sessions have no deadline, and wait. */
+    void outside(Optional<String> reason) {
+        outside = reason;
     }
 
     /**

@@ -76,6 +76,7 @@ public final class Reads {
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
     private Optional<String> barred = Optional.empty();
+    private Optional<String> outside = Optional.empty();
     private long request;
     private long askedAt;
     private long applied;
@@ -118,7 +119,9 @@ public final class Reads {
      */
     public void add(PendingRead<?> read) {
         Waiting added = new Waiting(read, now + limits.deadlineTicks());
-        closed.or(() -> barred).ifPresentOrElse(reason -> drop(added, reason), () -> waiting.add(added));
+        closed.or(() -> barred)
+                .or(() -> outside)
+                .ifPresentOrElse(reason -> drop(added, reason), () -> waiting.add(added));
     }
 
     /**
@@ -129,7 +132,7 @@ public final class Reads {
      */
     public void addLocal(PendingRead<?> read, Executor start) {
         Waiting added = new Waiting(read, now + limits.deadlineTicks());
-        closed.ifPresentOrElse(reason -> drop(added, reason), () -> pass(List.of(added), start));
+        closed.or(() -> outside).ifPresentOrElse(reason -> drop(added, reason), () -> pass(List.of(added), start));
     }
 
     private void pass(Collection<Waiting> reads, Executor start) {
@@ -295,6 +298,11 @@ public final class Reads {
             askAgain();
             dropWaiting(reason.get());
         }
+    }
+
+    /** Drops new reads while there is a reason why this node is no member yet. It has no state of the cluster. */
+    void outside(Optional<String> reason) {
+        outside = reason;
     }
 
     /**

@@ -19,6 +19,7 @@ import io.quorate.internal.state.SnapshotPolicy;
  * @param insecureAdmin true if operators may connect from other machines, although nothing authenticates them
  * @param sessions the limits for client sessions that are opened on this replica
  * @param maxVersion the newest version of the application that this node announces to the others
+ * @param clients the rules for clients in other processes
  */
 public record ReplicaSettings(
         NodeId node,
@@ -29,7 +30,8 @@ public record ReplicaSettings(
         TransferSettings transfers,
         boolean insecureAdmin,
         SessionBounds sessions,
-        int maxVersion) {
+        int maxVersion,
+        ClientSettings clients) {
     /** Limits the parts of a transfer to the size of a message. */
     public ReplicaSettings {
         transfers = transfers.within(limits.messageBytes());

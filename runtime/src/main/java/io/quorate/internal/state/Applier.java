@@ -55,6 +55,7 @@ public final class Applier {
     private final OpenCommands open;
     private final Origins origins = new Origins();
     private final LogDigest log = new LogDigest();
+    private final Optional<AppliedResults> results;
     private Runnable atCheck = () -> {};
 
     /** The origin of the current or last command. */
@@ -87,6 +88,7 @@ public final class Applier {
         this.application = application;
         this.context = new ApplyContext(application.commands());
         this.open = open;
+        this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();
     }
 
     /**
@@ -251,7 +253,11 @@ public final class Applier {
      */
     private Object execute(Command<?, ?> command) {
         try {
-            return application.apply(command, context);
+            Object result = application.apply(command, context);
+            if (results.isPresent()) {
+                results.get().add(context.index, application.commands().encodeResult(command, result));
+            }
+            return result;
         } catch (Throwable e) {
             throw failed(e);
         }
@@ -434,6 +440,11 @@ public final class Applier {
         Map<Long, Optional<byte[]>> found = exceptions;
         exceptions = found.isEmpty() ? found : new TreeMap<>();
         return found.isEmpty() ? Collections.emptyMap() : found;
+    }
+
+    /** Returns the results of the newest commands; empty unless the application keeps them. Any thread may call this. */
+    public Optional<AppliedResults> results() {
+        return results;
     }
 
     /**

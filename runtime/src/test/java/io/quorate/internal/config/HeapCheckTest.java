@@ -8,6 +8,7 @@ import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.setup.ClientSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import java.util.Optional;
@@ -39,7 +40,8 @@ class HeapCheckTest {
                 TransferSettings.DEFAULT,
                 false,
                 SessionBounds.DEFAULT,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                ClientSettings.NONE);
         return HeapCheck.warning(settings, transport, heap);
     }
 

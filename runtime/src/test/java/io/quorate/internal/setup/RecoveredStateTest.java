@@ -45,7 +45,8 @@ class RecoveredStateTest {
                 TransferSettings.DEFAULT,
                 false,
                 SessionBounds.DEFAULT,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                ClientSettings.NONE);
         RecoveredState state = RecoveredState.admitted(settings, storage, () -> 3);
         state.writeStart(storage);
         return state;

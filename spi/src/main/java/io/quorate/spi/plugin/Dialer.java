@@ -64,6 +64,16 @@ public interface Dialer {
          */
         Optional<ByteBuffer> hear(Duration patience) throws IOException;
 
+        /**
+         * Tells if one thread may call {@link #say} while another one waits in {@link #hear}, and any thread may end both
+         * with {@link #close}. Otherwise a client waits only briefly for answers, and sends in between.
+         *
+         * @return false unless the conversation supports this
+         */
+        default boolean isDuplex() {
+            return false;
+        }
+
         @Override
         void close();
     }

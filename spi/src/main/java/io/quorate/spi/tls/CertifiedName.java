@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
  * where a node is, and not which node it is.
  *
  * @param cluster the name of the cluster
- * @param role tells if the certificate is for a node or for an administrator
- * @param name the name of the node or administrator, with the same characters as a {@link NodeId}
+ * @param role tells if the certificate is for a node, an administrator or a client
+ * @param name the name of its owner, with the same characters as a {@link NodeId}
  */
 public record CertifiedName(String cluster, Role role, String name) {
     /** The possible owners of a certificate. */
@@ -29,10 +29,12 @@ public record CertifiedName(String cluster, Role role, String name) {
         /** A node of the cluster. */
         NODE,
         /** A person or program that administers the cluster. */
-        ADMIN
+        ADMIN,
+        /** A program that uses the application, with the rights that the nodes grant to its name. */
+        CLIENT
     }
 
-    private static final Pattern URI = Pattern.compile("quorate://([^/]+)/(node|admin)/([^/]+)");
+    private static final Pattern URI = Pattern.compile("quorate://([^/]+)/(node|admin|client)/([^/]+)");
     /** The type of a URI among the alternative names. */
     private static final int URI_TYPE = 6;
 

@@ -23,7 +23,9 @@ class StructureTest {
     private static final List<String> LIBRARY = List.of(
             "api",
             "spi",
+            "common",
             "runtime",
+            "client",
             "testkit",
             "extensions/coordination",
             "extensions/metrics-micrometer",
@@ -34,7 +36,7 @@ class StructureTest {
             "storage-file",
             "transport-tcp");
 
-    private static final Pattern ROW_OF_PACKAGE = Pattern.compile("(?m)^\\| \\[`(\\w+)`]\\(runtime/");
+    private static final Pattern ROW_OF_PACKAGE = Pattern.compile("(?m)^\\| \\[`(\\w+)`]\\((?:runtime|common)/");
     private static final Pattern INTERNAL_PACKAGE = Pattern.compile("io\\.quorate\\.internal\\.(\\w+)");
     private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*.*?\\*/");
 
@@ -72,7 +74,7 @@ class StructureTest {
     @Test
     void aPackageOfTheRuntimeUsesOnlyThoseBelowItInTheArchitecture() throws IOException {
         List<String> order = matches(ROW_OF_PACKAGE, Files.readString(ROOT.resolve("ARCHITECTURE.md")));
-        List<Path> internal = sources("runtime").stream()
+        List<Path> internal = Stream.concat(sources("runtime").stream(), sources("common").stream())
                 .filter(file -> file.getParent().getParent().endsWith("internal"))
                 .toList();
         assertThat(internal.stream().map(StructureTest::packageOf).distinct())
@@ -97,7 +99,7 @@ class StructureTest {
     /** The logging backend belongs to the application, and may block or throw. */
     @Test
     void theThreadsOfAReplicaLogOnlyThroughTheGuardedLogger() throws IOException {
-        for (String module : List.of("runtime", "storage-file", "transport-tcp")) {
+        for (String module : List.of("common", "runtime", "client", "storage-file", "transport-tcp")) {
             assertThat(sources(module))
                     .allSatisfy(file -> assertThat(file).content(UTF_8).doesNotContain("org.slf4j"));
         }

@@ -18,6 +18,7 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.recovery.SurvivingDirectory;
 import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.setup.ClientSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.ConfigurationFormat;
@@ -73,7 +74,8 @@ class SurvivingDirectoryTest {
                 TransferSettings.DEFAULT,
                 false,
                 SessionBounds.DEFAULT,
-                Integer.MAX_VALUE);
+                Integer.MAX_VALUE,
+                ClientSettings.NONE);
         return SurvivingDirectory.open(new NodeDirectory(
                 settings,
                 new TreeMap<>(Map.of(

@@ -10,6 +10,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.replica.LocalReplica;
+import io.quorate.internal.setup.ClientSettings;
 import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.spi.EntryBlock;
@@ -233,7 +234,8 @@ final class SimNode {
                 world.setup.transfers(),
                 false,
                 world.setup.sessions(),
-                release.maxVersion());
+                release.maxVersion(),
+                ClientSettings.NONE);
     }
 
     /** Opens the disk for the commands of an operator. The node must be down. */

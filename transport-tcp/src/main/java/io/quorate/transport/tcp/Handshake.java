@@ -27,6 +27,9 @@ final class Handshake {
     /** "VIS1": the format of a visitor, in place of {@link #FORMAT}. */
     static final int VISIT_FORMAT = 0x56495331;
 
+    /** "CLI1": the format of a client. The body has no meaning yet. The module {@code client} writes these bytes. */
+    static final int CLIENT_FORMAT = 0x434C4931;
+
     static final int MAX_BODY_BYTES = 4096 - HEAD_BYTES;
 
     private static final int MAX_TEXT = 512;

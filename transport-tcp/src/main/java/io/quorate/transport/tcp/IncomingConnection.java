@@ -30,6 +30,8 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     /** The maximum number of bytes that wait for a visitor. */
     private static final long MAX_ANSWERS_BYTES = 4 << 20;
+    /** The same for a client. There can be many, and the reception keeps the rest of their answers. */
+    private static final long MAX_CLIENT_BYTES = 160 << 10;
     /** The maximum number of bytes that wait for another node. */
     private static final long MAX_REPLIES_BYTES = 16 * Transport.MAX_REPLY_BYTES;
 
@@ -39,6 +41,7 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     private boolean hasReadFirstByte;
     private boolean isFromHostOfPeer;
+    private boolean isClient;
 
     IncomingConnection(TransportContext transport, ConnectionAcceptor acceptor) {
         super(transport);
@@ -114,13 +117,11 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     @Override
     void introduced(int format, byte[] body) {
+        isClient = format == Handshake.CLIENT_FORMAT;
         if (!isEncrypted() && !transport().acceptsPlain()) {
-            boolean isVisitor =
-                    format == Handshake.VISIT_FORMAT && Handshake.knock(body).stays();
-            String advice = isVisitor
-                    ? "add --tls and the directory with your certificate"
-                    : "set quorate.transport-tcp.tls.directory in the file of the other node";
-            refuse(RefusalReason.NOT_CERTIFIED, "it accepts only connections with TLS: " + advice);
+            refuse(RefusalReason.NOT_CERTIFIED, "it accepts only connections with TLS: " + adviceForTls(format, body));
+        } else if (isClient) {
+            knockedAsClient();
         } else if (format == Handshake.VISIT_FORMAT) {
             knocked(Handshake.knock(body));
         } else if (format != Handshake.FORMAT) {
@@ -130,6 +131,27 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
                             + Integer.toUnsignedString(format));
         } else {
             greeted(Handshake.release(body), body);
+        }
+    }
+
+    private String adviceForTls(int format, byte[] body) {
+        if (isClient) {
+            return "give the client a certificate (docs/clients.md)";
+        }
+        return format == Handshake.VISIT_FORMAT && Handshake.knock(body).stays()
+                ? "add --tls and the directory with your certificate"
+                : "set quorate.transport-tcp.tls.directory in the file of the other node";
+    }
+
+    private void knockedAsClient() {
+        String cluster = transport().self().cluster();
+        if (isEncrypted() && (client().isEmpty() || !certified().get().cluster().equals(cluster))) {
+            refuse(
+                    RefusalReason.NOT_CERTIFIED,
+                    "a client needs a certificate for quorate://" + cluster + "/client/NAME, not for "
+                            + certified().map(CertifiedName::uri).orElse("another purpose"));
+        } else {
+            acceptor.visits().judge(this).ifPresentOrElse(this::refuse, this::receive);
         }
     }
 
@@ -167,7 +189,7 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     private void receive() {
         acceptor.visited(this);
-        welcome(Reception.MAX_REQUEST_BYTES, MAX_ANSWERS_BYTES);
+        welcome(Reception.MAX_REQUEST_BYTES, isClient ? MAX_CLIENT_BYTES : MAX_ANSWERS_BYTES);
     }
 
     private void admit(Hello hello) {
@@ -234,6 +256,16 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     @Override
     public Optional<String> administrator() {
         return certified().filter(name -> name.role() == Role.ADMIN).map(CertifiedName::name);
+    }
+
+    @Override
+    public boolean isClient() {
+        return isClient;
+    }
+
+    @Override
+    public Optional<String> client() {
+        return certified().filter(name -> name.role() == Role.CLIENT).map(CertifiedName::name);
     }
 
     @Override

@@ -39,9 +39,11 @@ final class Visitors {
         return why.map(sentence -> new Handshake.Refused(RefusalReason.NO_VISITOR, sentence));
     }
 
-    /** One administrator cannot take all places of the others. */
+    /** One administrator cannot take all places of the others, and clients take none: the reception limits them. */
     private Optional<String> crowd(IncomingConnection visitor) {
-        if (present.size() >= MAX_VISITORS) {
+        if (visitor.isClient()) {
+            return Optional.empty();
+        } else if (present.stream().filter(one -> !one.isClient()).count() >= MAX_VISITORS) {
             return Optional.of("it has " + MAX_VISITORS + " visitors already; try again later");
         }
         return visitor.administrator()

@@ -15,6 +15,8 @@ import japicmp.model.JApiHasAccessModifier;
 import japicmp.model.JApiParameter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +57,23 @@ final class Japicmp {
                     type,
                     release.type(type.getFullyQualifiedName()).orElseThrow().isSealed());
         }
+        // Japicmp does not see the bridge method with which an interface implements a method that it narrows.
+        types.stream()
+                .filter(type -> present.type(type.getName())
+                        .filter(now -> abstractMethods(type).containsAll(abstractMethods(now)))
+                        .isPresent())
+                .forEach(type ->
+                        report.breaks.remove(type.getName() + ": method abstract added in implemented interface"));
         return report.breaks;
+    }
+
+    private static Set<String> abstractMethods(Class<?> type) {
+        return Stream.of(type.getMethods())
+                .filter(method -> Modifier.isAbstract(method.getModifiers()))
+                .map(method -> method.getName()
+                        + MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                                .descriptorString())
+                .collect(Collectors.toSet());
     }
 
     private static JApiCmpArchive jar(Build build, List<Class<?>> types) throws IOException {

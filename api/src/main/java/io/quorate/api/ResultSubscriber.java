@@ -1,0 +1,23 @@
+package io.quorate.api;
+
+/**
+ * Receives the applied commands together with their results. See {@link Client#subscribeWithResults}. It is called like a
+ * {@link Subscriber}, on a thread that does nothing else.
+ */
+public interface ResultSubscriber {
+    /**
+     * Handles one command, as {@link Subscriber#applied} does.
+     *
+     * @param index the position of the command in the log
+     * @param command a copy of the command
+     * @param result a copy of its result; may be null
+     */
+    void applied(long index, Command<?, ?> command, Object result);
+
+    /**
+     * Called when the next command or its result is not available any more, as {@link Subscriber#behind} is.
+     *
+     * @param index the index that the state must reach at least
+     */
+    void behind(long index);
+}

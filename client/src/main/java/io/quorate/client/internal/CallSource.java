@@ -1,0 +1,16 @@
+package io.quorate.client.internal;
+
+/** Has calls to send. The sources of a client take turns, so that a flood of one kind does not hold up the others. */
+interface CallSource {
+    /** Returns the next call; null if there is none now. The source then calls {@link ClientCore#ready} when there is. */
+    RemoteCall next();
+
+    /** Advances time by one tick. */
+    void tick();
+
+    /** Notes that the cluster was recovered or restored, so that its indexes and sessions have other meanings. */
+    void lineageChanged();
+
+    /** Ends all calls, and refuses new ones. */
+    void end(String reason);
+}

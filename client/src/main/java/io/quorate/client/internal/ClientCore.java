@@ -1,0 +1,287 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.StartException;
+import io.quorate.internal.format.RequestFormats;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
+import java.nio.ByteBuffer;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Executor;
+
+/**
+ * The state of a remote client. Its public methods are the inputs from the network and the clock, and are thread-safe. All
+ * other methods, and all parts of the core, need its lock.
+ */
+public final class ClientCore {
+    /** The memory for commands and queries without an outcome. */
+    static final long PENDING_BYTES = 64L << 20;
+    /** The pause before a request is repeated on the same node. */
+    static final int RETRY_TICKS = Ticks.ofMillis(100);
+    /** The approximate memory of a request, in addition to its command or query. */
+    private static final int OVERHEAD = 256;
+
+    /**
+     * What a client needs from its surroundings.
+     *
+     * @param seeds the addresses that it tries first
+     * @param deadlineTicks the time for which a command or a query waits for its outcome
+     * @param random chooses among nodes
+     * @param callbacks completes futures. It must not do so within its call, because the core holds its lock
+     * @param subscribers runs the calls of subscribers, also not within its call
+     */
+    public record Setup(
+            List<String> seeds, int deadlineTicks, Randomness random, Callbacks callbacks, Executor subscribers) {}
+
+    final RequestFormats formats;
+    final Setup setup;
+    final NodeContact contact;
+    /** The calls with a prompt answer that need no order. */
+    final RepeatedCalls questions = new RepeatedCalls(this);
+    /** The watches and subscriptions. */
+    final RepeatedCalls waits = new RepeatedCalls(this);
+
+    final ImplicitSession commands;
+
+    private final ClientNetwork network;
+    /** The sources with open calls. */
+    private final Set<CallSource> active = new LinkedHashSet<>();
+    /** The sources that may have a call to send, in the order of their turns. */
+    private final Set<CallSource> ready = new LinkedHashSet<>();
+
+    private long now;
+    private long pendingBytes;
+    /** The highest index that this client has seen. No answer may come from an older state. */
+    private long seen;
+
+    private int lineages;
+    private boolean isWoken;
+    private Optional<String> closed = Optional.empty();
+
+    /** Creates a core that does nothing until {@link #start}. */
+    public ClientCore(RequestFormats formats, Setup setup, ClientNetwork network) {
+        this.formats = formats;
+        this.setup = setup;
+        this.network = network;
+        this.contact = new NodeContact(this, network, new NodeChoice(setup.seeds, setup.random), formats.shape());
+        this.commands = new ImplicitSession(this);
+        active.addAll(List.of(commands, questions, waits));
+    }
+
+    // Inputs
+
+    /** Dials the first node. */
+    public synchronized void start() {
+        contact.dialIfDue();
+    }
+
+    /** Advances time by one tick. */
+    public synchronized void tick() {
+        if (closed.isEmpty()) {
+            now++;
+            contact.tick();
+            List.copyOf(active).forEach(CallSource::tick);
+        }
+    }
+
+    /** Notes that a connection is open. */
+    public synchronized void opened(NodeLink link) {
+        if (contact.uses(link)) {
+            contact.opened();
+        }
+    }
+
+    /** Notes that a connection has ended, or cannot be opened. */
+    public synchronized void failed(NodeLink link, String reason) {
+        if (contact.uses(link)) {
+            contact.leave("cannot be reached (" + reason + ")");
+        }
+    }
+
+    /** Notes that the node has answered, but refuses this client. */
+    public synchronized void refused(NodeLink link, String reason) {
+        if (contact.uses(link)) {
+            contact.refused(StartException.Subject.REFUSED, "refuses this client: " + reason);
+        }
+    }
+
+    /** Handles a frame of a node. */
+    public synchronized void received(NodeLink link, ByteBuffer frame) {
+        if (!contact.uses(link)) {
+            return;
+        }
+        contact.heard();
+        try {
+            byte kind = frame.hasRemaining() ? frame.get() : 0;
+            if (kind == RemoteCodec.MESSAGES) {
+                link.read(frame).forEach(answer -> answered(link, answer));
+            } else {
+                refused(link, kind == RemoteCodec.DISMISSAL ? RemoteCodec.reason(frame) : ClientDialer.OLD_RELEASE);
+            }
+        } catch (MalformedException | IllegalArgumentException e) {
+            refused(link, "its answer cannot be read (" + e.getMessage() + "); use the release that it runs");
+        }
+        if (contact.serving() != null && !ready.isEmpty()) {
+            wake();
+        }
+    }
+
+    private void answered(NodeLink link, RemoteAnswer answer) {
+        if (!contact.uses(link)) {
+            return;
+        }
+        RemoteCall call = link.take(answer);
+        if (call == null) {
+            contact.answered(answer);
+            return;
+        }
+        if (answer instanceof RemoteAnswer.Value value) {
+            seen = Math.max(seen, value.index());
+        } else if (answer instanceof RemoteAnswer.Commands applied) {
+            seen = Math.max(seen, applied.last());
+        }
+        call.answered(answer);
+        if (answer instanceof Failure failure && failure.cause() == Cause.NOT_LEADER) {
+            contact.leave("cannot serve clients: " + failure.reason());
+        }
+    }
+
+    /** Returns the next frame for a node; empty if there is none. */
+    public synchronized Optional<ByteBuffer> poll(NodeLink link) {
+        if (!link.equals(contact.open())) {
+            return Optional.empty();
+        }
+        isWoken = false;
+        Optional<ByteBuffer> frame = link.frame(this::nextCall);
+        if (frame.isPresent()) {
+            contact.sent();
+        }
+        return frame;
+    }
+
+    private RemoteCall nextCall() {
+        NodeLink link = contact.serving();
+        if (link == null) {
+            return null;
+        }
+        for (Iterator<CallSource> sources = ready.iterator(); sources.hasNext(); ) {
+            CallSource source = sources.next();
+            if (source.equals(waits) ? link.hasRoomForWait() : link.hasRoomForWork()) {
+                RemoteCall call = source.next();
+                if (call == null) {
+                    sources.remove();
+                    continue;
+                } else if (ready.size() > 1) {
+                    sources.remove();
+                    ready.add(source);
+                }
+                return call;
+            }
+        }
+        return null;
+    }
+
+    /** Ends all calls and the connection. */
+    public synchronized void close() {
+        if (closed.isEmpty()) {
+            closed = Optional.of("the client was closed");
+            contact.close();
+            List.copyOf(active).forEach(source -> source.end(closed.get()));
+        }
+    }
+
+    synchronized Health health() {
+        if (closed.isPresent()) {
+            return new Health(Health.State.CLOSED, "closed");
+        }
+        return contact.serving() != null ? Health.SERVING : new Health(Health.State.NO_QUORUM, contact.describe());
+    }
+
+    // For the parts
+
+    long now() {
+        return now;
+    }
+
+    long seen() {
+        return seen;
+    }
+
+    int deadlineTicks() {
+        return setup.deadlineTicks;
+    }
+
+    /** Returns the deadline as text. */
+    String deadline() {
+        return setup.deadlineTicks * Ticks.MILLIS / 1000.0 + " s";
+    }
+
+    Optional<String> closed() {
+        return closed;
+    }
+
+    /** Reserves the memory for a request. Returns false if there is none left. */
+    boolean reserve(int bytes) {
+        boolean fits = pendingBytes + bytes + OVERHEAD <= PENDING_BYTES;
+        pendingBytes += fits ? bytes + OVERHEAD : 0;
+        return fits;
+    }
+
+    void release(int bytes) {
+        pendingBytes -= bytes + OVERHEAD;
+    }
+
+    long pendingBytes() {
+        return pendingBytes;
+    }
+
+    /** Notes if a session has open calls. Only then does it need ticks. */
+    void activate(CallSource session, boolean isActive) {
+        if (isActive) {
+            active.add(session);
+        } else {
+            active.remove(session);
+        }
+    }
+
+    /** Notes that a source may have a call to send. */
+    void ready(CallSource source) {
+        ready.add(source);
+        if (contact.serving() != null) {
+            wake();
+        }
+    }
+
+    /** Lets the network ask for frames. */
+    void wake() {
+        if (!isWoken) {
+            isWoken = true;
+            network.wake(contact.open());
+        }
+    }
+
+    void disconnected() {
+        isWoken = false;
+    }
+
+    /** Returns the number of times that the cluster was recovered or restored under this client. */
+    int lineages() {
+        return lineages;
+    }
+
+    void lineageChanged() {
+        seen = 0;
+        lineages++;
+        List.copyOf(active).forEach(CallSource::lineageChanged);
+    }
+}

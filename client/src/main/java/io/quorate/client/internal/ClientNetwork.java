@@ -1,0 +1,16 @@
+package io.quorate.client.internal;
+
+/**
+ * Carries the frames of a {@link ClientCore}. The core calls it under its lock, so no method may block or call the core.
+ * A connection loses no frame and keeps their order, until it ends or falls silent.
+ */
+public interface ClientNetwork {
+    /** Begins to connect. {@link ClientCore#opened} or {@link ClientCore#failed} follows within the link's patience. */
+    void dial(NodeLink link);
+
+    /** Asks for calls of {@link ClientCore#poll}: one soon, and more while the link {@linkplain NodeLink#hasMore has more}. */
+    void wake(NodeLink link);
+
+    /** Ends a connection, or the attempt to open it. The core ignores all later events of this link. */
+    void hangUp(NodeLink link);
+}

@@ -1,0 +1,204 @@
+package io.quorate.client.internal;
+
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.spi.Hello;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.Reception;
+import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.plugin.Dialer.RefusedException;
+import io.quorate.spi.tls.CertifiedName;
+import io.quorate.spi.tls.Credentials;
+import io.quorate.spi.wire.WireInput;
+import java.io.BufferedInputStream;
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
+
+/**
+ * The connection of a client to the transport {@code tcp}. It has the same bytes as that module, but needs no Netty:
+ *
+ * <pre>
+ * handshake: int magic | int format | int length | int checksum | body
+ * frame:     int length | int checksum | byte kind | bytes
+ * </pre>
+ *
+ * <p>It sends no keep-alives, because the client pings its node.
+ */
+final class ClientSocket implements Dialer.Conversation {
+    private static final int MAGIC = 0x51554F52;
+    /** "CLI1". A node without clients refuses this format. */
+    private static final int CLIENT_FORMAT = 0x434C4931;
+
+    private static final int NODE_FORMAT = 1;
+    private static final int MOST_HANDSHAKE_BYTES = 4096;
+    private static final int WELCOME = 0;
+    private static final int UNKNOWN_FORMAT = 1;
+    private static final byte DATA = 1;
+    private static final int BUFFER_BYTES = 16 << 10;
+
+    /** Closing this one never blocks, unlike closing the one with TLS. */
+    private final Socket plain;
+
+    private final Socket socket;
+    private final DataInputStream in;
+    private Hello host;
+
+    private ClientSocket(Socket plain, Socket socket) throws IOException {
+        this.plain = plain;
+        this.socket = socket;
+        this.in = new DataInputStream(new BufferedInputStream(socket.getInputStream(), BUFFER_BYTES));
+    }
+
+    /** Connects to a node. The patience counts for the connection, and again for each answer of the handshake. */
+    static ClientSocket open(InetSocketAddress address, Duration patience, Optional<Credentials> credentials)
+            throws IOException {
+        HandshakeSocket plain = new HandshakeSocket();
+        try {
+            plain.setTcpNoDelay(true);
+            plain.connect(address, (int) patience.toMillis());
+            plain.setSoTimeout((int) patience.toMillis());
+            ClientSocket opened = new ClientSocket(
+                    plain, credentials.isPresent() ? credentials.get().over(plain) : plain);
+            opened.knock();
+            plain.introduced();
+            if (credentials.isPresent()) {
+                opened.checkName(credentials.get().name().cluster());
+            }
+            return opened;
+        } catch (IOException | MalformedException e) {
+            plain.close();
+            throw explained(e);
+        }
+    }
+
+    /** A connection that only ends during the handshake is no refusal: a node with a crowd of clients closes some. */
+    private static IOException explained(Exception failure) {
+        if (failure instanceof SSLException) {
+            boolean isVerdict = String.valueOf(failure.getMessage()).contains("fatal alert");
+            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+                isVerdict |= cause instanceof CertificateException;
+            }
+            String text = "TLS has failed: " + Credentials.reason(failure);
+            return isVerdict ? new RefusedException(text) : new IOException(text, failure);
+        } else if (failure instanceof EOFException) {
+            return new IOException("it has closed the connection during the handshake", failure);
+        }
+        return failure instanceof IOException known ? known : new IOException(failure.getMessage(), failure);
+    }
+
+    private void knock() throws IOException {
+        byte[] body = {0};
+        write(ByteBuffer.allocate(4 * Integer.BYTES + body.length)
+                .putInt(MAGIC)
+                .putInt(CLIENT_FORMAT)
+                .putInt(body.length)
+                .putInt(checksum(body, 0))
+                .put(body));
+        if (in.readInt() != MAGIC || in.readInt() != NODE_FORMAT) {
+            throw new MalformedException("this is not the protocol of Quorate");
+        }
+        WireInput answer = new WireInput(checked(in.readInt(), MOST_HANDSHAKE_BYTES));
+        int code = answer.number(Integer.MAX_VALUE);
+        if (code != WELCOME) {
+            throw new RefusedException(
+                    code == UNKNOWN_FORMAT
+                            ? ClientDialer.OLD_RELEASE
+                            : ForeignText.line(answer.text(MOST_HANDSHAKE_BYTES)));
+        }
+        // The release of the node, and its oldest and newest format of frames for other nodes.
+        answer.text(MOST_HANDSHAKE_BYTES);
+        answer.number();
+        answer.number();
+        host = answer.hello();
+    }
+
+    /** Checks that the certificate is for the node that has introduced itself, in the cluster of this client. */
+    private void checkName(String cluster) throws IOException {
+        X509Certificate certificate =
+                (X509Certificate) ((SSLSocket) socket).getSession().getPeerCertificates()[0];
+        CertifiedName expected = CertifiedName.node(cluster, host.node());
+        if (!CertifiedName.of(certificate).equals(Optional.of(expected))) {
+            throw new IOException("its certificate is not for " + expected);
+        }
+    }
+
+    /** Reads a checksum and the bytes that it covers. */
+    private byte[] checked(int length, int most) throws IOException {
+        if (length < 1 || length > most) {
+            throw new MalformedException("a message of " + Integer.toUnsignedString(length) + " bytes");
+        }
+        int expected = in.readInt();
+        byte[] bytes = new byte[length];
+        in.readFully(bytes);
+        if (checksum(bytes, 0) != expected) {
+            throw new MalformedException("the checksum of a message does not match");
+        }
+        return bytes;
+    }
+
+    private static int checksum(byte[] bytes, int from) {
+        CRC32C sum = new CRC32C();
+        sum.update(bytes, from, bytes.length - from);
+        return (int) sum.getValue();
+    }
+
+    private void write(ByteBuffer full) throws IOException {
+        socket.getOutputStream().write(RemoteCodec.array(full));
+    }
+
+    @Override
+    public Hello host() {
+        return host;
+    }
+
+    @Override
+    public void say(ByteBuffer request) throws IOException {
+        int head = 2 * Integer.BYTES;
+        ByteBuffer frame = ByteBuffer.allocate(head + 1 + request.remaining());
+        frame.putInt(1 + request.remaining()).putInt(0).put(DATA).put(request);
+        write(frame.putInt(Integer.BYTES, checksum(frame.array(), head)));
+    }
+
+    /** Returns nothing after a keep-alive, too. A frame that stops in its middle for the same time ends the connection. */
+    @Override
+    public Optional<ByteBuffer> hear(Duration patience) throws IOException {
+        socket.setSoTimeout((int) patience.toMillis());
+        in.mark(1);
+        try {
+            if (in.read() < 0) {
+                throw new EOFException("it has closed the connection");
+            }
+        } catch (SocketTimeoutException e) {
+            return Optional.empty();
+        }
+        in.reset();
+        byte[] frame = checked(in.readInt(), 1 + Reception.MAX_ANSWER_BYTES);
+        return frame[0] == DATA ? Optional.of(ByteBuffer.wrap(frame, 1, frame.length - 1)) : Optional.empty();
+    }
+
+    @Override
+    public boolean isDuplex() {
+        return true;
+    }
+
+    @Override
+    public void close() {
+        try {
+            plain.close();
+        } catch (IOException e) {
+            // The node notices the silence in any case.
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.Command;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Sends the commands of one session in order, many at a time. If one of them gets no final answer, the stream waits for
+ * the answers to all others, and then continues with the first open command.
+ *
+ * <p>Each request says that all sequences before the first open command are settled. So a command that has ended without
+ * being applied leaves no gap, and can never be applied after a later one.
+ */
+abstract class CommandStream implements CallSource {
+    /** A command without a final answer. */
+    abstract class Entry<R> implements RemoteCall {
+        private final Command<?, R> command;
+        private final ByteBuffer bytes;
+        long sequence;
+        /** True if a request whose fate is unknown may have been applied, or may still be. */
+        private boolean isUncertain;
+
+        private boolean isUnderWay;
+        private boolean isDone;
+        /** The reason of the last attempt without success. */
+        String obstacle = "";
+
+        Entry(Command<?, R> command, byte[] bytes) {
+            this.command = command;
+            this.bytes = ByteBuffer.wrap(bytes);
+        }
+
+        /** Handles an answer. It {@linkplain #finish finishes} the command, or lets the stream {@linkplain #repeat repeat}. */
+        abstract void judge(RemoteAnswer answer);
+
+        /** Tells the caller that this client has stopped trying. */
+        abstract void giveUp(String reason);
+
+        boolean mayBeApplied() {
+            return isUncertain || isUnderWay;
+        }
+
+        /** Decodes the result. This runs code of the application. */
+        @SuppressWarnings("unchecked") // The format is that of the command's result.
+        R result(Value value) {
+            return value.value().isEmpty()
+                    ? null
+                    : (R) core.formats
+                            .commands()
+                            .decodeResult(command, value.value().get().array());
+        }
+
+        @Override
+        public RemoteRequest request(long id) {
+            isUnderWay = true;
+            underWay++;
+            return new RemoteRequest.Propose(id, session, sequence, first().sequence - 1, bytes);
+        }
+
+        @Override
+        public void answered(RemoteAnswer answer) {
+            isUnderWay = false;
+            if (answer instanceof Failure failure) {
+                isUncertain |= failure.cause() == Cause.UNCERTAIN;
+                obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
+            }
+            if (!isDone) {
+                judge(answer);
+            }
+            returned();
+        }
+
+        @Override
+        public void lost() {
+            isUnderWay = false;
+            isUncertain = true;
+            repeat(0);
+            returned();
+        }
+
+        void finish() {
+            isDone = true;
+            core.release(bytes.remaining());
+        }
+    }
+
+    final ClientCore core;
+    /** The number of the session; 0 while there is none. */
+    long session;
+    /** The sequence of the next new command. */
+    long nextSequence;
+
+    /** The commands that were sent since the stream last went back, in order. Finished ones leave from the front. */
+    private final Deque<Entry<?>> sent = new ArrayDeque<>();
+    /** The commands after them. */
+    private final Deque<Entry<?>> unsent = new ArrayDeque<>();
+
+    private int underWay;
+    private boolean mustGoBack;
+    private long notBefore;
+
+    CommandStream(ClientCore core, long session, long nextSequence) {
+        this.core = core;
+        this.session = session;
+        this.nextSequence = nextSequence;
+    }
+
+    /** Adds a command whose memory is reserved. */
+    void add(Entry<?> entry) {
+        entry.sequence = nextSequence++;
+        unsent.add(entry);
+        core.ready(this);
+    }
+
+    /** Returns the first open command; null if there is none. */
+    Entry<?> first() {
+        Entry<?> first = firstOf(sent);
+        return first != null ? first : firstOf(unsent);
+    }
+
+    private static Entry<?> firstOf(Deque<Entry<?>> entries) {
+        while (!entries.isEmpty() && entries.peek().isDone) {
+            entries.remove();
+        }
+        return entries.peek();
+    }
+
+    /** Returns all open commands, in order. */
+    List<Entry<?>> open() {
+        return Stream.concat(sent.stream(), unsent.stream())
+                .filter(entry -> !entry.isDone)
+                .toList();
+    }
+
+    /** Ends a command without an answer. */
+    void abandon(Entry<?> entry, String reason) {
+        entry.finish();
+        entry.giveUp(reason);
+    }
+
+    /** Sends the open commands again, after a pause, and after the answers that are still to come. */
+    void repeat(int pauseTicks) {
+        mustGoBack = true;
+        notBefore = Math.max(notBefore, core.now() + pauseTicks);
+    }
+
+    /** Repeats after an answer that is not final. A command that came too early only waits for those before it. */
+    void repeatAfter(RemoteAnswer answer) {
+        boolean isAhead = answer instanceof Failure failure && failure.cause() == Cause.AHEAD;
+        repeat(isAhead ? 1 : ClientCore.RETRY_TICKS);
+    }
+
+    private void returned() {
+        if (--underWay == 0) {
+            quiet();
+        }
+    }
+
+    /** Called when no command is under way any more. */
+    void quiet() {
+        if (first() != null) {
+            core.ready(this);
+        }
+    }
+
+    boolean isQuiet() {
+        return underWay == 0;
+    }
+
+    @Override
+    public void tick() {
+        if (mustGoBack && isQuiet() && first() != null) {
+            core.ready(this);
+        }
+    }
+
+    @Override
+    public RemoteCall next() {
+        if (mustGoBack) {
+            if (!isQuiet() || core.now() < notBefore) {
+                return null;
+            }
+            mustGoBack = false;
+            while (!sent.isEmpty()) {
+                unsent.addFirst(sent.removeLast());
+            }
+        }
+        Entry<?> next = firstOf(unsent);
+        // After a gap, a command would come too early, until all before it are settled.
+        if (next == null || (firstOf(sent) != null && sent.peekLast().sequence + 1 != next.sequence)) {
+            return null;
+        }
+        sent.add(unsent.remove());
+        return next;
+    }
+
+    @Override
+    public void end(String reason) {
+        open().forEach(entry -> abandon(entry, reason));
+    }
+}

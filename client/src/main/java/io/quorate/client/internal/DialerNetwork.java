@@ -1,0 +1,190 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.StateMachine;
+import io.quorate.internal.format.RequestFormats;
+import io.quorate.internal.lanes.ClientLanes;
+import io.quorate.internal.lanes.Guard;
+import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.plugin.Dialer.Conversation;
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Runs a core on the connections of a {@link Dialer}. The reader dials and reads, and the writer sends, so that no caller
+ * waits for the network. The reader itself sends what its callbacks have proposed: that is one frame and no wake-up.
+ */
+public final class DialerNetwork implements ClientNetwork {
+    private static final Duration LONG_WAIT = Duration.ofSeconds(10);
+    /** The wait for answers if nothing can be sent meanwhile. */
+    private static final Duration SHORT_WAIT = Duration.ofMillis(2);
+
+    private static final int CLOSE_SECONDS = 10;
+
+    private final Dialer dialer;
+    private final ClientLanes lanes = new ClientLanes("quorate-client");
+    private final ClientCore core;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
+    /** The connection that the core has dialled last. Guarded by its lock. */
+    private Line line;
+
+    private DialerNetwork(RequestFormats formats, List<String> seeds, Duration deadline, Dialer dialer) {
+        this.dialer = dialer;
+        ClientCore.Setup setup = new ClientCore.Setup(
+                seeds,
+                (int) (deadline.toMillis() / Ticks.MILLIS),
+                new Randomness(ThreadLocalRandom.current().nextLong()),
+                lanes.callbacks(),
+                lanes.subscribers());
+        this.core = new ClientCore(formats, setup, this);
+    }
+
+    /** Creates a client, which begins to connect. */
+    public static <S> RemoteClient<S> start(
+            StateMachine<S> machine, List<String> seeds, Duration deadline, Dialer dialer) {
+        DialerNetwork network = new DialerNetwork(RequestFormats.of(machine), seeds, deadline, dialer);
+        network.core.start();
+        network.lanes.start(network.core::tick);
+        return new RemoteClient<>(machine, network.core, network::close);
+    }
+
+    @Override
+    public void dial(NodeLink link) {
+        line = new Line(link);
+        lanes.reader().execute(line::connect);
+    }
+
+    @Override
+    public void wake(NodeLink link) {
+        if (!lanes.isReader() && line.isDuplex) {
+            lanes.writer().execute(line::sendAll);
+        }
+    }
+
+    @Override
+    public void hangUp(NodeLink link) {
+        line.hangUp();
+    }
+
+    private void close() {
+        if (isClosed.compareAndSet(false, true)) {
+            core.close();
+            CountDownLatch completed = new CountDownLatch(1);
+            lanes.callbacks().execute(completed::countDown);
+            try {
+                // A callback on the reader would wait for itself, until it counts as blocked.
+                var unused = lanes.isReader() || completed.await(CLOSE_SECONDS, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            } finally {
+                lanes.end();
+            }
+        }
+    }
+
+    /** One connection. */
+    private final class Line {
+        private final NodeLink link;
+        /** Keeps the frames in the order in which the core has made them. */
+        private final Lock sending = new ReentrantLock();
+
+        private volatile Conversation conversation;
+        private volatile boolean isDuplex;
+        private volatile boolean isOver;
+
+        Line(NodeLink link) {
+            this.link = link;
+        }
+
+        void connect() {
+            try {
+                if (!isOver) {
+                    conversation = dialer.dial(link.address(), link.patience());
+                    isDuplex = conversation.isDuplex();
+                    core.opened(link);
+                    lanes.reader().execute(this::exchange);
+                }
+            } catch (Dialer.RefusedException e) {
+                core.refused(link, e.getMessage());
+            } catch (Throwable e) {
+                core.failed(link, Guard.reason(e));
+            }
+        }
+
+        /** Sends and receives one frame. The callbacks that it has caused run before the next call. */
+        private void exchange() {
+            if (isOver) {
+                return;
+            }
+            try {
+                sendFromReader();
+                Optional<ByteBuffer> frame = conversation.hear(isDuplex ? LONG_WAIT : SHORT_WAIT);
+                frame.ifPresent(bytes -> core.received(link, bytes));
+            } catch (Throwable e) {
+                core.failed(link, Guard.reason(e));
+            }
+            lanes.reader().execute(this::exchange);
+        }
+
+        private void sendFromReader() throws IOException {
+            if (!isDuplex) {
+                sendAll();
+                return;
+            }
+            boolean isDone = false;
+            if (sending.tryLock()) {
+                try {
+                    isDone = !sendOne();
+                } finally {
+                    sending.unlock();
+                }
+            }
+            if (!isDone) {
+                lanes.writer().execute(this::sendAll);
+            }
+        }
+
+        void sendAll() {
+            sending.lock();
+            try {
+                boolean hasMore = true;
+                while (hasMore) {
+                    hasMore = sendOne();
+                }
+            } catch (Throwable e) {
+                core.failed(link, Guard.reason(e));
+            } finally {
+                sending.unlock();
+            }
+        }
+
+        /** Sends a frame if there is one. Returns true if more requests wait. */
+        private boolean sendOne() throws IOException {
+            Optional<ByteBuffer> frame = core.poll(link);
+            if (frame.isPresent()) {
+                conversation.say(frame.get());
+            }
+            return frame.isPresent() && link.hasMore();
+        }
+
+        /** Only a duplex conversation can be closed while threads wait in it. */
+        void hangUp() {
+            isOver = true;
+            if (isDuplex) {
+                conversation.close();
+            } else {
+                lanes.reader().execute(() -> Optional.ofNullable(conversation).ifPresent(Conversation::close));
+            }
+        }
+    }
+}

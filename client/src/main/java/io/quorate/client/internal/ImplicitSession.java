@@ -1,0 +1,154 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.Command;
+import io.quorate.api.Outcome;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.UrgentCommand;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Overloaded;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * The session behind {@code Client.propose}. It is opened for the first command, and again if the cluster has forgotten it.
+ * Each command ends at its deadline.
+ */
+final class ImplicitSession extends CommandStream {
+    private boolean isOpening;
+    /** True if the session is of no use any more. A new one follows when all its requests are answered. */
+    private boolean isSpent;
+
+    ImplicitSession(ClientCore core) {
+        super(core, 0, 1);
+    }
+
+    <R> CompletableFuture<Outcome<R>> propose(Command<?, R> command, byte[] bytes) {
+        Callbacks callbacks = command instanceof UrgentCommand ? Callbacks.DIRECT : core.setup.callbacks();
+        if (core.closed().isPresent()) {
+            return CompletableFuture.completedFuture(
+                    new Outcome.Dropped<>(core.closed().get()));
+        } else if (callbacks.isFull()) {
+            return CompletableFuture.completedFuture(
+                    new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING));
+        } else if (!core.reserve(bytes.length)) {
+            return CompletableFuture.completedFuture(
+                    new Outcome.Overloaded<>(core.pendingBytes(), ClientCore.PENDING_BYTES));
+        }
+        Proposal<R> proposal = new Proposal<>(command, bytes, callbacks);
+        add(proposal);
+        openIfNeeded();
+        return proposal.future;
+    }
+
+    private void openIfNeeded() {
+        if (session == 0 && !isOpening && first() != null) {
+            isOpening = true;
+            core.questions.add(new SessionOpening(core, this::opened, this::notOpened));
+        }
+    }
+
+    private void opened(long number) {
+        isOpening = false;
+        session = number;
+        nextSequence = 1;
+        open().forEach(entry -> entry.sequence = nextSequence++);
+        repeat(0);
+        core.ready(this);
+    }
+
+    private void notOpened(String reason) {
+        isOpening = false;
+        end(reason);
+    }
+
+    @Override
+    public RemoteCall next() {
+        return session == 0 || isSpent ? null : super.next();
+    }
+
+    @Override
+    void quiet() {
+        if (isSpent) {
+            replace("the cluster has forgotten the session of this client (sessions.max, sessions.max-bytes)");
+        }
+        super.quiet();
+    }
+
+    /** Only a command that surely was not applied can move to another session. */
+    private void replace(String reason) {
+        isSpent = false;
+        session = 0;
+        open().stream().filter(Entry::mayBeApplied).forEach(entry -> abandon(entry, reason));
+        openIfNeeded();
+    }
+
+    @Override
+    public void lineageChanged() {
+        replace("the cluster was recovered or restored");
+    }
+
+    @Override
+    public void tick() {
+        for (Entry<?> oldest = first();
+                oldest instanceof Proposal<?> proposal && proposal.deadline <= core.now();
+                oldest = first()) {
+            String cause = proposal.obstacle.isEmpty() ? "" : "; the last answer was: " + proposal.obstacle;
+            abandon(proposal, "no decision within " + core.deadline() + "; " + core.contact.describe() + cause);
+            core.ready(this);
+        }
+        super.tick();
+    }
+
+    private final class Proposal<R> extends Entry<R> {
+        final CompletableFuture<Outcome<R>> future = new CompletableFuture<>();
+        final long deadline = core.now() + core.deadlineTicks();
+        private final Callbacks callbacks;
+
+        Proposal(Command<?, R> command, byte[] bytes, Callbacks callbacks) {
+            super(command, bytes);
+            this.callbacks = callbacks;
+        }
+
+        @Override
+        void judge(RemoteAnswer answer) {
+            if (answer instanceof Value value) {
+                endWith(() -> new Outcome.Decided<>(value.index(), result(value)));
+            } else if (answer instanceof Overloaded full && !mayBeApplied()) {
+                endWith(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
+            } else if (answer instanceof Failure failure) {
+                judge(failure);
+            } else {
+                repeatAfter(answer);
+            }
+        }
+
+        private void judge(Failure failure) {
+            switch (failure.cause()) {
+                case REFUSED -> abandon(this, failure.reason());
+                case FAILED -> {
+                    finish();
+                    Completions.fail(callbacks, future, failure.reason());
+                }
+                case FORGOTTEN -> isSpent = true;
+                case SETTLED, TAKEN -> {
+                    isSpent = true;
+                    endWith(() -> new Outcome.Unknown<>("another client has used the session of this one"));
+                }
+                case DROPPED, NOT_LEADER, UNCERTAIN, AHEAD -> repeatAfter(failure);
+            }
+        }
+
+        private void endWith(Supplier<Outcome<R>> outcome) {
+            finish();
+            Completions.complete(callbacks, future, outcome);
+        }
+
+        @Override
+        void giveUp(String reason) {
+            Outcome<R> outcome = mayBeApplied() ? new Outcome.Unknown<>(reason) : new Outcome.Dropped<>(reason);
+            Completions.complete(callbacks, future, () -> outcome);
+        }
+    }
+}

@@ -1,0 +1,76 @@
+package io.quorate.client.internal;
+
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Chooses the nodes that a client tries, in rounds. A round has the seeds and then the other members, each group in random
+ * order. The seeds always stay, because the addresses that the members use may be unreachable for the client.
+ */
+final class NodeChoice {
+    private static final int FIRST_PAUSE_TICKS = Ticks.ofMillis(50);
+    private static final int MOST_PAUSE_TICKS = Ticks.ofMillis(1_000);
+    private static final Duration FIRST_PATIENCE = Duration.ofSeconds(2);
+    private static final int MOST_DOUBLINGS = 5;
+
+    private final List<String> seeds;
+    private final Randomness random;
+    private final List<String> round = new ArrayList<>();
+    private List<String> members = List.of();
+    private String last = "";
+    /** The number of rounds that have begun since a node served. */
+    private int rounds;
+
+    NodeChoice(List<String> seeds, Randomness random) {
+        this.seeds = List.copyOf(seeds);
+        this.random = random;
+    }
+
+    boolean isSeed(String address) {
+        return seeds.contains(address);
+    }
+
+    void members(List<String> addresses) {
+        members = addresses;
+    }
+
+    /** Returns the next address. The node that the client has just left comes last in a new round. */
+    String next() {
+        if (round.isEmpty()) {
+            List<String> others = members.stream().filter(one -> !isSeed(one)).toList();
+            round.addAll(random.some(seeds, seeds.size()));
+            round.addAll(random.some(others, others.size()));
+            if (round.remove(last)) {
+                round.add(last);
+            }
+            rounds = Math.min(rounds + 1, MOST_DOUBLINGS);
+        }
+        last = round.remove(0);
+        return last;
+    }
+
+    /** True if all known nodes were tried in vain. */
+    boolean isRoundOver() {
+        return round.isEmpty() && rounds > 0;
+    }
+
+    /** Returns the ticks before the next attempt. They are random, so that clients do not come in waves. */
+    int pause() {
+        int most = Math.min(FIRST_PAUSE_TICKS << rounds, MOST_PAUSE_TICKS);
+        return isRoundOver() ? (int) random.between(most / 2, most) : 0;
+    }
+
+    /** Returns the time for opening a connection. It grows, because a crowd of clients slows down the handshakes. */
+    Duration patience() {
+        return FIRST_PATIENCE.multipliedBy(Math.max(1, rounds));
+    }
+
+    /** Notes that the present node serves well. */
+    void served() {
+        round.clear();
+        rounds = 0;
+    }
+}

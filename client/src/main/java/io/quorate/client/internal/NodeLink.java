@@ -1,0 +1,150 @@
+package io.quorate.client.internal;
+
+import io.quorate.internal.messages.AnswerReader;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.wire.WireOutput;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** One connection to a node, and the requests that it has not answered. Its public methods are thread-safe. */
+public final class NodeLink {
+    /** The most that a request needs in a frame, in addition to its command or query. */
+    private static final int HEAD_BYTES = 64;
+
+    private record Sent(RemoteCall call, int bytes, boolean waits) {}
+
+    private final String address;
+    private final Duration patience;
+    private final AnswerReader reader = new AnswerReader();
+    private final Map<Long, Sent> sent = new LinkedHashMap<>();
+    /** The requests that have their numbers, and are in no frame yet. */
+    private final Deque<RemoteRequest> outgoing = new ArrayDeque<>();
+
+    private long lastId = RemoteAnswer.UNASKED;
+    private int open;
+    private int openBytes;
+    private int waiting;
+    private volatile boolean hasMore;
+
+    NodeLink(String address, Duration patience) {
+        this.address = address;
+        this.patience = patience;
+    }
+
+    /** Returns the address of the node, {@code host:port}. */
+    public String address() {
+        return address;
+    }
+
+    /** Returns the time for opening the connection. */
+    public Duration patience() {
+        return patience;
+    }
+
+    /** True if the last frame had no room for all requests. */
+    public boolean hasMore() {
+        return hasMore;
+    }
+
+    /** Adds a request that is outside of the limits, and whose answer the caller handles itself. */
+    void tell(RemoteRequest request) {
+        outgoing.add(request);
+    }
+
+    /** Returns a number for a request. */
+    long nextId() {
+        return ++lastId;
+    }
+
+    boolean hasRoomForWork() {
+        return open < RemoteLimits.OPEN_REQUESTS && openBytes <= RemoteLimits.OPEN_BYTES - RemoteLimits.CONTENT_BYTES;
+    }
+
+    boolean hasRoomForWait() {
+        return waiting < RemoteLimits.WAITING_REQUESTS;
+    }
+
+    /** True if a call waits for its answer. */
+    boolean isBusy() {
+        return !sent.isEmpty();
+    }
+
+    /**
+     * Returns the next frame; empty if there is nothing to send.
+     *
+     * @param calls returns the next call for which there is room, or null
+     */
+    Optional<ByteBuffer> frame(Supplier<RemoteCall> calls) {
+        if (!hasRequest(calls)) {
+            hasMore = false;
+            return Optional.empty();
+        }
+        WireOutput out = new WireOutput(RemoteLimits.FRAME_BYTES).number(RemoteCodec.MESSAGES);
+        int count = 0;
+        do {
+            RemoteCodec.REQUESTS.write(outgoing.remove(), out);
+        } while (hasRequest(calls)
+                && ++count < RemoteLimits.FRAME_REQUESTS
+                && outgoing.peek().bytes() + HEAD_BYTES <= out.room());
+        hasMore = !outgoing.isEmpty();
+        return Optional.of(ByteBuffer.wrap(out.toBytes()));
+    }
+
+    private boolean hasRequest(Supplier<RemoteCall> calls) {
+        RemoteCall call = outgoing.isEmpty() ? calls.get() : null;
+        if (call != null) {
+            RemoteRequest request = call.request(nextId());
+            Sent one = new Sent(call, request.bytes(), request.waits());
+            sent.put(request.id(), one);
+            count(one, 1);
+            outgoing.add(request);
+        }
+        return !outgoing.isEmpty();
+    }
+
+    private void count(Sent one, int sign) {
+        if (one.waits) {
+            waiting += sign;
+        } else {
+            open += sign;
+            openBytes += sign * one.bytes;
+        }
+    }
+
+    /**
+     * Reads the next frame of the node.
+     *
+     * @throws MalformedException if the connection cannot be continued
+     */
+    List<RemoteAnswer> read(ByteBuffer frame) {
+        return reader.read(frame);
+    }
+
+    /** Returns the call to which an answer belongs, and forgets it; null if there is none. */
+    RemoteCall take(RemoteAnswer answer) {
+        Sent one = sent.remove(answer.id());
+        if (one == null) {
+            return null;
+        }
+        count(one, -1);
+        return one.call;
+    }
+
+    /** Tells all calls that their answers will not come. */
+    void end() {
+        List<Sent> all = List.copyOf(sent.values());
+        sent.clear();
+        all.forEach(one -> one.call.lost());
+    }
+}

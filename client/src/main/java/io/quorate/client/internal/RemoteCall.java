@@ -1,0 +1,15 @@
+package io.quorate.client.internal;
+
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteRequest;
+
+/** Something that a client sends. Each request is followed by exactly one call of {@link #answered} or {@link #lost}. */
+interface RemoteCall {
+    /** Returns the request, which is sent now under this number. */
+    RemoteRequest request(long id);
+
+    void answered(RemoteAnswer answer);
+
+    /** Notes that the connection has ended. The node may have received the request. */
+    void lost();
+}

@@ -1,0 +1,72 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.Outcome;
+import io.quorate.api.Query;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteRequest;
+import java.nio.ByteBuffer;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/**
+ * A query whose memory is reserved.
+ *
+ * @param <A> the type of the answer
+ */
+final class RemoteQuery<A> extends RepeatedCalls.Timed {
+    final CompletableFuture<Outcome<A>> future = new CompletableFuture<>();
+    private final Query<?, A> query;
+    private final ByteBuffer bytes;
+    /** Empty for a linearizable query. */
+    private final OptionalLong atLeast;
+
+    RemoteQuery(ClientCore core, Query<?, A> query, byte[] bytes, OptionalLong atLeast) {
+        super(core);
+        this.query = query;
+        this.bytes = ByteBuffer.wrap(bytes);
+        this.atLeast = atLeast;
+    }
+
+    /** Decodes the answer to a query. This runs code of the application. */
+    @SuppressWarnings("unchecked") // The format is that of the query's answer.
+    static <A> A decode(ClientCore core, Query<?, A> query, Value value) {
+        return (A) core.formats.queries().decodeAnswer(query, value.value().orElseThrow());
+    }
+
+    @Override
+    RemoteRequest build(long id) {
+        return new RemoteRequest.Ask(id, Math.max(core.seen(), atLeast.orElse(0)), atLeast.isEmpty(), bytes);
+    }
+
+    @Override
+    void judge(RemoteAnswer answer) {
+        finish();
+        if (answer instanceof Value value) {
+            complete(() -> new Outcome.Decided<>(value.index(), decode(core, query, value)));
+        } else if (answer instanceof RemoteAnswer.Overloaded full) {
+            complete(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
+        } else if (answer instanceof Failure failure && failure.cause() == Cause.FAILED) {
+            Completions.fail(core.setup.callbacks(), future, failure.reason());
+        } else {
+            giveUp(answer instanceof Failure failure ? failure.reason() : "the node has sent a wrong answer");
+        }
+    }
+
+    @Override
+    void finished() {
+        core.release(bytes.remaining());
+    }
+
+    @Override
+    void giveUp(String reason) {
+        complete(() -> new Outcome.Dropped<>(reason));
+    }
+
+    private void complete(Supplier<Outcome<A>> outcome) {
+        Completions.complete(core.setup.callbacks(), future, outcome);
+    }
+}

@@ -1,0 +1,212 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.Command;
+import io.quorate.api.Session;
+import io.quorate.api.SessionToken;
+import io.quorate.internal.format.TooLargeException;
+import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteAnswer.Welcome;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+
+/**
+ * A session whose token the application keeps. Its commands have no deadline, and leave no gaps.
+ *
+ * @param <S> the type of the state
+ */
+final class RemoteSession<S> extends CommandStream implements Session<S> {
+    /** Stands for the next sequence. */
+    private static final long ANY = 0;
+
+    private final String cluster;
+    private final int lineages;
+    /** The first sequence without an answer. It advances when the application gets an answer. */
+    private final AtomicLong unanswered;
+
+    private Optional<String> closed = Optional.empty();
+
+    /** Continues a session. The caller holds the lock of the core. */
+    RemoteSession(ClientCore core, SessionToken token) {
+        super(core, token.session(), token.next());
+        this.cluster = token.cluster();
+        this.lineages = core.lineages();
+        this.unanswered = new AtomicLong(token.next());
+    }
+
+    /** Returns the reason why the token is of no use here. In another cluster, its number may mean another session. */
+    Optional<String> foreign() {
+        return core.contact
+                .welcome()
+                .map(Welcome::cluster)
+                .filter(name -> !name.equals(cluster))
+                .map(name -> "session " + session + " belongs to cluster " + cluster + ", but this client uses cluster "
+                        + name + ": use it there, or open a new session here");
+    }
+
+    @Override
+    public <R> CompletableFuture<Answer<R>> propose(Command<S, R> command) {
+        return ask(ANY, command);
+    }
+
+    @Override
+    public <R> CompletableFuture<Answer<R>> propose(long sequence, Command<S, R> command) {
+        if (sequence < 1) {
+            throw new IllegalArgumentException("sequences begin with 1, not " + sequence);
+        }
+        return ask(sequence, command);
+    }
+
+    private <R> CompletableFuture<Answer<R>> ask(long sequence, Command<S, R> command) {
+        byte[] bytes;
+        try {
+            bytes = RemoteClient.encode(core.formats, command);
+        } catch (TooLargeException e) {
+            return CompletableFuture.completedFuture(new Answer.Refused<>(RemoteClient.TOO_LARGE));
+        }
+        synchronized (core) {
+            Optional<String> refusal = refusal(sequence, bytes.length);
+            if (refusal.isPresent()) {
+                return CompletableFuture.completedFuture(
+                        new Answer.Refused<>("the command was not proposed: " + refusal.get()));
+            }
+            Asked<R> asked = new Asked<>(command, bytes);
+            core.activate(this, true);
+            add(asked);
+            return asked.future;
+        }
+    }
+
+    /** Reserves the memory for a command, or returns the reason why it is refused. */
+    private Optional<String> refusal(long sequence, int bytes) {
+        if (lineages != core.lineages()) {
+            lineageChanged();
+        }
+        if (closed.isPresent() || core.closed().isPresent()) {
+            return closed.or(core::closed);
+        } else if (sequence != ANY && sequence != nextSequence) {
+            return Optional.of("the next command is number " + nextSequence);
+        } else if (core.setup.callbacks().isFull()) {
+            return Optional.of(Callbacks.FULL);
+        }
+        return core.reserve(bytes)
+                ? Optional.empty()
+                : Optional.of("requests without an answer may use " + ClientCore.PENDING_BYTES
+                        + " bytes of memory; propose more slowly");
+    }
+
+    @Override
+    public SessionToken token() {
+        return new SessionToken(cluster, session, unanswered.get());
+    }
+
+    @Override
+    public void close() {
+        synchronized (core) {
+            end("the session was closed");
+        }
+    }
+
+    @Override
+    public RemoteCall next() {
+        foreign().ifPresent(this::end);
+        return super.next();
+    }
+
+    @Override
+    public void tick() {
+        super.tick();
+        core.activate(this, first() != null);
+    }
+
+    @Override
+    public void lineageChanged() {
+        end("the cluster was recovered or restored");
+    }
+
+    @Override
+    public void end(String reason) {
+        closed = closed.or(() -> Optional.of(reason));
+        super.end(reason);
+    }
+
+    private final class Asked<R> extends Entry<R> {
+        final CompletableFuture<Answer<R>> future = new CompletableFuture<>();
+
+        Asked(Command<S, R> command, byte[] bytes) {
+            super(command, bytes);
+        }
+
+        @Override
+        void judge(RemoteAnswer answer) {
+            if (answer instanceof Value value) {
+                endWith(() -> new Answer.Applied<>(value.index(), result(value)));
+            } else if (answer instanceof Failure failure) {
+                judge(failure);
+            } else {
+                repeatAfter(answer);
+            }
+        }
+
+        private void judge(Failure failure) {
+            String command = "command " + sequence + " of session " + session;
+            switch (failure.cause()) {
+                case REFUSED -> refused(failure.reason());
+                case FAILED ->
+                    endWith(() -> {
+                        throw new IllegalStateException(failure.reason());
+                    });
+                case FORGOTTEN ->
+                    endWith(() -> new Answer.Forgotten<>("the cluster does not know the session of " + command
+                            + " (sessions.max, sessions.max-bytes). Open a new one, and read the state to see if the last"
+                            + " command was applied"));
+                case SETTLED ->
+                    endWith(() -> new Answer.Forgotten<>("a later command has released the answer to " + command
+                            + ". Read the state to see if it was applied"));
+                case TAKEN ->
+                    endWith(() -> new Answer.Refused<>("another command was applied as " + command
+                            + ": two clients use the same token, or the command was changed before it was repeated"));
+                case DROPPED, NOT_LEADER, UNCERTAIN, AHEAD -> repeatAfter(failure);
+            }
+        }
+
+        /**
+         * The next command gets the number of a refused one. If it has another number already, the session must end here,
+         * because it would leave a gap.
+         */
+        private void refused(String reason) {
+            if (mayBeApplied() || nextSequence != sequence + 1) {
+                closed = closed.or(() -> Optional.of("command " + sequence + " was refused: " + reason));
+            }
+            if (mayBeApplied()) {
+                abandon(this, reason);
+            } else {
+                finish();
+                Completions.complete(core.setup.callbacks(), future, () -> new Answer.Refused<>(reason));
+            }
+            open().stream()
+                    .filter(later -> later.sequence > sequence)
+                    .forEach(later -> abandon(later, closed.orElseThrow()));
+            nextSequence = sequence;
+            repeat(0);
+        }
+
+        private void endWith(Supplier<Answer<R>> answer) {
+            finish();
+            long position = first() == null ? nextSequence : first().sequence;
+            Completions.complete(core.setup.callbacks(), future, () -> {
+                unanswered.accumulateAndGet(position, Math::max);
+                return answer.get();
+            });
+        }
+
+        @Override
+        void giveUp(String reason) {
+            Completions.complete(core.setup.callbacks(), future, () -> new Answer.Unanswered<>(reason));
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package io.quorate.client.internal;
+
+import io.quorate.api.Query;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteRequest;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * A watch. It asks about the state and not about events, so a move to another node loses nothing.
+ *
+ * @param <A> the type of the answer
+ */
+final class RemoteWatch<A> extends RepeatedCalls.Repeated {
+    final CompletableFuture<A> future = new CompletableFuture<>();
+    private final Query<?, Optional<A>> query;
+    private final ByteBuffer bytes;
+
+    RemoteWatch(ClientCore core, Query<?, Optional<A>> query, byte[] bytes) {
+        super(core);
+        this.query = query;
+        this.bytes = ByteBuffer.wrap(bytes);
+    }
+
+    @Override
+    RemoteRequest build(long id) {
+        return new RemoteRequest.Watch(id, core.seen(), bytes);
+    }
+
+    @Override
+    void judge(RemoteAnswer answer) {
+        if (answer instanceof RemoteAnswer.Value value) {
+            finish();
+            Completions.complete(
+                    core.setup.callbacks(),
+                    future,
+                    () -> RemoteQuery.decode(core, query, value).orElseThrow());
+        } else if (answer instanceof RemoteAnswer.Failure failure) {
+            abandon(failure.reason());
+        } else {
+            repeat(ClientCore.RETRY_TICKS);
+        }
+    }
+
+    @Override
+    void giveUp(String reason) {
+        Completions.fail(core.setup.callbacks(), future, reason);
+    }
+}

@@ -1,0 +1,178 @@
+package io.quorate.client.internal;
+
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteRequest;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Calls that may be sent any number of times, in any order. Each one is repeated until it has a final answer. */
+final class RepeatedCalls implements CallSource {
+    /** A call that is harmless to repeat. */
+    abstract static class Repeated implements RemoteCall {
+        final ClientCore core;
+        private RepeatedCalls owner;
+        /** The number of the request that is under way; 0 if there is none. */
+        private long id;
+
+        private long notBefore;
+        /** The reason of the last attempt without success. */
+        String obstacle = "";
+
+        Repeated(ClientCore core) {
+            this.core = core;
+        }
+
+        /** Returns the request under a number. */
+        abstract RemoteRequest build(long id);
+
+        /** Handles an answer. It must {@link #finish} or {@link #repeat} this call, now or later. */
+        abstract void judge(RemoteAnswer answer);
+
+        /** Tells the caller that this finished call will get no answer. */
+        abstract void giveUp(String reason);
+
+        /** Notes that indexes have another meaning from now on. */
+        void lineageChanged() {}
+
+        /** Called once when the call is finished. */
+        void finished() {}
+
+        @Override
+        public final RemoteRequest request(long number) {
+            id = number;
+            return build(number);
+        }
+
+        @Override
+        public final void answered(RemoteAnswer answer) {
+            id = 0;
+            if (!isOpen()) {
+                return;
+            }
+            if (answer instanceof Failure failure
+                    && failure.cause() != Cause.REFUSED
+                    && failure.cause() != Cause.FAILED) {
+                obstacle = failure.reason();
+                repeat(ClientCore.RETRY_TICKS);
+            } else {
+                judge(answer);
+            }
+        }
+
+        @Override
+        public final void lost() {
+            id = 0;
+            repeat(0);
+        }
+
+        final boolean isOpen() {
+            return owner != null && owner.open.contains(this);
+        }
+
+        /** Sends the request again, unless the call is finished. */
+        final void repeat(int pauseTicks) {
+            if (isOpen()) {
+                notBefore = core.now() + pauseTicks;
+                (pauseTicks == 0 ? owner.unsent : owner.paused).add(this);
+                core.ready(owner);
+            }
+        }
+
+        final void finish() {
+            if (isOpen()) {
+                owner.open.remove(this);
+                owner.unsent.remove(this);
+                owner.paused.remove(this);
+                owner.timed.remove(this);
+                finished();
+            }
+        }
+
+        /** Finishes a watch or a subscription, and frees its place on the node. */
+        final void cancel() {
+            if (isOpen() && id != 0) {
+                core.contact.open().tell(new RemoteRequest.Cancel(id));
+                core.wake();
+            }
+            finish();
+        }
+
+        final void abandon(String reason) {
+            finish();
+            giveUp(reason);
+        }
+    }
+
+    /** A call that ends at a deadline. */
+    abstract static class Timed extends Repeated {
+        private final long deadline;
+
+        Timed(ClientCore core) {
+            super(core);
+            deadline = core.now() + core.deadlineTicks();
+        }
+    }
+
+    private final ClientCore core;
+    private final Set<Repeated> open = new LinkedHashSet<>();
+    private final Set<Repeated> unsent = new LinkedHashSet<>();
+    private final Set<Repeated> paused = new LinkedHashSet<>();
+    /** The open calls with a deadline, the earliest first. */
+    private final Set<Repeated> timed = new LinkedHashSet<>();
+
+    RepeatedCalls(ClientCore core) {
+        this.core = core;
+    }
+
+    int size() {
+        return open.size();
+    }
+
+    void add(Repeated call) {
+        call.owner = this;
+        open.add(call);
+        if (call instanceof Timed) {
+            timed.add(call);
+        }
+        core.closed().ifPresentOrElse(call::abandon, () -> call.repeat(0));
+    }
+
+    @Override
+    public RemoteCall next() {
+        Iterator<Repeated> calls = unsent.iterator();
+        if (!calls.hasNext()) {
+            return null;
+        }
+        Repeated first = calls.next();
+        calls.remove();
+        return first;
+    }
+
+    @Override
+    public void tick() {
+        while (!timed.isEmpty() && timed.iterator().next() instanceof Timed oldest && oldest.deadline <= core.now()) {
+            String cause = oldest.obstacle.isEmpty() ? "" : "; the last answer was: " + oldest.obstacle;
+            oldest.abandon("no answer within " + core.deadline() + "; " + core.contact.describe() + cause);
+        }
+        if (!paused.isEmpty()) {
+            List<Repeated> due =
+                    paused.stream().filter(call -> call.notBefore <= core.now()).toList();
+            due.forEach(paused::remove);
+            due.forEach(call -> call.repeat(0));
+        }
+    }
+
+    @Override
+    public void lineageChanged() {
+        List.copyOf(open).forEach(Repeated::lineageChanged);
+    }
+
+    @Override
+    public void end(String reason) {
+        List.copyOf(open).stream().filter(Repeated::isOpen).forEach(call -> call.abandon(reason));
+    }
+}

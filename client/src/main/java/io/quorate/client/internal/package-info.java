@@ -1,0 +1,19 @@
+/**
+ * The remote client. {@code ClientCore} decides everything, and has no threads, clock or sockets of its own: calls, frames
+ * and ticks are its inputs. {@code DialerNetwork} runs it on real connections, and the simulator in virtual time.
+ *
+ * <table>
+ * <caption>The parts of the core, which its lock guards</caption>
+ * <tr><td>{@code NodeContact}, {@code NodeChoice}<td>keep a connection to one node that serves, and choose the next one
+ * <tr><td>{@code NodeLink}<td>numbers the requests of one connection, and keeps its limits
+ * <tr><td>{@code CommandStream}<td>sends the commands of a session in order, and repeats them
+ * <tr><td>{@code ImplicitSession}, {@code RemoteSession}<td>the session behind {@code propose}, and those with tokens
+ * <tr><td>{@code RepeatedCalls}<td>repeats queries, watches, subscriptions and openings, which need no order
+ * </table>
+ *
+ * <p>Every command uses a session, also for the sake of order: after a move to another node, an old command may still wait
+ * in the first one. The session bars it as soon as a later command says that the client has given it up.
+ *
+ * <p>Code of the application never runs under the lock. Callers encode before they take it, and callbacks decode.
+ */
+package io.quorate.client.internal;

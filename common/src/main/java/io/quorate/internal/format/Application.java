@@ -1,0 +1,277 @@
+package io.quorate.internal.format;
+
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.Query;
+import io.quorate.api.SnapshotFormat;
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.shape.Shape;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The application on one replica: its state, and its formats. Only the applier's lane uses the state.
+ *
+ * @param <S> the type of the state
+ */
+public final class Application<S> {
+    private final CommandFormat commands;
+    private final QueryFormat queries;
+    private final SnapshotFormat<S> snapshots;
+    private final int version;
+    private final LoadHooks hooks;
+    private final ShapeBuilder shape;
+    private final TypeProblems problems;
+    private final StateMachine<S> machine;
+    private final SortedMap<Integer, Application<?>> parts = new TreeMap<>();
+    /** Null from {@link #drop} until a snapshot is loaded. */
+    private S state;
+    /** Present if the state must be closed. */
+    private Optional<HeldState> held = Optional.empty();
+    /** True after the first command. Snapshots lack unused parts, so that a release without these parts can read them. */
+    private boolean isUsed;
+    /** The versions of this part, each with the first version of the application that uses it. */
+    private SortedMap<Integer, Integer> versions = new TreeMap<>();
+
+    /**
+     * Creates an application with an empty state.
+     *
+     * @param machine describes the application
+     * @throws IllegalArgumentException if types have no format; the message tells the developer what to do about each
+     */
+    public Application(StateMachine<S> machine) {
+        this(machine, new TypeProblems());
+        problems.refuseIfAny();
+        prepare();
+    }
+
+    private Application(StateMachine<S> machine, TypeProblems problems) {
+        Formats formats = Formats.ofCommands(machine, problems);
+        this.commands = new CommandFormat(formats, machine.types());
+        // With their own formats, the types that only queries use stay out of the stored shape.
+        this.queries = new QueryFormat(Formats.ofCommands(machine, problems), machine.types());
+        this.shape = ShapeBuilder.ofStoredData(machine, formats);
+        this.snapshots = machine.snapshots().orElseGet(() -> {
+            StateFields fields = new StateFields(machine, problems);
+            shape.add(fields);
+            return new StateFormat<>(machine, fields);
+        });
+        this.version = machine.version();
+        this.machine = machine;
+        this.problems = problems;
+        hold(machine.empty());
+        this.hooks = new LoadHooks(state.getClass(), problems);
+        machine.parts().forEach((number, part) -> {
+            Application<?> added = new Application<>(part.machine(), problems);
+            shape.add(number, added.shape);
+            commands.add(number, part.versions(), added.commands);
+            queries.add(number, added.queries);
+            parts.put(number, added);
+            added.versions = part.versions();
+        });
+    }
+
+    /** Calls the hooks of the first states, whose fields may have content from the beginning. */
+    private void prepare() {
+        hooks.run(state);
+        parts.values().forEach(Application::prepare);
+    }
+
+    /** Describes the types of the application and its parts, for the comparison with other releases. */
+    public Shape shape() {
+        return shape.build();
+    }
+
+    /** Returns what is allowed in the types, but can let replicas differ, as texts for the developer. */
+    public List<String> warnings() {
+        return problems.warnings();
+    }
+
+    /**
+     * Finds a part, or the application itself.
+     *
+     * @param wanted the object that describes it
+     * @param <P> the type of its state
+     * @return the part
+     * @throws IllegalArgumentException if there is none
+     */
+    @SuppressWarnings("unchecked") // The part was created from the same object.
+    public <P> Application<P> part(StateMachine<P> wanted) {
+        return (Application<P>) Stream.concat(parts.values().stream(), Stream.of(this))
+                .filter(part -> part.machine == wanted)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("this replica does not contain the state machine of "
+                        + wanted.empty().getClass().getName()
+                        + ": add the same object with StateMachine.with(NUMBER, PART)"));
+    }
+
+    /**
+     * Returns the formats of commands and results. Any thread may use them.
+     *
+     * @return the formats
+     */
+    public CommandFormat commands() {
+        return commands;
+    }
+
+    /** Returns the formats of queries and answers. Any thread may use them. */
+    public QueryFormat queries() {
+        return queries;
+    }
+
+    /** True if replicas keep the results of commands for subscribers. */
+    public boolean keepsResults() {
+        return machine.keepsResults();
+    }
+
+    /**
+     * Returns the newest version of the application in this release.
+     *
+     * @return at least 1
+     */
+    public int version() {
+        return version;
+    }
+
+    /**
+     * Applies a command.
+     *
+     * @param command a command of this application
+     * @param context the facts about the command
+     * @return the result; may be null
+     */
+    @SuppressWarnings("unchecked") // StateMachine.command has checked the type of the state.
+    public Object apply(Command<?, ?> command, Context context) {
+        if (!parts.isEmpty()) {
+            for (Application<?> part : parts.values()) {
+                if (part.commands.contains(command)) {
+                    part.isUsed = true;
+                    return part.apply(command, new PartContext(context, part.versions));
+                }
+            }
+        }
+        return ((Command<S, ?>) command).apply(state, context);
+    }
+
+    /**
+     * Reads the state.
+     *
+     * @param question a function of a client
+     * @param <A> the type of the answer
+     * @return the answer; may be null
+     */
+    public <A> A ask(Function<? super S, ? extends A> question) {
+        return question.apply(state);
+    }
+
+    /** Answers a query of this application or of one of its parts. The answer may be null. */
+    @SuppressWarnings("unchecked") // StateMachine.query has checked the type of the state.
+    public Object answer(Query<?, ?> query) {
+        for (Application<?> part : parts.values()) {
+            if (part.queries.contains(query)) {
+                return part.answer(query);
+            }
+        }
+        return ((Query<S, ?>) query).ask(state);
+    }
+
+    /**
+     * Writes the state.
+     *
+     * @param out the target
+     * @throws IOException see {@link SnapshotFormat#save}
+     */
+    public void save(OutputStream out) throws IOException {
+        present().save(out);
+    }
+
+    /** Returns a view that changes with the state. */
+    private Frozen present() {
+        SortedMap<Integer, Frozen> others = new TreeMap<>();
+        usedParts().forEach((number, part) -> others.put(number, part.present()));
+        return new WholeState(others, out -> snapshots.save(state, out));
+    }
+
+    /**
+     * Returns a view of the state that does not change.
+     *
+     * @return see {@link SnapshotFormat#freeze}; empty if the application or one of its parts offers none
+     */
+    public Optional<Frozen> freeze() {
+        SortedMap<Integer, Frozen> others = new TreeMap<>();
+        SortedMap<Integer, Application<?>> used = usedParts();
+        used.forEach((number, part) -> part.freeze().ifPresent(view -> others.put(number, view)));
+        Optional<Frozen> own = others.size() == used.size() ? snapshots.freeze(state) : Optional.empty();
+        if (own.isEmpty()) {
+            others.values().forEach(Frozen::close);
+        }
+        return own.map(
+                view -> new WholeState(others, held.isPresent() ? held.get().during(view) : view));
+    }
+
+    private SortedMap<Integer, Application<?>> usedParts() {
+        SortedMap<Integer, Application<?>> used = new TreeMap<>(parts);
+        used.values().removeIf(part -> !part.isUsed);
+        return used;
+    }
+
+    /** Adopts a state, and closes the previous one if that is another object. */
+    private void hold(S next) {
+        state = next;
+        if (held.isEmpty() || !held.get().is(next)) {
+            release();
+            held = next instanceof AutoCloseable closeable ? Optional.of(new HeldState(closeable)) : Optional.empty();
+        }
+    }
+
+    private void release() {
+        held.ifPresent(HeldState::release);
+        held = Optional.empty();
+    }
+
+    /**
+     * Gives up the states of the application and its parts; only {@link #load} may follow. A closeable state with a format of the application stays open
+     * until the load has ended, because that format may load into the same object.
+     */
+    public void drop() {
+        parts.values().forEach(Application::drop);
+        state = null;
+        isUsed = false;
+        if (machine.snapshots().isEmpty()) {
+            release();
+        }
+    }
+
+    /** Gives a part an empty state, unless the snapshot has contained one. */
+    private void complete() {
+        if (state == null) {
+            hold(machine.empty());
+            hooks.run(state);
+            parts.values().forEach(Application::complete);
+        }
+    }
+
+    /**
+     * Replaces the state. Drops the old one first, so that the heap never holds two. After a failure, there is no state.
+     *
+     * @param in the source
+     * @throws IOException see {@link SnapshotFormat#load}
+     */
+    public void load(InputStream in) throws IOException {
+        drop();
+        WholeState.loadParts(in, parts);
+        parts.values().forEach(Application::complete); // An older snapshot may lack a part.
+        hold(Objects.requireNonNull(snapshots.load(in), "the snapshot format has returned no state"));
+        hooks.run(state);
+        isUsed = true;
+    }
+}

@@ -1,0 +1,321 @@
+package io.quorate.internal.format;
+
+import io.quorate.api.Codec;
+import io.quorate.api.Command;
+import io.quorate.api.Query;
+import io.quorate.api.StateMachine;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.wire.WireInput;
+import io.quorate.spi.wire.WireOutput;
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.function.IntUnaryOperator;
+
+/** Encodes the commands and results of an application. A command is its number and its components. Thread-safe. */
+public final class CommandFormat {
+    /** The rule by which a command needs a newer version than its class, as text for the developer. */
+    public static final String DEFAULTS =
+            "A component with @Since needs its version unless it has its default: 0 or false"
+                    + " for a primitive type, empty for a collection or an Optional, and null for all other types";
+
+    private final Map<Class<?>, Kind> byType = new HashMap<>();
+    private final Map<Integer, Kind> byNumber = new HashMap<>();
+    private boolean hasVersions;
+    private final Map<Integer, Class<?>> types = new HashMap<>();
+    private final Map<Integer, CommandFormat> parts = new HashMap<>();
+
+    /** A kind of command. */
+    private static final class Kind {
+        /** The encoded number, after the numbers of the parts that contain the command. */
+        final byte[] number;
+        /** Writes and reads the components. */
+        final Codec<Object> codec;
+
+        final ValueFormat result;
+        /** The version of its own state machine that has added the command. */
+        final int version;
+        /** Finds the version of the application that uses a version of that state machine. */
+        final IntUnaryOperator whole;
+
+        Kind(byte[] number, Codec<Object> codec, ValueFormat result, int version, IntUnaryOperator whole) {
+            this.number = number;
+            this.codec = codec;
+            this.result = result;
+            this.version = version;
+            this.whole = whole;
+        }
+
+        Kind within(int part, SortedMap<Integer, Integer> versions) {
+            return new Kind(
+                    encoded(part).raw(number).toBytes(),
+                    codec,
+                    result,
+                    version,
+                    whole.andThen(own -> version(part, own, versions)));
+        }
+
+        private static int version(int part, int own, SortedMap<Integer, Integer> versions) {
+            return versions.tailMap(own).values().stream()
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException("the application does not use version " + own
+                            + " of part " + part + " yet: add .version(NEXT).with(" + part + ", PART, " + own + ")"));
+        }
+
+        int needed(Object command) {
+            int own = codec instanceof Generated generated
+                    ? Math.max(version, generated.format.version(command))
+                    : version;
+            return whole.applyAsInt(own);
+        }
+    }
+
+    /**
+     * Creates the formats of all commands.
+     *
+     * @param formats finds the formats of their components
+     * @param types the classes with numbers
+     */
+    CommandFormat(Formats formats, Iterable<StateMachine.Type> types) {
+        hasVersions = formats.newest > 1;
+        for (StateMachine.Type type : types) {
+            if (type.isCommand()) {
+                Kind kind = new Kind(
+                        encoded(type.number()).toBytes(),
+                        codec(formats, type),
+                        formats.of(
+                                resultOf(type.type()),
+                                "the result of " + type.type().getName()),
+                        type.version(),
+                        IntUnaryOperator.identity());
+                byType.put(type.type(), kind);
+                byNumber.put(type.number(), kind);
+                this.types.put(type.number(), type.type());
+            }
+        }
+    }
+
+    /** Returns the type of the result of a command or a query; {@code Object} if its class does not name it. */
+    static GenericType resultOf(Class<?> request) {
+        Type parameter = (Command.class.isAssignableFrom(request) ? Command.class : Query.class).getTypeParameters()[1];
+        GenericType result = GenericType.of(request).resolve(parameter);
+        return result.type().equals(parameter) ? GenericType.of(Object.class) : result;
+    }
+
+    private static WireOutput encoded(int number) {
+        return new WireOutput(ValueFormat.MOST_BYTES).number(number);
+    }
+
+    /**
+     * Adds the commands of a state machine that shares the log.
+     *
+     * @param number the number of the part
+     * @param versions its versions, each with the first version of the application that uses it
+     * @param part the formats of its commands
+     * @throws IllegalArgumentException if a command belongs to two state machines
+     */
+    void add(int number, SortedMap<Integer, Integer> versions, CommandFormat part) {
+        parts.put(number, part);
+        hasVersions |= part.hasVersions;
+        part.byType.forEach((type, kind) -> {
+            if (byType.putIfAbsent(type, kind.within(number, versions)) != null) {
+                throw new IllegalArgumentException("the command " + type.getName() + " of part " + number
+                        + " also belongs to the application or to another part: each command belongs to one state");
+            }
+        });
+    }
+
+    /** True if the application or one of its parts contains the command. */
+    boolean contains(Command<?, ?> command) {
+        return byType.containsKey(Formats.classOf(command));
+    }
+
+    @SuppressWarnings("unchecked") // StateMachine.command has checked that the codec belongs to the class.
+    private static Codec<Object> codec(Formats formats, StateMachine.Type type) {
+        return type.codec().isPresent()
+                ? (Codec<Object>) type.codec().get()
+                : new Generated(formats.of(
+                        GenericType.of(type.type()), "command " + type.type().getName()));
+    }
+
+    /** The generated codec of a record. */
+    private record Generated(ValueFormat format) implements Codec<Object> {
+        @Override
+        public byte[] encode(Object command) {
+            return encode(command, ValueFormat.MOST_BYTES);
+        }
+
+        /** Also decodes the command, because one that no replica can decode would stop all of them. */
+        byte[] encode(Object command, int most) {
+            byte[] bytes = format.bytes(command, 0, most);
+            try {
+                decode(ByteBuffer.wrap(bytes));
+            } catch (MalformedException e) {
+                throw new IllegalArgumentException("no replica could decode this command: " + e.getMessage(), e);
+            }
+            return bytes;
+        }
+
+        @Override
+        public Object decode(ByteBuffer bytes) {
+            return new WireInput(bytes).whole(in -> format.read(in, 0));
+        }
+    }
+
+    private Kind kind(Command<?, ?> command) {
+        Kind kind = byType.get(Formats.classOf(command));
+        if (kind == null) {
+            throw new IllegalArgumentException("the state machine does not contain the command "
+                    + command.getClass().getName() + ": add it with .command(NUMBER, CLASS)");
+        }
+        return kind;
+    }
+
+    /**
+     * Encodes a command.
+     *
+     * @param command the command
+     * @return its number and its components
+     * @throws IllegalArgumentException if the application does not contain the command, or if it cannot be encoded
+     */
+    public byte[] encode(Command<?, ?> command) {
+        Kind kind = kind(command);
+        return numbered(kind, kind.codec.encode(command));
+    }
+
+    /**
+     * Encodes the command of a client. A generated encoding stops at the limit, so a refusal needs little memory.
+     *
+     * @param command the command
+     * @param most the value of {@code limits.command-bytes}
+     * @return its number and its components
+     * @throws TooLargeException if it has more bytes; the message is the reason for the client
+     * @throws IllegalArgumentException if the application does not contain the command, or if it cannot be encoded
+     */
+    public byte[] encode(Command<?, ?> command, int most) {
+        Kind kind = kind(command);
+        byte[] content;
+        try {
+            content = kind.codec instanceof Generated generated
+                    ? generated.encode(command, most)
+                    : kind.codec.encode(command);
+        } catch (TooLargeException e) {
+            throw tooLarge(most);
+        }
+        if (content.length > most - kind.number.length) {
+            throw tooLarge(most);
+        }
+        return numbered(kind, content);
+    }
+
+    private static TooLargeException tooLarge(int most) {
+        return new TooLargeException("the command is too large: at most " + most
+                + " bytes are allowed (limits.command-bytes); divide it, or raise the limit on all nodes");
+    }
+
+    private static byte[] numbered(Kind kind, byte[] content) {
+        byte[] all = Arrays.copyOf(kind.number, Math.addExact(kind.number.length, content.length));
+        System.arraycopy(content, 0, all, kind.number.length, content.length);
+        return all;
+    }
+
+    /**
+     * Returns the version of the application that all members need before a command may be proposed.
+     *
+     * @param command a command that {@link #encode} has accepted
+     * @return at least 1
+     * @throws IllegalArgumentException if the application does not use this version of one of its parts yet
+     */
+    public int version(Command<?, ?> command) {
+        return hasVersions ? kind(command).needed(command) : 1;
+    }
+
+    /**
+     * Decodes a command.
+     *
+     * @param bytes exactly one command; the position changes
+     * @return the command
+     * @throws MalformedException if this release does not know the command or one of its components
+     */
+    public Command<?, ?> decode(ByteBuffer bytes) {
+        int number = number(bytes);
+        Kind kind = byNumber.get(number);
+        if (kind != null) {
+            return (Command<?, ?>) kind.codec.decode(bytes);
+        }
+        return part(number).decode(bytes);
+    }
+
+    /**
+     * Finds the class of an encoded command, without running any code of the application.
+     *
+     * @param bytes the command; the position changes
+     * @throws MalformedException if this release does not know the command
+     */
+    public Class<?> typeOf(ByteBuffer bytes) {
+        int number = number(bytes);
+        return types.containsKey(number) ? types.get(number) : part(number).typeOf(bytes);
+    }
+
+    private CommandFormat part(int number) {
+        CommandFormat part = parts.get(number);
+        if (part == null) {
+            throw new MalformedException("no command or part of this release has the number " + number);
+        }
+        return part;
+    }
+
+    /** True if some commands need a newer version of the application than others. */
+    public boolean hasVersions() {
+        return hasVersions;
+    }
+
+    /** Reads a number as {@link WireInput#number} does, but creates no objects: each replica decodes each command. */
+    private static int number(ByteBuffer bytes) {
+        int number = 0;
+        for (int shift = 0; shift < Integer.SIZE && bytes.hasRemaining(); shift += 7) {
+            byte next = bytes.get();
+            number |= (next & 0x7F) << shift;
+            if (next >= 0) {
+                return number;
+            }
+        }
+        throw new MalformedException("a command without a number");
+    }
+
+    /**
+     * Encodes the result of a command.
+     *
+     * @param command the command
+     * @param result its result; may be null
+     * @return the bytes; none if the result cannot be encoded. This is equal on every replica, so it must not stop them
+     */
+    public byte[] encodeResult(Command<?, ?> command, Object result) {
+        try {
+            return kind(command).result.bytes(result, ValueFormat.BUILT);
+        } catch (RuntimeException e) {
+            return new byte[0];
+        }
+    }
+
+    /**
+     * Decodes the result of a command.
+     *
+     * @param command the command
+     * @param bytes the encoded result
+     * @return the result; may be null
+     * @throws IllegalStateException if the result could not be encoded
+     */
+    public Object decodeResult(Command<?, ?> command, byte[] bytes) {
+        if (bytes.length == 0) {
+            throw new IllegalStateException("the command was applied, but its result cannot be encoded. Each class in"
+                    + " the result of " + command.getClass().getName() + " needs a number in the state machine, and a"
+                    + " sorted map or set needs the natural order");
+        }
+        ValueFormat format = kind(command).result;
+        return new WireInput(bytes).whole(in -> format.readAt("the result of a command", in, ValueFormat.BUILT));
+    }
+}

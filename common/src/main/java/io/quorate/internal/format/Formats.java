@@ -1,0 +1,403 @@
+package io.quorate.internal.format;
+
+import io.quorate.api.Codec;
+import io.quorate.api.Since;
+import io.quorate.api.StateMachine;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.wire.WireInput;
+import io.quorate.spi.wire.WireOutput;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
+import java.lang.reflect.GenericArrayType;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
+import java.time.DayOfWeek;
+import java.time.Month;
+import java.util.AbstractMap.SimpleImmutableEntry;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Finds the format of each type that the commands, results and the state of an application consist of. */
+final class Formats {
+    /** Stands in for a type with a problem. It is never used, because the start is refused. */
+    private static final ValueFormat MISSING = BasicFormat.ofSingleton(null);
+
+    private final StateMachine<?> machine;
+    private final TypeProblems problems;
+    /** True if a value must also behave like the original when commands continue to change it. */
+    private final boolean isOfState;
+
+    private final Map<Class<?>, StateMachine.Type> numbered = new LinkedHashMap<>();
+    private final Map<GenericType, ValueFormat> known = new HashMap<>();
+    /** The newest version of the application. */
+    final int newest;
+
+    private Formats(StateMachine<?> machine, TypeProblems problems, boolean isOfState) {
+        this.machine = machine;
+        this.problems = problems;
+        this.isOfState = isOfState;
+        machine.types().forEach(type -> numbered.put(type.type(), type));
+        newest = machine.version();
+    }
+
+    /** Creates the formats for commands and results. */
+    static Formats ofCommands(StateMachine<?> machine, TypeProblems problems) {
+        return new Formats(machine, problems, false);
+    }
+
+    /** Creates the formats for the values in a state. */
+    static Formats ofState(StateMachine<?> machine, TypeProblems problems) {
+        return new Formats(machine, problems, true);
+    }
+
+    /** Returns the class that has the number of a value. A constant of an enum can have a class of its own. */
+    static Class<?> classOf(Object value) {
+        return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    }
+
+    /** True for the classes without components that need no number. */
+    static boolean isBuiltIn(Class<?> type) {
+        return BasicFormat.of(type).isPresent()
+                || type == DayOfWeek.class
+                || type == Month.class
+                || Kotlin.isUnit(type);
+    }
+
+    /** Returns the number of a class, if it has one. */
+    Optional<StateMachine.Type> numbered(Class<?> type) {
+        return Optional.ofNullable(numbered.get(type));
+    }
+
+    /** True if the application has a codec or a mapping for the values of a class. It takes precedence over any format. */
+    boolean isCustom(Class<?> type) {
+        return machine.mapping(type).isPresent() || codec(type).isPresent();
+    }
+
+    /** The codec of a command applies only to the command itself, unless the class has no generated format. */
+    private Optional<Codec<?>> codec(Class<?> type) {
+        return numbered(type)
+                .filter(one -> !one.isCommand() || !(type.isRecord() || type.isEnum()))
+                .flatMap(StateMachine.Type::codec);
+    }
+
+    /** Returns the class as which a class with a mapping is stored. It can be null, so it is not primitive. */
+    Optional<Class<?>> storedAs(Class<?> type) {
+        return machine.mapping(type)
+                .map(it -> MethodType.methodType(it.stored()).wrap().returnType());
+    }
+
+    /** Returns the classes for which formats were needed so far. */
+    Stream<Class<?>> used() {
+        return known.keySet().stream().map(GenericType::raw);
+    }
+
+    /** Returns the classes of a value and of all values within it. */
+    Set<Class<?>> within(GenericType type) {
+        Set<GenericType> found = new HashSet<>();
+        collect(type, found);
+        return found.stream().map(GenericType::raw).collect(Collectors.toSet());
+    }
+
+    private void collect(GenericType type, Set<GenericType> found) {
+        GenericType bound = Groups.bound(type);
+        if (found.add(bound)) {
+            inner(bound).forEach(one -> collect(one, found));
+        }
+    }
+
+    /** Returns the types of the values that a value can contain directly. */
+    private Stream<GenericType> inner(GenericType type) {
+        Class<?> raw = type.raw();
+        if (isCustom(raw)) {
+            return storedAs(raw).stream().map(GenericType::of);
+        }
+        if (isBuiltIn(raw) || raw.isEnum() || raw == Object.class) {
+            return Stream.empty();
+        }
+        if (raw.isArray()) {
+            return Stream.of(itemOfArray(type));
+        }
+        if (Groups.isGroup(raw)) {
+            return Groups.itemTypes(type).stream();
+        }
+        return raw.isRecord()
+                ? Arrays.stream(raw.getRecordComponents()).map(one -> type.resolve(one.getGenericType()))
+                : numbered.keySet().stream().filter(raw::isAssignableFrom).map(GenericType::of);
+    }
+
+    private static GenericType itemOfArray(GenericType array) {
+        return array.type() instanceof GenericArrayType generic
+                ? GenericType.of(generic.getGenericComponentType())
+                : GenericType.of(array.raw().getComponentType());
+    }
+
+    /** True if code may be able to change objects of this class in place. */
+    boolean isMutable(Class<?> type) {
+        boolean isContainer = type.isArray() || type == ByteBuffer.class || type == BitSet.class;
+        return isContainer || (Groups.isGroup(type) && type != Optional.class) || isCustom(type);
+    }
+
+    /**
+     * Finds or creates a format. If there is none, notes a problem that tells the developer what to do.
+     *
+     * @param declared the type of the values
+     * @param where the place of the type, for messages
+     */
+    ValueFormat of(GenericType declared, String where) {
+        GenericType type = Groups.bound(declared);
+        ValueFormat found = known.get(type);
+        if (found == null) {
+            found = isCustom(type.raw()) ? custom(type) : create(type, where);
+            if (found != MISSING) {
+                known.put(type, found);
+            }
+        }
+        return found;
+    }
+
+    @SuppressWarnings("unchecked") // StateMachine has checked that the codec belongs to the class.
+    private ValueFormat custom(GenericType type) {
+        Class<?> raw = type.raw();
+        Optional<Class<?>> stored = storedAs(raw);
+        if (stored.isEmpty()) {
+            return BasicFormat.ofCodec((Codec<Object>) codec(raw).orElseThrow());
+        }
+        MappedFormat format = new MappedFormat(raw, machine.mapping(raw).orElseThrow());
+        known.put(type, format);
+        String where = "the mapping of " + raw.getName();
+        if (isCustom(stored.get()) || stored.get().getTypeParameters().length > 0) {
+            return missing(where + " stores a " + stored.get().getName() + ", which has type parameters, a codec or a"
+                    + " mapping itself: store a record with one component of this type instead");
+        }
+        format.storeWith(of(GenericType.of(stored.get()), where));
+        return format;
+    }
+
+    private ValueFormat create(GenericType type, String where) {
+        Class<?> raw = type.raw();
+        Optional<ValueFormat> basic = BasicFormat.of(raw);
+        if (basic.isPresent()) {
+            return isOfState && raw == ByteBuffer.class ? new BufferFormat() : basic.get();
+        }
+        if (raw == Object.class) {
+            return missing(where + " has the type " + type
+                    + ", which can be any class: write a type without wildcards and type parameters");
+        }
+        if (raw.isArray()) {
+            return new ArrayFormat(raw.getComponentType(), of(itemOfArray(type), where));
+        }
+        if (Groups.isGroup(raw)) {
+            ValueFormat item = item(type, where);
+            return item == MISSING ? MISSING : new ListFormat(raw, item, Groups.creator(type), isOfState);
+        }
+        return Modifier.isAbstract(raw.getModifiers()) && !raw.isEnum() ? anyOf(raw, where) : ofClass(type, where);
+    }
+
+    private ValueFormat ofClass(GenericType type, String where) {
+        Class<?> raw = type.raw();
+        if (!numbered.containsKey(raw) && !isBuiltIn(raw)) {
+            advise(raw, where); // The search continues, so that the same start reports the components, too.
+        }
+        if (raw.isEnum()) {
+            return constants(raw);
+        }
+        return raw.isRecord()
+                ? record(type)
+                : Kotlin.singleton(raw).map(BasicFormat::ofSingleton).orElseGet(() -> advise(raw, where));
+    }
+
+    private ValueFormat advise(Class<?> type, String where) {
+        problems.add(type, where + " has the type " + type.getTypeName() + ", " + TypeAdvice.of(type));
+        return MISSING;
+    }
+
+    private ValueFormat missing(String problem) {
+        problems.add(problem);
+        return MISSING;
+    }
+
+    private ValueFormat constants(Class<?> type) {
+        return new EnumFormat(
+                Arrays.asList(type.getEnumConstants()),
+                constantsOf(type).stream()
+                        .map(one -> checked(since(one), "constant " + one.getName() + " of " + type.getName()))
+                        .toList());
+    }
+
+    /** Returns the fields of an enum's constants, in their order. */
+    static List<Field> constantsOf(Class<?> type) {
+        return Arrays.stream(type.getFields()).filter(Field::isEnumConstant).toList();
+    }
+
+    /** Returns the version that has added a component. Kotlin marks only its field. */
+    static int since(RecordComponent component) {
+        return since(fieldOf(component));
+    }
+
+    static Field fieldOf(RecordComponent component) {
+        try {
+            return component.getDeclaringRecord().getDeclaredField(component.getName());
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException("a record without a field for " + component, e);
+        }
+    }
+
+    /** Returns the version that has added a constant. */
+    static int since(Field added) {
+        Since mark = added.getAnnotation(Since.class);
+        return mark == null ? 1 : mark.value();
+    }
+
+    private int checked(int since, String where) {
+        if (since > newest) {
+            problems.add(where + " needs version " + since + ", but the state machine has version " + newest
+                    + ": add .version(" + since + ")");
+        }
+        return since;
+    }
+
+    /** Returns the format of the items in a group. */
+    ValueFormat item(GenericType group, String where) {
+        List<ValueFormat> formats =
+                Groups.itemTypes(group).stream().map(one -> of(one, where)).toList();
+        if (formats.isEmpty()) {
+            return missing(where + " must name the type of its items, as in List<String>");
+        }
+        return formats.size() == 1 ? formats.get(0) : new EntryFormat(formats.get(0), formats.get(1));
+    }
+
+    private ValueFormat record(GenericType type) {
+        Class<?> raw = type.raw();
+        RecordFormat format = new RecordFormat(raw);
+        known.put(type, format); // A record can contain itself.
+        for (RecordComponent component : raw.getRecordComponents()) {
+            String where = "component " + component.getName() + " of " + raw.getName();
+            int since = checked(since(component), where);
+            format.add(component, since, of(type.resolve(component.getGenericType()), where));
+        }
+        return format;
+    }
+
+    /** Returns the format of an interface: the number of the class, and the object. */
+    private ValueFormat anyOf(Class<?> raw, String where) {
+        Map<Integer, ValueFormat> byNumber = new TreeMap<>();
+        AnyFormat format = new AnyFormat(raw.getSimpleName(), numbered, byNumber);
+        known.put(GenericType.of(raw), format);
+        if (raw.isSealed()) {
+            Arrays.stream(raw.getPermittedSubclasses()).forEach(one -> of(GenericType.of(one), where));
+        }
+        for (StateMachine.Type one : numbered.values()) {
+            if (raw.isAssignableFrom(one.type())) {
+                byNumber.put(one.number(), of(GenericType.of(one.type()), where));
+            }
+        }
+        return byNumber.isEmpty() && !raw.isSealed() ? advise(raw, where) : format;
+    }
+
+    /** An entry of a map. */
+    private record EntryFormat(ValueFormat key, ValueFormat value) implements ValueFormat {
+        @Override
+        public void write(Object entry, WireOutput out, int level) {
+            key.write(((Map.Entry<?, ?>) entry).getKey(), out, level);
+            value.write(((Map.Entry<?, ?>) entry).getValue(), out, level);
+        }
+
+        @Override
+        public int version(Object entry) {
+            return Math.max(
+                    key.version(((Map.Entry<?, ?>) entry).getKey()),
+                    value.version(((Map.Entry<?, ?>) entry).getValue()));
+        }
+
+        @Override
+        public Object read(WireInput in, int level) {
+            Object first = key.read(in, level);
+            return new SimpleImmutableEntry<>(first, value.read(in, level));
+        }
+    }
+
+    /** The position of a constant plus 1, or 0 for null. */
+    private record EnumFormat(List<?> constants, List<Integer> since) implements ValueFormat {
+        @Override
+        public void write(Object value, WireOutput out, int level) {
+            out.number(constants.indexOf(value) + 1L);
+        }
+
+        @Override
+        public int version(Object value) {
+            return value == null ? 1 : since.get(constants.indexOf(value));
+        }
+
+        @Override
+        public Object read(WireInput in, int level) {
+            int position = in.number(constants.size());
+            return position == 0 ? null : constants.get(position - 1);
+        }
+    }
+
+    /** The number of a class, or 0 for null, and the object. */
+    private record AnyFormat(String name, Map<Class<?>, StateMachine.Type> numbered, Map<Integer, ValueFormat> byNumber)
+            implements ValueFormat {
+        private StateMachine.Type typeOf(Object value) {
+            StateMachine.Type type = numbered.get(classOf(value));
+            return type != null ? type : superclassOf(value);
+        }
+
+        /** Finds the class with a codec or a mapping to which a value belongs. */
+        private StateMachine.Type superclassOf(Object value) {
+            return numbered.values().stream()
+                    .filter(one ->
+                            byNumber.containsKey(one.number()) && one.type().isInstance(value))
+                    .filter(one -> !(byNumber.get(one.number()) instanceof AnyFormat))
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new IllegalArgumentException(value.getClass().getName()
+                                    + " has no number: add .value(NUMBER, "
+                                    + TypeAdvice.literal(value.getClass())
+                                    + ") to the state machine"));
+        }
+
+        @Override
+        public void write(Object value, WireOutput out, int level) {
+            if (value == null) {
+                out.number(0);
+                return;
+            }
+            StateMachine.Type type = typeOf(value);
+            byNumber.get(type.number()).write(value, out.number(type.number()), ValueFormat.below(level));
+        }
+
+        @Override
+        public int version(Object value) {
+            if (value == null) {
+                return 1;
+            }
+            StateMachine.Type type = typeOf(value);
+            return Math.max(type.version(), byNumber.get(type.number()).version(value));
+        }
+
+        @Override
+        public Object read(WireInput in, int level) {
+            int number = in.number(Integer.MAX_VALUE);
+            if (number == 0) {
+                return null;
+            }
+            ValueFormat format = byNumber.get(number);
+            if (format == null) {
+                throw new MalformedException("no " + name + " has the number " + number + " in this release");
+            }
+            return format.read(in, ValueFormat.below(level));
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.quorate.internal.format;
+
+import io.quorate.api.Retired;
+import io.quorate.api.StateMachine;
+import io.quorate.api.StoredAs;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds the stored fields of a state, and checks that they come back from a snapshot as they were. */
+final class StateFields {
+    private final StateMachine<?> machine;
+    private final TypeProblems problems;
+    private final Formats formats;
+    private final Map<String, Slot> slots = new TreeMap<>();
+    private final Set<String> retired = new TreeSet<>();
+    /** The first place of each record that is unequal to its own copy. */
+    private final Map<Class<?>, String> unequal = new HashMap<>();
+
+    private final Object empty;
+    /** Another empty state, which shows what all states share. */
+    private final Object second;
+
+    private boolean canFreeze = true;
+
+    /**
+     * A field of the state.
+     *
+     * @param name its name in snapshots
+     * @param format the format of its items if it is a group, otherwise that of its value
+     * @param first its value in an empty state
+     */
+    record Slot(String name, Field field, GenericType type, boolean isGroup, ValueFormat format, Object first) {
+        String place() {
+            return placeOf(field);
+        }
+
+        Object get(Object state) {
+            return Reflection.get(field, state);
+        }
+
+        /** Returns what {@link #format} writes for a value of the field. */
+        Collection<?> items(Object value) {
+            return isGroup ? Groups.items(value) : Collections.singletonList(value);
+        }
+
+        boolean isFirst(Object value) {
+            return isGroup
+                    ? Groups.items(first).isEmpty() && Groups.items(value).isEmpty()
+                    : Arrays.equals(format.bytes(value, ValueFormat.BUILT), format.bytes(first, ValueFormat.BUILT));
+        }
+    }
+
+    StateFields(StateMachine<?> machine, TypeProblems problems) {
+        this.machine = machine;
+        this.problems = problems;
+        this.formats = Formats.ofState(machine, problems);
+        this.empty = machine.empty();
+        this.second = machine.empty();
+        if (second == empty) {
+            problems.add("StateMachine.of must create a new object for each call, but returned the same "
+                    + empty.getClass().getName() + " twice. Replicas in one process would share it"
+                    + (Kotlin.instance(empty.getClass()).isPresent() ? ": declare it as a class, not an object" : ""));
+            return;
+        }
+        for (Class<?> type : Reflection.lineage(empty.getClass())) {
+            if (type.isArray() || type.getPackageName().startsWith("java.")) {
+                problems.add("the state has the type " + type.getTypeName()
+                        + ". It must be a class of your own, with the data in its fields");
+                return;
+            }
+            Arrays.stream(type.getDeclaredFields())
+                    .filter(StateFields::isStored)
+                    .forEach(this::add);
+            Optional.ofNullable(type.getDeclaredAnnotation(Retired.class))
+                    .ifPresent(names -> retired.addAll(List.of(names.value())));
+        }
+        retired.stream()
+                .filter(slots::containsKey)
+                .forEach(name -> problems.add(slots.get(name).place() + " is stored as " + name + ", which is @Retired:"
+                        + " remove the field, or give it another name"));
+    }
+
+    private static boolean isStored(Field field) {
+        return (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0 && !field.isSynthetic();
+    }
+
+    private static String placeOf(Field field) {
+        return "field " + field.getName() + " of the state "
+                + field.getDeclaringClass().getName();
+    }
+
+    private void add(Field field) {
+        // The class of the state also knows the type parameters of its superclasses.
+        GenericType type = GenericType.of(empty.getClass()).resolve(field.getGenericType());
+        String where = placeOf(field);
+        Object first = Reflection.get(Reflection.open(field), empty);
+        boolean isGroup = isGroup(type.raw(), first);
+        if (isGroup) {
+            checkGroup(field, first);
+        } else if (field.getDeclaringClass().isRecord()) {
+            problems.add(where + " cannot change, because the state is a record: write it as a class");
+        }
+        ValueFormat format = isGroup ? formats.item(type, where) : formats.of(type, where);
+        Slot slot = new Slot(storedName(field), field, type, isGroup, format, first);
+        Slot other = slots.put(slot.name, slot);
+        if (other != null) {
+            problems.add(where + " has the same name in snapshots as " + other.place() + ": rename it");
+        }
+        (isGroup ? Groups.itemTypes(type) : List.of(type)).forEach(item -> checkItem(item, where));
+    }
+
+    private boolean isGroup(Class<?> declared, Object first) {
+        boolean isMissing = first == null && Groups.isGroup(declared) && declared != Optional.class;
+        return !formats.isCustom(declared) && (first instanceof Collection || first instanceof Map || isMissing);
+    }
+
+    private String storedName(Field field) {
+        StoredAs mark = field.getAnnotation(StoredAs.class);
+        if (mark != null && mark.value().isBlank()) {
+            problems.add(placeOf(field) + " has an empty @StoredAs: write the name that the field had at first");
+        }
+        return mark == null ? field.getName() : mark.value();
+    }
+
+    private void checkGroup(Field field, Object first) {
+        String where = placeOf(field);
+        if (first != null && Kotlin.isArrayDeque(first.getClass())) {
+            problems.add(where + " begins with the ArrayDeque of Kotlin: import java.util.ArrayDeque");
+        } else if (first == null || !Groups.isGroup(Groups.classOf(first))) {
+            problems.add(where + " begins with "
+                    + (first == null ? "null" : first.getClass().getName())
+                    + ". It must begin with an empty TreeMap, LinkedHashMap, TreeSet, LinkedHashSet, ArrayList,"
+                    + " ArrayDeque or another class of the JDK with a defined order. Others may have another order on"
+                    + " each replica");
+        } else if (Reflection.get(field, second) == first) {
+            problems.add(where + " must begin with a new object in each state");
+        }
+        if (!Modifier.isFinal(field.getModifiers())) {
+            problems.add(where + " must be final (val in Kotlin). Commands change the collection, but do not replace"
+                    + " it: another one could have another order, and would have the first order after a restart");
+        }
+    }
+
+    private void checkItem(GenericType item, String where) {
+        Set<Class<?>> within = formats.within(item);
+        if (within.contains(Set.class) || within.contains(Map.class)) {
+            problems.add(where + " contains a java.util.Set or java.util.Map. It would have another"
+                    + " order after a restart: declare a TreeSet, LinkedHashSet, TreeMap or LinkedHashMap");
+        }
+        canFreeze &= (machine.replacesValues() && !Groups.isGroup(item.raw()))
+                || within.stream().noneMatch(formats::isMutable);
+        within.stream().filter(this::isUnequalToItsCopy).forEach(type -> {
+            String other = unequal.putIfAbsent(type, where);
+            if (other != null && !other.equals(where)) {
+                problems.warn(other + " and " + where + " both contain " + type.getName() + ", a record with an array."
+                        + " Arrays are equal only to themselves, so after a restart, one record in both places is two"
+                        + " unequal ones. Keep it in one place and its key in the other, or write equals and hashCode");
+            }
+        });
+    }
+
+    /** The compiler's {@code equals} of a record is final, and one of the application rarely is. */
+    private boolean isUnequalToItsCopy(Class<?> type) {
+        return type.isRecord()
+                && Arrays.stream(type.getRecordComponents())
+                        .anyMatch(one -> one.getType().isArray())
+                && Arrays.stream(type.getDeclaredMethods())
+                        .anyMatch(one -> one.getName().equals("equals") && Modifier.isFinal(one.getModifiers()));
+    }
+
+    /** Returns the fields in the order of their stored names. */
+    Collection<Slot> all() {
+        return slots.values();
+    }
+
+    /** Finds a field by its stored name. */
+    Optional<Slot> find(String name) {
+        return Optional.ofNullable(slots.get(name));
+    }
+
+    /** Returns the stored names of removed fields. */
+    Set<String> retired() {
+        return retired;
+    }
+
+    /** True if the application never changes an item of a group in place. */
+    boolean canFreeze() {
+        return canFreeze;
+    }
+
+    Formats formats() {
+        return formats;
+    }
+
+    /** Returns the value of a field in another empty state than {@link Slot#first}. */
+    Object second(Slot slot) {
+        return slot.get(second);
+    }
+}

@@ -1,0 +1,100 @@
+package io.quorate.internal.messages;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/** The answer of a node to a remote client. Its buffers wrap whole arrays, and nobody changes them or their positions. */
+public sealed interface RemoteAnswer {
+    /** The number of an answer that the node sends without a request. */
+    long UNASKED = 0;
+
+    /** Returns the number of the request. */
+    long id();
+
+    /**
+     * Admits a client.
+     *
+     * @param types the text of the node's types; empty if they are those of the client
+     */
+    record Welcome(long id, String cluster, boolean maySubscribe, String types) implements RemoteAnswer {}
+
+    /** What a node can do for clients. The order is part of the format. */
+    enum Service {
+        /** Answers requests. */
+        SERVES,
+        /** Waits for an election, as the other nodes probably do. */
+        AWAITS_LEADER,
+        /** Cannot answer for another reason. */
+        NONE
+    }
+
+    /**
+     * Describes the node. It also sends this after each change.
+     *
+     * @param lineage the fingerprint of the cluster, which changes with each recovery; 0 if it is not known yet
+     * @param detail the reason why it does not serve
+     * @param members the addresses of all members
+     */
+    record Standing(long id, long lineage, Service service, String detail, List<String> members)
+            implements RemoteAnswer {}
+
+    /** Names a new session. */
+    record Opened(long id, long session) implements RemoteAnswer {}
+
+    /**
+     * Contains the result of a command, or the answer to a query or a watch.
+     *
+     * @param value the encoded value; empty for a result that is null
+     */
+    record Value(long id, long index, Optional<ByteBuffer> value) implements RemoteAnswer {}
+
+    /**
+     * An applied command.
+     *
+     * @param result its encoded result, if the client has asked for it
+     */
+    record Applied(long index, ByteBuffer command, Optional<ByteBuffer> result) {}
+
+    /**
+     * Contains all applied commands from the requested index up to another one.
+     *
+     * @param last that other index
+     */
+    record Commands(long id, long last, List<Applied> commands) implements RemoteAnswer {}
+
+    /** Says that the requested commands are not available, and that the state must reach an index instead. */
+    record Behind(long id, long index) implements RemoteAnswer {}
+
+    /** Says that the request had no effect, because a limit is reached. */
+    record Overloaded(long id, long pending, long limit) implements RemoteAnswer {}
+
+    /** The reasons why a request has no value. The order is part of the format. */
+    enum Cause {
+        /** The request had no effect, and the node would refuse it again. */
+        REFUSED,
+        /** The request had no effect, but may succeed later. */
+        DROPPED,
+        /** The request had no effect, because this node neither leads nor forwards. */
+        NOT_LEADER,
+        /** The command may have been applied. A repetition tells. */
+        UNCERTAIN,
+        /** The query has thrown, or the command was applied, but its result cannot be sent. */
+        FAILED,
+        /** The command was not applied, because an earlier one of its session is missing. */
+        AHEAD,
+        /** The session does not exist any more. */
+        FORGOTTEN,
+        /** The session no longer has the answer to this command. */
+        SETTLED,
+        /** Another command was applied under this sequence. */
+        TAKEN
+    }
+
+    /**
+     * Says why a request has no value.
+     *
+     * @param reason the text for people
+     */
+    record Failure(long id, Cause cause, String reason) implements RemoteAnswer {}
+}

@@ -1,0 +1,238 @@
+package io.quorate.internal.messages;
+
+import io.quorate.internal.messages.RemoteAnswer.Applied;
+import io.quorate.internal.messages.RemoteAnswer.Behind;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Commands;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Opened;
+import io.quorate.internal.messages.RemoteAnswer.Overloaded;
+import io.quorate.internal.messages.RemoteAnswer.Service;
+import io.quorate.internal.messages.RemoteAnswer.Standing;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteAnswer.Welcome;
+import io.quorate.internal.messages.RemoteRequest.Ask;
+import io.quorate.internal.messages.RemoteRequest.Cancel;
+import io.quorate.internal.messages.RemoteRequest.Greet;
+import io.quorate.internal.messages.RemoteRequest.Open;
+import io.quorate.internal.messages.RemoteRequest.Ping;
+import io.quorate.internal.messages.RemoteRequest.Propose;
+import io.quorate.internal.messages.RemoteRequest.Pull;
+import io.quorate.internal.messages.RemoteRequest.Watch;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.support.Invariant;
+import io.quorate.spi.wire.WireInput;
+import io.quorate.spi.wire.WireOutput;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * Encodes the messages between clients and nodes. A released message never changes: a new form gets a new number.
+ *
+ * <pre>
+ * frame of a client: byte 32 | request | request ...
+ * frame of a node:   byte 32 | the next bytes of the stream: int length | answer | int length | answer ...
+ * its last frame:    byte 33 | the reason
+ * </pre>
+ */
+public final class RemoteCodec {
+    /** The first byte of a frame. No request of an administrator begins with it. */
+    public static final byte MESSAGES = 32;
+    /** The first byte of the frame with which a node ends its service for a client. */
+    public static final byte DISMISSAL = 33;
+
+    private static final int MAX_CHARACTERS = 1_000;
+    private static final int MAX_TEXT_BYTES = 4 * MAX_CHARACTERS;
+    private static final int MAX_MEMBERS = 1_024;
+    private static final List<Cause> CAUSES = List.of(Cause.values());
+    private static final List<Service> SERVICES = List.of(Service.values());
+
+    /** The requests. */
+    public static final TaggedCodec<RemoteRequest> REQUESTS = new TaggedCodec<RemoteRequest>(RemoteLimits.FRAME_BYTES)
+            .add(
+                    1,
+                    Greet.class,
+                    (it, out) -> out.number(it.id()).signed(it.types()),
+                    in -> new Greet(in.number(), in.signed32()))
+            .add(2, Ping.class, (it, out) -> out.number(it.id()), in -> new Ping(in.number()))
+            .add(3, Open.class, (it, out) -> out.number(it.id()), in -> new Open(in.number()))
+            .add(
+                    4,
+                    Propose.class,
+                    RemoteCodec::write,
+                    in -> new Propose(in.number(), in.number(), in.number(), in.number(), bytes(in)))
+            .add(5, Ask.class, RemoteCodec::write, in -> new Ask(in.number(), in.number(), in.flag(), bytes(in)))
+            .add(
+                    6,
+                    Watch.class,
+                    (it, out) -> write(it.query(), out.number(it.id()).number(it.atLeast())),
+                    in -> new Watch(in.number(), in.number(), bytes(in)))
+            .add(
+                    7,
+                    Pull.class,
+                    (it, out) -> out.number(it.id()).number(it.after()).flag(it.withResults()),
+                    in -> new Pull(in.number(), in.number(), in.flag()))
+            .add(8, Cancel.class, (it, out) -> out.number(it.id()), in -> new Cancel(in.number()));
+
+    /** The answers. */
+    public static final TaggedCodec<RemoteAnswer> ANSWERS = new TaggedCodec<RemoteAnswer>(RemoteLimits.ANSWER_BYTES)
+            .add(
+                    1,
+                    Welcome.class,
+                    RemoteCodec::write,
+                    in -> new Welcome(in.number(), in.text(MAX_TEXT_BYTES), in.flag(), in.text(in.remaining())))
+            .add(2, Standing.class, RemoteCodec::write, RemoteCodec::standing)
+            .add(
+                    3,
+                    Opened.class,
+                    (it, out) -> out.number(it.id()).number(it.session()),
+                    in -> new Opened(in.number(), in.number()))
+            .add(
+                    4,
+                    Value.class,
+                    (it, out) -> write(it.value(), out.number(it.id()).number(it.index())),
+                    in -> new Value(in.number(), in.number(), optional(in)))
+            .add(
+                    5,
+                    Commands.class,
+                    (it, out) -> out.number(it.id()).number(it.last()).list(it.commands(), RemoteCodec::write),
+                    in -> new Commands(in.number(), in.number(), in.list(in.remaining(), RemoteCodec::applied)))
+            .add(
+                    6,
+                    Behind.class,
+                    (it, out) -> out.number(it.id()).number(it.index()),
+                    in -> new Behind(in.number(), in.number()))
+            .add(
+                    7,
+                    Overloaded.class,
+                    (it, out) -> out.number(it.id()).number(it.pending()).number(it.limit()),
+                    in -> new Overloaded(in.number(), in.number(), in.number()))
+            .add(
+                    8,
+                    Failure.class,
+                    (it, out) -> out.number(it.id())
+                            .number(CAUSES.indexOf(it.cause()))
+                            .text(cut(it.reason())),
+                    in -> new Failure(in.number(), constant(CAUSES, in), text(in)));
+
+    private RemoteCodec() {}
+
+    /**
+     * Decodes the frame of a client.
+     *
+     * @throws MalformedException if any part of it is invalid
+     */
+    public static List<RemoteRequest> requests(ByteBuffer frame) {
+        WireInput in = new WireInput(frame);
+        if (in.number() != MESSAGES) {
+            throw new MalformedException("this is not the frame of a client");
+        }
+        List<RemoteRequest> requests = new ArrayList<>();
+        while (in.remaining() > 0) {
+            if (requests.size() == RemoteLimits.FRAME_REQUESTS) {
+                throw new MalformedException("more than " + RemoteLimits.FRAME_REQUESTS + " requests in a frame");
+            }
+            requests.add(REQUESTS.read(in));
+        }
+        return requests;
+    }
+
+    /** Returns the last frame for a client. */
+    public static ByteBuffer dismissal(String reason) {
+        return ByteBuffer.wrap(new WireOutput(RemoteLimits.FRAME_BYTES)
+                .number(DISMISSAL)
+                .text(cut(reason))
+                .toBytes());
+    }
+
+    /** Returns the reason in a {@link #dismissal}, after its first byte. */
+    public static String reason(ByteBuffer dismissal) {
+        return text(new WireInput(dismissal));
+    }
+
+    /** Returns the array that a buffer of a message wraps. */
+    public static byte[] array(ByteBuffer whole) {
+        Invariant.check(whole.arrayOffset() == 0, () -> "a buffer does not wrap a whole array");
+        return whole.array();
+    }
+
+    /** Returns the checksum of the text that describes types. */
+    public static int checksum(String types) {
+        CRC32C sum = new CRC32C();
+        sum.update(types.getBytes(StandardCharsets.UTF_8));
+        return (int) sum.getValue();
+    }
+
+    private static void write(Propose it, WireOutput out) {
+        write(
+                it.command(),
+                out.number(it.id()).number(it.session()).number(it.sequence()).number(it.settled()));
+    }
+
+    private static void write(Ask it, WireOutput out) {
+        write(it.query(), out.number(it.id()).number(it.atLeast()).flag(it.isLinearizable()));
+    }
+
+    private static void write(Welcome it, WireOutput out) {
+        out.number(it.id()).text(it.cluster()).flag(it.maySubscribe()).text(it.types());
+    }
+
+    private static void write(Standing it, WireOutput out) {
+        out.number(it.id())
+                .bits(it.lineage())
+                .number(SERVICES.indexOf(it.service()))
+                .text(cut(it.detail()));
+        out.list(it.members(), (address, to) -> to.text(address));
+    }
+
+    private static Standing standing(WireInput in) {
+        return new Standing(
+                in.number(), in.bits(), constant(SERVICES, in), text(in), in.list(MAX_MEMBERS, RemoteCodec::text));
+    }
+
+    private static void write(Applied it, WireOutput out) {
+        write(it.command(), out.number(it.index()));
+        write(it.result(), out);
+    }
+
+    private static Applied applied(WireInput in) {
+        return new Applied(in.number(), bytes(in), optional(in));
+    }
+
+    private static void write(ByteBuffer whole, WireOutput out) {
+        out.bytes(array(whole));
+    }
+
+    private static ByteBuffer bytes(WireInput in) {
+        return ByteBuffer.wrap(in.bytes(in.remaining()));
+    }
+
+    private static void write(Optional<ByteBuffer> value, WireOutput out) {
+        out.flag(value.isPresent());
+        if (value.isPresent()) {
+            write(value.get(), out);
+        }
+    }
+
+    private static Optional<ByteBuffer> optional(WireInput in) {
+        return in.flag() ? Optional.of(bytes(in)) : Optional.empty();
+    }
+
+    private static <E> E constant(List<E> all, WireInput in) {
+        return all.get(in.number(all.size() - 1));
+    }
+
+    private static String cut(String text) {
+        return text.length() > MAX_CHARACTERS ? text.substring(0, MAX_CHARACTERS) + "..." : text;
+    }
+
+    /** Reads a text that is safe for a log line. */
+    private static String text(WireInput in) {
+        return ForeignText.line(in.text(MAX_TEXT_BYTES));
+    }
+}

@@ -1,0 +1,25 @@
+package io.quorate.internal.messages;
+
+import io.quorate.spi.Reception;
+
+/** The limits of one connection. A client keeps them, and a node answers requests above them as overloaded. */
+public final class RemoteLimits {
+    /** The number of commands, queries and openings of sessions without an answer. */
+    public static final int OPEN_REQUESTS = 256;
+    /** The size of their commands and queries. */
+    public static final int OPEN_BYTES = 1 << 20;
+    /** The number of watches and subscriptions. */
+    public static final int WAITING_REQUESTS = 64;
+    /** The size of a frame, in both directions. */
+    public static final int FRAME_BYTES = Reception.MAX_REQUEST_BYTES;
+    /** The size of a command or a query. The rest of a frame is room for its request. */
+    public static final int CONTENT_BYTES = FRAME_BYTES - 128;
+    /** The number of requests in a frame. */
+    public static final int FRAME_REQUESTS = 512;
+    /** The size of a result, or of the answer to a query. */
+    public static final int VALUE_BYTES = 4 << 20;
+    /** The size of an answer with such a value. */
+    public static final int ANSWER_BYTES = VALUE_BYTES + 2 * FRAME_BYTES;
+
+    private RemoteLimits() {}
+}

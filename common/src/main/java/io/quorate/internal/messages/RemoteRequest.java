@@ -1,0 +1,74 @@
+package io.quorate.internal.messages;
+
+import java.nio.ByteBuffer;
+
+/** A request of a remote client. Its buffers wrap whole arrays, and nobody changes them or their positions. */
+public sealed interface RemoteRequest {
+    /** Returns the number of this request within its connection. */
+    long id();
+
+    /** Returns the size of the command or the query in this request. */
+    default int bytes() {
+        return 0;
+    }
+
+    /** True if the answer may take any time. */
+    default boolean waits() {
+        return this instanceof Watch || this instanceof Pull;
+    }
+
+    /**
+     * Begins a connection, and asks for a {@link RemoteAnswer.Welcome}.
+     *
+     * @param types the checksum of the client's types
+     */
+    record Greet(long id, int types) implements RemoteRequest {}
+
+    /** Asks for a {@link RemoteAnswer.Standing}, to show that both sides are alive. */
+    record Ping(long id) implements RemoteRequest {}
+
+    /** Asks for a new session. The node builds the entry, because that sets the limits of all sessions. */
+    record Open(long id) implements RemoteRequest {}
+
+    /**
+     * Asks the node to propose a command of a session, once.
+     *
+     * @param settled the client needs no answers up to this sequence, and gives up the commands that are not applied yet
+     */
+    record Propose(long id, long session, long sequence, long settled, ByteBuffer command) implements RemoteRequest {
+        @Override
+        public int bytes() {
+            return command.remaining();
+        }
+    }
+
+    /**
+     * Asks a query.
+     *
+     * @param atLeast the index that the state must have reached
+     */
+    record Ask(long id, long atLeast, boolean isLinearizable, ByteBuffer query) implements RemoteRequest {
+        @Override
+        public int bytes() {
+            return query.remaining();
+        }
+    }
+
+    /**
+     * Asks a query until it has an answer.
+     *
+     * @param atLeast the index that the state must have reached
+     */
+    record Watch(long id, long atLeast, ByteBuffer query) implements RemoteRequest {
+        @Override
+        public int bytes() {
+            return query.remaining();
+        }
+    }
+
+    /** Asks for the applied commands after an index, as soon as there are any. */
+    record Pull(long id, long after, boolean withResults) implements RemoteRequest {}
+
+    /** Asks for an early answer to the waiting request with this number. It has no answer of its own. */
+    record Cancel(long id) implements RemoteRequest {}
+}

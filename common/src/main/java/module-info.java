@@ -1,0 +1,9 @@
+// What the runtime and the client share. It has no API. The testkit and the tools use its packages, too.
+open module io.quorate.common {
+    requires transitive io.quorate.spi;
+
+    exports io.quorate.internal.format;
+    exports io.quorate.internal.lanes;
+    exports io.quorate.internal.messages;
+    exports io.quorate.internal.shape;
+}

@@ -1,0 +1,101 @@
+package io.quorate.internal.clients;
+
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.request.ByteBudget;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Predicate;
+
+/** The encoded answers that wait for one client. Cuts them into frames as fast as the transport takes these. */
+final class AnswerQueue {
+    /** Answers may use this much memory although the budget of all clients is used up, so that work can end. */
+    private static final int FREE_BYTES = 32 << 10;
+    /** While this much waits, no further answer fits. So a client that does not read takes a small part of the budget. */
+    private static final int FULL_BYTES = 1 << 20;
+    /** The approximate memory of an answer in addition to its bytes. */
+    private static final int OVERHEAD = 32;
+
+    private final ByteBudget budget;
+    private final long budgetBytes;
+    private final Deque<byte[]> answers = new ArrayDeque<>();
+    /** The bytes of the first answer that are in frames already; -1 while its length is not. */
+    private int offset = -1;
+
+    private long heldBytes;
+    /** The frame that the transport has not taken; null if there is none. */
+    private ByteBuffer frame;
+
+    AnswerQueue(ByteBudget budget, long budgetBytes) {
+        this.budget = budget;
+        this.budgetBytes = budgetBytes;
+    }
+
+    /** Adds an answer. Returns false if there is no room. */
+    boolean offer(byte[] answer) {
+        boolean isFree = heldBytes + answer.length <= FREE_BYTES;
+        return heldBytes < FULL_BYTES && add(answer, isFree ? Long.MAX_VALUE : budgetBytes);
+    }
+
+    /** Adds a short answer in any case. The caller limits their number. */
+    void force(byte[] answer) {
+        add(answer, Long.MAX_VALUE);
+    }
+
+    private boolean add(byte[] answer, long bound) {
+        if (!budget.take(answer.length + OVERHEAD, bound)) {
+            return false;
+        }
+        heldBytes += answer.length + OVERHEAD;
+        answers.add(answer);
+        return true;
+    }
+
+    int size() {
+        return answers.size();
+    }
+
+    /** Passes frames to the transport until it refuses one. Returns true if nothing is left. */
+    boolean send(Predicate<ByteBuffer> transport) {
+        while (frame != null || !answers.isEmpty()) {
+            frame = frame == null ? cut() : frame;
+            if (!transport.test(frame)) {
+                return false;
+            }
+            frame = null;
+        }
+        return true;
+    }
+
+    private ByteBuffer cut() {
+        ByteBuffer next = ByteBuffer.allocate((int) Math.min(RemoteLimits.FRAME_BYTES, heldBytes));
+        next.put(RemoteCodec.MESSAGES);
+        while (!answers.isEmpty() && next.remaining() > Integer.BYTES) {
+            byte[] answer = answers.peek();
+            if (offset < 0) {
+                next.putInt(answer.length);
+                offset = 0;
+            }
+            int count = Math.min(answer.length - offset, next.remaining());
+            next.put(answer, offset, count);
+            offset += count;
+            if (offset == answer.length) {
+                release(answers.remove().length + OVERHEAD);
+                offset = -1;
+            }
+        }
+        return next.flip();
+    }
+
+    private void release(long bytes) {
+        heldBytes -= bytes;
+        budget.release(bytes);
+    }
+
+    void clear() {
+        answers.clear();
+        frame = null;
+        release(heldBytes);
+    }
+}

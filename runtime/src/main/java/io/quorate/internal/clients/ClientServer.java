@@ -1,0 +1,269 @@
+package io.quorate.internal.clients;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.clients.RemoteCaller.Ticket;
+import io.quorate.internal.clients.RightNames.Rights;
+import io.quorate.internal.format.RequestFormats;
+import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Service;
+import io.quorate.internal.messages.RemoteAnswer.Standing;
+import io.quorate.internal.messages.RemoteAnswer.Welcome;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.request.ByteBudget;
+import io.quorate.internal.setup.ClientSettings;
+import io.quorate.internal.setup.ReplicaSettings;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.Reception;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** Admits remote clients, reads their frames, and tells them how this node stands. Thread-safe. */
+public final class ClientServer implements Reception {
+    private final String cluster;
+    private final ClientSettings settings;
+    private final Lanes lanes;
+    private final Supplier<ReplicaStatus> status;
+    private final LongSupplier findLineage;
+    private final RequestHandler handler;
+    private final Map<String, Rights> rights = new HashMap<>();
+    private final String types;
+    private final int typesChecksum;
+    private final ByteBudget budget = new ByteBudget();
+    private final long budgetBytes;
+
+    /** Guarded by itself. */
+    private final Map<Visitor, RemoteCaller> callers = new LinkedHashMap<>();
+
+    private final Queue<RemoteCaller> unflushed = new ConcurrentLinkedQueue<>();
+    private final AtomicBoolean flushIsComing = new AtomicBoolean();
+    private volatile long lineage;
+
+    /** What the clients were told last. Owned by the loop. */
+    private Service toldService = Service.NONE;
+
+    private Optional<Configuration> toldConfiguration = Optional.empty();
+
+    /**
+     * Creates a server without clients.
+     *
+     * @param findLineage returns the fingerprint of the cluster, or 0 while it is not known; called on the loop
+     * @throws IllegalArgumentException if the settings name a right that the application does not have
+     */
+    public ClientServer(
+            ReplicaSettings replica,
+            StateMachine<?> machine,
+            Lanes lanes,
+            Supplier<ReplicaStatus> status,
+            LongSupplier findLineage,
+            RequestHandler handler) {
+        this.cluster = replica.initialCluster().cluster();
+        this.settings = replica.clients();
+        this.lanes = lanes;
+        this.status = status;
+        this.findLineage = findLineage;
+        this.handler = handler;
+        this.budgetBytes = replica.limits().pendingBytes() / 2;
+        if (!settings.allowed().isEmpty()) {
+            RightNames names = new RightNames(machine);
+            settings.allowed().forEach((client, granted) -> rights.put(client, names.grant(client, granted)));
+        }
+        this.types = rights.isEmpty() ? "" : RequestFormats.of(machine).shape().sharedText();
+        this.typesChecksum = RemoteCodec.checksum(types);
+        handler.afterAnswers(this::flushSoon);
+    }
+
+    // Admission
+
+    @Override
+    public Optional<String> refusal(Visitor visitor) {
+        String name = visitor.client().orElse(ClientSettings.ANONYMOUS);
+        if (!rights.containsKey(name)) {
+            return Optional.of((visitor.client().isEmpty()
+                            ? "it admits no client without a certificate"
+                            : "it does not admit the client " + name)
+                    + ": list its rights in quorate.clients.allow." + name + " on all nodes (docs/clients.md)");
+        }
+        if (visitor.client().isEmpty() && !visitor.isLocal() && !settings.insecure()) {
+            return Optional.of("it refuses clients from other machines, because there is no authentication: use"
+                    + " certificates (docs/tls.md). If every machine in the network may have the rights of "
+                    + ClientSettings.ANONYMOUS + ", set quorate.clients.insecure = true on all nodes");
+        }
+        synchronized (callers) {
+            if (callers.size() >= settings.most()) {
+                return Optional.of(
+                        "it has " + callers.size() + " clients already, which is the limit quorate.clients.max:"
+                                + " use another node, close clients, or raise the limit");
+            }
+            callers.put(visitor, new RemoteCaller(visitor, rights.get(name), budget, budgetBytes, unflushed::add));
+        }
+        return Optional.empty();
+    }
+
+    private Optional<RemoteCaller> caller(Visitor visitor) {
+        synchronized (callers) {
+            return Optional.ofNullable(callers.get(visitor));
+        }
+    }
+
+    @Override
+    public void left(Visitor visitor) {
+        RemoteCaller gone;
+        synchronized (callers) {
+            gone = callers.remove(visitor);
+        }
+        if (gone != null) {
+            gone.leave();
+            cancel(gone.cancel(id -> true));
+        }
+    }
+
+    /** Returns the number of connected clients. */
+    public int connected() {
+        synchronized (callers) {
+            return callers.size();
+        }
+    }
+
+    /** Returns the memory for their requests and answers. */
+    public long bytes() {
+        return budget.now();
+    }
+
+    // Requests
+
+    @Override
+    public void asked(Visitor visitor, ByteBuffer frame) {
+        if (caller(visitor).isEmpty()) { // Its transport did not know that it is a client.
+            refusal(visitor).ifPresent(reason -> visitor.answer(RemoteCodec.dismissal(reason)));
+        }
+        caller(visitor).filter(caller -> !caller.isGone()).ifPresent(caller -> read(caller, frame));
+        if (!unflushed.isEmpty()) {
+            flushSoon();
+        }
+    }
+
+    private void read(RemoteCaller caller, ByteBuffer frame) {
+        List<Ticket> admitted = new ArrayList<>();
+        List<Ticket> cancelled = new ArrayList<>();
+        try {
+            int pings = 0;
+            for (RemoteRequest request : RemoteCodec.requests(frame)) {
+                if (request instanceof RemoteRequest.Greet greeting) {
+                    welcome(caller, greeting);
+                } else if (request instanceof RemoteRequest.Ping) {
+                    require(pings++ == 0, "several pings in a frame");
+                    caller.send(standing(request.id(), status.get()));
+                } else if (request instanceof RemoteRequest.Cancel) {
+                    cancelled.addAll(caller.cancel(id -> id == request.id()));
+                } else {
+                    caller.admit(request).ifPresent(admitted::add);
+                }
+            }
+        } catch (MalformedException e) {
+            caller.dismiss("it does not understand the client: " + e.getMessage() + "; use the release that it runs");
+        }
+        if (!admitted.isEmpty()) {
+            lanes.applier().execute(() -> admitted.forEach(handler::handle));
+        }
+        cancel(cancelled);
+    }
+
+    private static void require(boolean holds, String mistake) {
+        if (!holds) {
+            throw new MalformedException(mistake);
+        }
+    }
+
+    private void welcome(RemoteCaller caller, RemoteRequest.Greet greeting) {
+        require(caller.greet(), "a second greeting");
+        String shown = greeting.types() == typesChecksum ? "" : types;
+        caller.send(new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown));
+        caller.send(standing(RemoteAnswer.UNASKED, status.get()));
+    }
+
+    /** The requests keep their places until the applier has reached them. Otherwise a client could fill its queue. */
+    private void cancel(List<Ticket> tickets) {
+        if (!tickets.isEmpty()) {
+            lanes.applier().execute(() -> tickets.forEach(handler::cancel));
+        }
+    }
+
+    // Answers
+
+    private Standing standing(long id, ReplicaStatus now) {
+        List<String> members = now.configuration().stream()
+                .flatMap(configuration -> configuration.members().stream())
+                .map(Member::address)
+                .toList();
+        Service service = service(now);
+        return new Standing(
+                id,
+                lineage,
+                service,
+                service == Service.SERVES ? "" : now.health().detail(),
+                members);
+    }
+
+    private Service service(ReplicaStatus now) {
+        if (now.canServe() && lineage != 0) {
+            return Service.SERVES;
+        }
+        return now.health().state() == Health.State.NO_LEADER ? Service.AWAITS_LEADER : Service.NONE;
+    }
+
+    /** Tells the clients of a change, and sends the answers for which the transport had no room. Called on the loop. */
+    public void tick() {
+        if (rights.isEmpty()) {
+            return;
+        }
+        lineage = lineage == 0 ? findLineage.getAsLong() : lineage;
+        ReplicaStatus now = status.get();
+        if (service(now) != toldService || !now.configuration().equals(toldConfiguration)) {
+            toldService = service(now);
+            toldConfiguration = now.configuration();
+            Standing news = standing(RemoteAnswer.UNASKED, now);
+            List<RemoteCaller> all;
+            synchronized (callers) {
+                all = List.copyOf(callers.values());
+            }
+            all.forEach(caller -> caller.send(news));
+        }
+        flush();
+    }
+
+    private void flushSoon() {
+        if (flushIsComing.compareAndSet(false, true)) {
+            lanes.loop().execute(() -> {
+                flushIsComing.set(false);
+                flush();
+            });
+        }
+    }
+
+    /** Passes the waiting answers to the transport. */
+    public void flush() {
+        // A client whose transport is full comes back into the queue, and must wait for the next call.
+        for (int left = unflushed.size(); left > 0; left--) {
+            RemoteCaller next = unflushed.poll();
+            if (next != null) {
+                next.flush();
+            }
+        }
+    }
+}

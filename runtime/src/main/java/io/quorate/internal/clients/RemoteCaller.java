@@ -1,0 +1,201 @@
+package io.quorate.internal.clients;
+
+import io.quorate.internal.clients.RightNames.Rights;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Overloaded;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.request.ByteBudget;
+import io.quorate.spi.Reception.Visitor;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+
+/** One connected client: its open requests, and the answers that wait for it. Thread-safe. */
+final class RemoteCaller {
+    /** The approximate memory of an open request, in addition to its command or query. */
+    private static final int OVERHEAD = 256;
+    /** More answers can wait only if the client ignores the limits and does not read. */
+    private static final int MOST_ANSWERS = 1_024;
+
+    /** An admitted request. It counts against the limits until it is answered, also if the client has left. */
+    final class Ticket {
+        final RemoteRequest request;
+        /** Gets the answer of a waiting request; null for other requests. Completing it ends the wait. */
+        final CompletableFuture<RemoteAnswer> wait;
+
+        private boolean isCancelled;
+        private boolean isAnswered;
+
+        private Ticket(RemoteRequest request) {
+            this.request = request;
+            this.wait = request.waits() ? new CompletableFuture<>() : null;
+        }
+
+        Rights rights() {
+            return rights;
+        }
+
+        /** Answers the request. Later calls have no effect. */
+        void answer(RemoteAnswer answer) {
+            finish(this, answer);
+        }
+    }
+
+    final Rights rights;
+    private final Visitor visitor;
+    private final ByteBudget budget;
+    private final long budgetBytes;
+    private final Consumer<RemoteCaller> hasAnswers;
+    private final AnswerQueue answers;
+    private final List<Ticket> waiting = new ArrayList<>();
+    private int open;
+    private int openBytes;
+    private boolean isGreeted;
+    private boolean awaitsFlush;
+    private boolean isGone;
+
+    /**
+     * Creates a client without requests.
+     *
+     * @param budget counts the memory for all clients
+     * @param hasAnswers called once when answers wait, until the next {@link #flush}
+     */
+    RemoteCaller(
+            Visitor visitor, Rights rights, ByteBudget budget, long budgetBytes, Consumer<RemoteCaller> hasAnswers) {
+        this.visitor = visitor;
+        this.rights = rights;
+        this.budget = budget;
+        this.budgetBytes = budgetBytes;
+        this.hasAnswers = hasAnswers;
+        this.answers = new AnswerQueue(budget, budgetBytes);
+    }
+
+    /** Notes the greeting. Returns false if it is not the first one. */
+    synchronized boolean greet() {
+        boolean isFirst = !isGreeted;
+        isGreeted = true;
+        return isFirst;
+    }
+
+    synchronized boolean isGone() {
+        return isGone;
+    }
+
+    /** Counts a request, or answers that a limit is reached. */
+    synchronized Optional<Ticket> admit(RemoteRequest request) {
+        Optional<Overloaded> refusal = excess(request);
+        if (refusal.isEmpty() && !budget.take(request.bytes() + OVERHEAD, budgetBytes)) {
+            refusal = Optional.of(new Overloaded(request.id(), budget.now(), budgetBytes));
+        }
+        if (refusal.isPresent()) {
+            send(refusal.get());
+            return Optional.empty();
+        }
+        Ticket ticket = new Ticket(request);
+        if (request.waits()) {
+            waiting.add(ticket);
+        } else {
+            open++;
+            openBytes += request.bytes();
+        }
+        return Optional.of(ticket);
+    }
+
+    private Optional<Overloaded> excess(RemoteRequest request) {
+        int count = request.waits() ? waiting.size() : open;
+        int most = request.waits() ? RemoteLimits.WAITING_REQUESTS : RemoteLimits.OPEN_REQUESTS;
+        if (count >= most) {
+            return Optional.of(new Overloaded(request.id(), count, most));
+        }
+        return !request.waits() && openBytes + request.bytes() > RemoteLimits.OPEN_BYTES
+                ? Optional.of(new Overloaded(request.id(), openBytes, RemoteLimits.OPEN_BYTES))
+                : Optional.empty();
+    }
+
+    /** Returns the waiting requests with some numbers that were not cancelled before. The caller ends them. */
+    synchronized List<Ticket> cancel(LongPredicate ids) {
+        List<Ticket> found = waiting.stream()
+                .filter(one -> !one.isCancelled && ids.test(one.request.id()))
+                .toList();
+        found.forEach(one -> one.isCancelled = true);
+        return found;
+    }
+
+    private void finish(Ticket ticket, RemoteAnswer answer) {
+        byte[] bytes = RemoteCodec.ANSWERS.encode(answer);
+        RemoteRequest request = ticket.request;
+        synchronized (this) {
+            if (ticket.isAnswered) {
+                return;
+            }
+            ticket.isAnswered = true;
+            budget.release(request.bytes() + OVERHEAD);
+            if (request.waits()) {
+                waiting.remove(ticket);
+            } else {
+                open--;
+                openBytes -= request.bytes();
+            }
+            enqueue(request.id(), bytes, request instanceof RemoteRequest.Propose);
+        }
+    }
+
+    /** Sends an answer for which there is no ticket. */
+    synchronized void send(RemoteAnswer answer) {
+        enqueue(answer.id(), RemoteCodec.ANSWERS.encode(answer), false);
+    }
+
+    /** Adds an answer. If it does not fit, a short one lets the client repeat its request. */
+    private void enqueue(long id, byte[] answer, boolean mayHaveEffect) {
+        if (isGone) {
+            return;
+        }
+        if (answers.size() >= MOST_ANSWERS) {
+            dismiss("the client does not read its answers");
+            return;
+        }
+        if (!answers.offer(answer) && id != RemoteAnswer.UNASKED) {
+            answers.force(RemoteCodec.ANSWERS.encode(
+                    mayHaveEffect
+                            ? new Failure(id, Cause.UNCERTAIN, "the node has no room for the result")
+                            : new Overloaded(id, budget.now(), budgetBytes)));
+        }
+        askForFlush();
+    }
+
+    private void askForFlush() {
+        if (!awaitsFlush) {
+            awaitsFlush = true;
+            hasAnswers.accept(this);
+        }
+    }
+
+    /** Passes the answers to the transport. Asks for another call if it has no room for all. */
+    synchronized void flush() {
+        awaitsFlush = false;
+        if (!answers.send(visitor::answer)) {
+            askForFlush();
+        }
+    }
+
+    /** Ends the service for a client that breaks the rules, and tells it the reason. */
+    synchronized void dismiss(String reason) {
+        if (!isGone) {
+            leave();
+            visitor.answer(RemoteCodec.dismissal(reason));
+        }
+    }
+
+    /** Drops the answers, now and in future. */
+    synchronized void leave() {
+        isGone = true;
+        answers.clear();
+    }
+}

@@ -1,0 +1,253 @@
+package io.quorate.internal.clients;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
+import io.quorate.api.Query;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.apply.Subscriptions;
+import io.quorate.internal.clients.RemoteCaller.Ticket;
+import io.quorate.internal.clients.RequestGuard.Refusal;
+import io.quorate.internal.format.Application;
+import io.quorate.internal.format.TooLargeException;
+import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Overloaded;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.request.ClientRequests;
+import io.quorate.internal.request.PendingRead;
+import io.quorate.internal.request.SessionProposal;
+import io.quorate.internal.session.SessionEntry;
+import io.quorate.internal.session.SessionVerdict;
+import io.quorate.internal.setup.ReplicaSettings;
+import io.quorate.internal.state.Applier;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/** Serves the requests of remote clients with the parts that also serve local ones. Runs on the applier's lane. */
+public final class RequestHandler {
+    private final ReplicaSettings settings;
+    private final Application<?> application;
+    private final Applier applier;
+    private final ClientRequests<?> requests;
+    private final Subscriptions subscriptions;
+    private final Executor loop;
+    private final Executor whenOpen;
+    private final Supplier<ReplicaStatus> status;
+    private final RequestGuard guard;
+    private Runnable flushSoon = () -> {};
+
+    /**
+     * Creates a handler.
+     *
+     * @param whenOpen runs a task as soon as this replica may use its state; called on the loop
+     */
+    public RequestHandler(
+            ReplicaSettings settings,
+            Application<?> application,
+            Applier applier,
+            ClientRequests<?> requests,
+            Subscriptions subscriptions,
+            Executor loop,
+            Executor whenOpen,
+            Supplier<ReplicaStatus> status) {
+        this.settings = settings;
+        this.application = application;
+        this.applier = applier;
+        this.requests = requests;
+        this.subscriptions = subscriptions;
+        this.loop = loop;
+        this.whenOpen = whenOpen;
+        this.status = status;
+        this.guard = new RequestGuard(
+                application.commands(), application.queries(), settings.limits().commandBytes());
+    }
+
+    /** Sets the task that sends answers which do not come from a batch of the applier. */
+    void afterAnswers(Runnable task) {
+        flushSoon = task;
+    }
+
+    /** Begins a request. Nothing that it contains can make this method throw. */
+    void handle(Ticket ticket) {
+        try {
+            begin(ticket);
+        } catch (Refusal e) {
+            fail(ticket, Cause.REFUSED, e.getMessage());
+        } catch (Throwable e) {
+            fail(ticket, Cause.REFUSED, settings.node() + " cannot read the request: " + Guard.reason(e));
+        }
+    }
+
+    /** Ends a watch or a subscription. */
+    void cancel(Ticket ticket) {
+        ticket.wait.complete(new Failure(ticket.request.id(), Cause.DROPPED, "cancelled"));
+    }
+
+    private void begin(Ticket ticket) {
+        RemoteRequest request = ticket.request;
+        if (request instanceof RemoteRequest.Propose propose) {
+            RequestGuard.Entry entry = guard.entry(propose, ticket.rights());
+            relay(ticket, new SessionProposal(entry.payload().array(), entry.version()));
+        } else if (request instanceof RemoteRequest.Ask ask) {
+            ask(ticket, ask, guard.query(ask.query(), ticket.rights()));
+        } else if (request instanceof RemoteRequest.Watch watch) {
+            watch(ticket, watch.atLeast(), guard.query(watch.query(), ticket.rights()));
+        } else if (request instanceof RemoteRequest.Pull pull) {
+            pull(ticket, pull);
+        } else if (ticket.rights().mayWrite()) {
+            relay(ticket, new SessionProposal(SessionEntry.opening(settings.sessions()), 1));
+        } else {
+            throw new Refusal(ticket.rights().refusal("propose any command"));
+        }
+    }
+
+    private void answer(Ticket ticket, RemoteAnswer answer) {
+        ticket.answer(answer);
+        flushSoon.run();
+    }
+
+    private void fail(Ticket ticket, Cause cause, String reason) {
+        answer(ticket, new Failure(ticket.request.id(), cause, reason));
+    }
+
+    /** Translates an outcome that is not decided. */
+    private RemoteAnswer undecided(long id, Outcome<?> outcome, boolean isFinal) {
+        if (outcome instanceof Outcome.Overloaded<?> full) {
+            return new Overloaded(id, full.pendingBytes(), full.limitBytes());
+        } else if (outcome instanceof Outcome.Dropped<?> dropped) {
+            return new Failure(id, isFinal ? Cause.REFUSED : Cause.DROPPED, dropped.reason());
+        } else if (outcome instanceof Outcome.NotLeader<?> other) {
+            return new Failure(
+                    id,
+                    Cause.NOT_LEADER,
+                    "it does not forward requests; the leader is "
+                            + other.leader().map(NodeId::text).orElse("unknown"));
+        }
+        return new Failure(id, Cause.UNCERTAIN, ((Outcome.Unknown<?>) outcome).reason());
+    }
+
+    // Commands
+
+    private void relay(Ticket ticket, SessionProposal proposal) {
+        long id = ticket.request.id();
+        CompletionStage<Outcome<Object>> proposed = requests.proposals().offer(proposal);
+        proposed.thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Decided) {
+                ticket.answer(judged(id, proposal.verdict().orElseThrow())); // It leaves after the batch.
+            } else {
+                answer(ticket, undecided(id, outcome, proposal.isTooNew()));
+            }
+        });
+    }
+
+    private static RemoteAnswer judged(long id, SessionVerdict verdict) {
+        if (verdict instanceof SessionVerdict.Answered answered) {
+            Optional<ByteBuffer> result = answered.result().map(ByteBuffer::wrap);
+            return result.isPresent() && result.get().remaining() > RemoteLimits.VALUE_BYTES
+                    ? new Failure(
+                            id,
+                            Cause.FAILED,
+                            "the command was applied at index " + answered.index() + tooLarge("its result"))
+                    : new Value(id, answered.index(), result);
+        } else if (verdict instanceof SessionVerdict.Opened opened) {
+            return new RemoteAnswer.Opened(id, opened.session());
+        }
+        Cause cause = switch ((SessionVerdict.Refusal) verdict) {
+            case UNKNOWN -> Cause.FORGOTTEN;
+            case AHEAD -> Cause.AHEAD;
+            case SETTLED -> Cause.SETTLED;
+            case ANOTHER -> Cause.TAKEN;
+        };
+        return new Failure(id, cause, "");
+    }
+
+    private static String tooLarge(String value) {
+        return ", but " + value + " has more than " + RemoteLimits.VALUE_BYTES
+                + " bytes, which is the limit for a remote client; ask for smaller parts";
+    }
+
+    // Queries
+
+    /** A node that is behind asks the leader, because a linearizable read sees the index of every outcome. */
+    private void ask(Ticket ticket, RemoteRequest.Ask ask, Query<?, ?> query) {
+        if (!ask.isLinearizable() && status.get().canServe() && applier.applied() >= ask.atLeast()) {
+            answer(ticket, evaluate(ask.id(), query, false).orElseThrow());
+        } else if (requests.reads().admit()) {
+            PendingRead<RemoteAnswer> read = new PendingRead<>(() -> applier.applied() >= ask.atLeast()
+                    ? new Outcome.Decided<>(0, evaluate(ask.id(), query, false).orElseThrow())
+                    : new Outcome.Decided<>(0, tooEarly(ask)));
+            CompletionStage<Outcome<RemoteAnswer>> end = read.outcome();
+            end.thenAccept(outcome -> answer(
+                    ticket,
+                    outcome instanceof Outcome.Decided<RemoteAnswer> decided
+                            ? decided.result()
+                            : undecided(ask.id(), outcome, false)));
+            loop.execute(() -> requests.reads().add(read));
+        } else {
+            long most = settings.limits().waitingReads();
+            answer(ticket, new Overloaded(ask.id(), most, most));
+        }
+    }
+
+    private static RemoteAnswer tooEarly(RemoteRequest.Ask ask) {
+        return new Failure(ask.id(), Cause.REFUSED, "the cluster has not reached index " + ask.atLeast());
+    }
+
+    /** Asks the state, and encodes the answer. Only a watch can be without one. */
+    private Optional<RemoteAnswer> evaluate(long id, Query<?, ?> query, boolean isWatch) {
+        if (applier.failure().isPresent()) {
+            return Optional.of(
+                    new Failure(id, Cause.DROPPED, applier.failure().get().getMessage()));
+        }
+        try {
+            Object answer = application.answer(query);
+            if (isWatch && ((Optional<?>) answer).isEmpty()) {
+                return Optional.empty();
+            }
+            byte[] bytes = application.queries().encodeAnswer(query, answer, RemoteLimits.VALUE_BYTES);
+            return Optional.of(new Value(id, applier.applied(), Optional.of(ByteBuffer.wrap(bytes))));
+        } catch (TooLargeException e) {
+            return Optional.of(new Failure(id, Cause.FAILED, "the query was asked" + tooLarge("its answer")));
+        } catch (Throwable e) {
+            return Optional.of(new Failure(id, Cause.FAILED, "the query has failed on " + settings.node() + ": " + e));
+        }
+    }
+
+    private void watch(Ticket ticket, long atLeast, Query<?, ?> query) {
+        Supplier<Optional<RemoteAnswer>> question =
+                () -> applier.applied() >= atLeast ? evaluate(ticket.request.id(), query, true) : Optional.empty();
+        answerAfterWait(ticket);
+        loop.execute(() -> requests.questions().addPatient(question, ticket.wait, whenOpen));
+    }
+
+    private void answerAfterWait(Ticket ticket) {
+        CompletionStage<RemoteAnswer> end = ticket.wait;
+        end.whenComplete((answer, failure) -> answer(
+                ticket,
+                failure == null ? answer : new Failure(ticket.request.id(), Cause.DROPPED, Guard.reason(failure))));
+    }
+
+    // Subscriptions
+
+    private void pull(Ticket ticket, RemoteRequest.Pull pull) {
+        if (!ticket.rights().maySubscribe()) {
+            throw new Refusal(ticket.rights().refusal("subscribe"));
+        }
+        if (pull.withResults() && applier.results().isEmpty()) {
+            throw new Refusal(settings.node() + " keeps no results: add .keepingResults() to its state machine");
+        }
+        answerAfterWait(ticket);
+        PulledCommands receiver =
+                new PulledCommands(pull.id(), applier.results().filter(results -> pull.withResults()), ticket.wait);
+        var subscription = subscriptions.pull(pull.after(), RemoteLimits.FRAME_BYTES, receiver);
+        CompletionStage<RemoteAnswer> end = ticket.wait;
+        end.whenComplete((answer, failure) -> subscription.close());
+    }
+}

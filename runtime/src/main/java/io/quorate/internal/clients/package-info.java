@@ -1,0 +1,16 @@
+/**
+ * Serves clients in other processes. A node only relays: the client repeats its requests, and the sessions in the
+ * replicated state make that safe. The node keeps nothing about a client but its open requests.
+ *
+ * <ol>
+ *   <li>{@code FrontDesk} tells clients from administrators, on a thread of the transport.
+ *   <li>{@code ClientServer} admits a client, and answers what needs no state. {@code RemoteCaller} counts the requests of
+ *       one connection against the limits.
+ *   <li>{@code RequestHandler} checks the right, decodes the request, and passes it to the parts that also serve local
+ *       clients. This runs code of the application, so it happens on the applier's lane and cannot delay a heartbeat.
+ *   <li>{@code AnswerQueue} collects the answers. They leave together, after each batch of the applier.
+ * </ol>
+ *
+ * <p>No byte of a client reaches the log unless this node has decoded it, and has checked its right and its version.
+ */
+package io.quorate.internal.clients;
