@@ -1,16 +1,17 @@
 package io.quorate.coordination;
 
 import io.quorate.api.Command;
-import io.quorate.api.Consistency;
 import io.quorate.api.Outcome;
+import io.quorate.api.Query;
 import io.quorate.coordination.CoordinationState.Enter;
+import io.quorate.coordination.CoordinationState.HasPlace;
+import io.quorate.coordination.CoordinationState.Holder;
 import io.quorate.coordination.CoordinationState.Leave;
 import io.quorate.coordination.CoordinationState.Place;
 import io.quorate.coordination.CoordinationState.Standing;
 import io.quorate.coordination.CoordinationState.Withdraw;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
@@ -52,7 +53,7 @@ final class CalendarLock {
         Claim next = enter(clusterDate(), leaseMillis, true).orElseThrow();
         boolean isHeld = false;
         try {
-            isHeld = read(state -> state.candidate(old.place).isPresent());
+            isHeld = ask(new HasPlace(old.place));
         } finally {
             leave(isHeld ? old : next);
         }
@@ -80,10 +81,12 @@ final class CalendarLock {
     }
 
     private Optional<Place> expiredHolder(long date) {
-        return read(state -> state.first(name).filter(place -> {
-            long end = state.candidate(place).orElseThrow().request().getLeastSignificantBits();
-            return end < 0 && (end & ~DATED) <= date;
-        }));
+        return ask(new Holder(name))
+                .filter(grant -> {
+                    long end = grant.request().getLeastSignificantBits();
+                    return end < 0 && (end & ~DATED) <= date;
+                })
+                .map(grant -> new Place(name, grant.place()));
     }
 
     /** Takes a place. The later calendar counts, because that of a new leader may lag until it knows the voters' clocks. */
@@ -115,11 +118,8 @@ final class CalendarLock {
         return Refusals.propose(coordination.replica(), command).join();
     }
 
-    private <A> A read(Function<CoordinationState, A> question) {
-        return coordination
-                .replica()
-                .<A>read(question, Consistency.LOCAL)
-                .join()
-                .orThrow();
+    /** The answer is at least as new as the last command of this client. */
+    private <A> A ask(Query<CoordinationState, A> query) {
+        return coordination.replica().query(query, 0).join().orThrow();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.coordination;
 
 import com.typesafe.config.Config;
 import io.quorate.Quorate;
+import io.quorate.api.Client;
 import io.quorate.api.Codec;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
@@ -33,10 +34,10 @@ public final class Coordination implements AutoCloseable {
 
     private static final long SHORTEST_LEASE_MILLIS = 1_000;
 
-    private final Replica<CoordinationState> replica;
+    private final Client<CoordinationState> replica;
     private final ClientThread thread;
     private final Chores chores;
-    private final GrantWatch grants;
+    private final Grants grants;
     /** Tells the requests of this object from those of others, together with a counter. */
     private final long client;
 
@@ -44,17 +45,19 @@ public final class Coordination implements AutoCloseable {
     private final Set<Leadership> roles = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    Coordination(Replica<CoordinationState> replica, ClientThread thread, long client) {
+    Coordination(Client<CoordinationState> replica, ClientThread thread, long client) {
         this.replica = replica;
         this.thread = thread;
         this.chores = new Chores(thread);
-        this.grants = new GrantWatch(replica, chores);
+        this.grants = replica instanceof Replica<CoordinationState> member
+                ? new GrantWatch(member, chores)
+                : new RemoteGrants(replica);
         this.client = client;
         chores.add(grants);
         chores.start();
     }
 
-    private static Coordination on(Replica<CoordinationState> replica) {
+    private static Coordination on(Client<CoordinationState> replica) {
         return new Coordination(replica, new RealClientThread(), new SecureRandom().nextLong());
     }
 
@@ -108,6 +111,18 @@ public final class Coordination implements AutoCloseable {
      */
     public static Coordination of(Replica<?> replica) {
         return on(replica.part(CoordinationState.MACHINE));
+    }
+
+    /**
+     * Uses a client of the application, which may be in a process that is no member. That process renews its own leases, so
+     * it loses them if it dies or is cut off. A remote client needs the right {@code coordination}.
+     *
+     * @param client its state machine is or includes {@link #MACHINE}. The caller closes it after the returned object
+     * @return the coordination; the caller closes it
+     * @throws IllegalArgumentException if the state machine does not include {@link #MACHINE}
+     */
+    public static Coordination of(Client<?> client) {
+        return on(client.part(CoordinationState.MACHINE));
     }
 
     /**
@@ -182,7 +197,7 @@ public final class Coordination implements AutoCloseable {
         return new UUID(client, requests.incrementAndGet());
     }
 
-    Replica<CoordinationState> replica() {
+    Client<CoordinationState> replica() {
         return replica;
     }
 
@@ -194,7 +209,7 @@ public final class Coordination implements AutoCloseable {
         return chores;
     }
 
-    GrantWatch grants() {
+    Grants grants() {
         return grants;
     }
 

@@ -2,9 +2,10 @@ package io.quorate.coordination;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.RecentGrants.Grant;
-import io.quorate.internal.request.UrgentCommand;
+import io.quorate.internal.lanes.UrgentCommand;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -26,11 +27,17 @@ final class CoordinationState {
             .command(4, Add.class)
             .command(5, Write.class)
             .command(6, Withdraw.class)
+            .query(7, Count.class)
+            .query(8, Get.class)
+            .query(9, Granted.class)
+            .query(10, Holder.class)
+            .query(11, HasPlace.class)
             .value(20, Place.class)
             .value(21, Candidate.class)
             .value(22, Standing.class)
             .value(23, Key.class)
             .value(24, Item.class)
+            .value(25, Grant.class)
             .replacingValues();
 
     /** The holder of each lock, and after it the waiting candidates, in the order of the log. */
@@ -218,6 +225,49 @@ final class CoordinationState {
                     bytes -> state.items.put(key, new Item(context.index(), ByteBuffer.wrap(bytes))),
                     () -> state.items.remove(key));
             return true;
+        }
+    }
+
+    /** Reads a counter. */
+    record Count(String counter) implements Query<CoordinationState, Long> {
+        @Override
+        public Long ask(CoordinationState state) {
+            return state.counter(counter);
+        }
+    }
+
+    /** Reads an item. */
+    record Get(Key key) implements Query<CoordinationState, Optional<Item>> {
+        @Override
+        public Optional<Item> ask(CoordinationState state) {
+            return state.item(key);
+        }
+    }
+
+    /** Has an answer while a request holds its lock. */
+    record Granted(String lock, UUID request) implements Query<CoordinationState, Optional<Grant>> {
+        @Override
+        public Optional<Grant> ask(CoordinationState state) {
+            return new Holder(lock).ask(state).filter(grant -> grant.request().equals(request));
+        }
+    }
+
+    /** Finds the holder of a lock. */
+    record Holder(String lock) implements Query<CoordinationState, Optional<Grant>> {
+        @Override
+        public Optional<Grant> ask(CoordinationState state) {
+            return state.first(lock).map(place -> {
+                Candidate holder = state.candidates.get(place);
+                return new Grant(holder.request, place.index, state.recent.number(holder.number));
+            });
+        }
+    }
+
+    /** Tells if a candidate still has its place. */
+    record HasPlace(Place place) implements Query<CoordinationState, Boolean> {
+        @Override
+        public Boolean ask(CoordinationState state) {
+            return state.candidate(place).isPresent();
         }
     }
 

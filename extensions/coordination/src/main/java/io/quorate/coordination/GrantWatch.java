@@ -14,7 +14,7 @@ import java.util.function.Function;
  * Tells the requests of this node when they have got their locks. One question waits on the local replica for all of them,
  * and sees the new grants after each batch. This costs no message and no entry in the log.
  */
-final class GrantWatch implements Chore {
+final class GrantWatch implements Grants {
     /** The time for which the question stays without requests. A new question must search all queues once. */
     private static final long LINGER_MILLIS = 1_000;
 
@@ -30,15 +30,16 @@ final class GrantWatch implements Chore {
         this.chores = chores;
     }
 
-    /** Adds a request before it is proposed, so that no grant is missed. The applier calls the listener. */
-    void add(UUID request, Consumer<Grant> listener) {
+    @Override
+    public void add(String lock, UUID request, Consumer<Grant> listener) {
         requests.put(request, listener);
         if (question.isDone()) {
             chores.wake(this);
         }
     }
 
-    void remove(UUID request) {
+    @Override
+    public void remove(UUID request) {
         requests.remove(request);
     }
 

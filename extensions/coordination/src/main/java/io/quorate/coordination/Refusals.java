@@ -1,8 +1,8 @@
 package io.quorate.coordination;
 
+import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -23,7 +23,7 @@ final class Refusals {
      * application, because a late renewal would cost the lease. So no code of the application may depend on the future.
      */
     static <R> CompletableFuture<Outcome<R>> propose(
-            Replica<CoordinationState> replica, Command<CoordinationState, R> command) {
+            Client<CoordinationState> replica, Command<CoordinationState, R> command) {
         try {
             return replica.propose(command);
         } catch (IllegalArgumentException e) {

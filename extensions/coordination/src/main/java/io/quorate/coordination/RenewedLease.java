@@ -81,7 +81,7 @@ final class RenewedLease implements Lease, Chore {
                 coordination.chores().wake(this);
             }
         });
-        coordination.grants().add(request, this::offer);
+        coordination.grants().add(lock, request, this::offer);
         coordination.chores().add(this);
     }
 
@@ -167,8 +167,7 @@ final class RenewedLease implements Lease, Chore {
             isUncertain = place.isEmpty() && (last.wasUncertain || outcome instanceof Outcome.Unknown);
             next = now + Refusals.RETRY_MILLIS;
             if (tenure.phase() == Phase.WAITING) {
-                Refusals.ofRequest(outcome, coordination.replica().status().health())
-                        .ifPresent(this::refuse);
+                Refusals.ofRequest(outcome, coordination.replica().health()).ifPresent(this::refuse);
             }
             return;
         }

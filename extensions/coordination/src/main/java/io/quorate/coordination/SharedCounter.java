@@ -1,7 +1,7 @@
 package io.quorate.coordination;
 
+import io.quorate.api.Client;
 import io.quorate.api.Outcome;
-import io.quorate.api.Replica;
 import io.quorate.coordination.CoordinationState.Add;
 import java.util.concurrent.CompletableFuture;
 
@@ -14,10 +14,10 @@ import java.util.concurrent.CompletableFuture;
  * and uses a {@link io.quorate.api.Session}.
  */
 public final class SharedCounter {
-    private final Replica<CoordinationState> replica;
+    private final Client<CoordinationState> replica;
     private final String name;
 
-    SharedCounter(Replica<CoordinationState> replica, String name) {
+    SharedCounter(Client<CoordinationState> replica, String name) {
         this.replica = replica;
         this.name = name;
     }
@@ -38,6 +38,6 @@ public final class SharedCounter {
      * @return the value
      */
     public CompletableFuture<Outcome<Long>> get() {
-        return replica.read(state -> state.counter(name));
+        return replica.query(new CoordinationState.Count(name));
     }
 }

@@ -1,8 +1,8 @@
 package io.quorate.coordination;
 
+import io.quorate.api.Client;
 import io.quorate.api.Codec;
 import io.quorate.api.Outcome;
-import io.quorate.api.Replica;
 import io.quorate.coordination.CoordinationState.Write;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +17,7 @@ import java.util.concurrent.CompletableFuture;
  * @param <V> the type of the values
  */
 public final class VersionedMap<V> {
-    private final Replica<CoordinationState> replica;
+    private final Client<CoordinationState> replica;
     private final String name;
     private final Codec<V> codec;
 
@@ -30,7 +30,7 @@ public final class VersionedMap<V> {
      */
     public record Versioned<V>(long version, V value) {}
 
-    VersionedMap(Replica<CoordinationState> replica, String name, Codec<V> codec) {
+    VersionedMap(Client<CoordinationState> replica, String name, Codec<V> codec) {
         this.replica = replica;
         this.name = name;
         this.codec = codec;
@@ -43,10 +43,20 @@ public final class VersionedMap<V> {
      * @return the value; empty if the key has none. The future fails if the codec cannot decode the value
      */
     public CompletableFuture<Outcome<Optional<Versioned<V>>>> get(String key) {
-        CoordinationState.Key wanted = new CoordinationState.Key(name, key);
-        return replica.read(state -> state.item(wanted)
-                .map(item -> new Versioned<>(
-                        item.version(), codec.decode(item.value().asReadOnlyBuffer()))));
+        return replica.query(new CoordinationState.Get(new CoordinationState.Key(name, key)))
+                .thenApply(this::decoded);
+    }
+
+    @SuppressWarnings("unchecked") // Only a decided outcome contains a value.
+    private Outcome<Optional<Versioned<V>>> decoded(Outcome<Optional<CoordinationState.Item>> outcome) {
+        if (outcome instanceof Outcome.Decided<Optional<CoordinationState.Item>> decided) {
+            return new Outcome.Decided<>(
+                    decided.index(),
+                    decided.result()
+                            .map(item -> new Versioned<>(
+                                    item.version(), codec.decode(item.value().asReadOnlyBuffer()))));
+        }
+        return (Outcome<Optional<Versioned<V>>>) (Outcome<?>) outcome;
     }
 
     /**

@@ -48,7 +48,7 @@ final class Withdrawal implements Chore {
     private boolean isFinal(Outcome<?> outcome) {
         return outcome instanceof Outcome.Decided
                 || Refusals.isUnfit(outcome)
-                || coordination.replica().status().health().state() == Health.State.CLOSED;
+                || coordination.replica().health().state() == Health.State.CLOSED;
     }
 
     @Override

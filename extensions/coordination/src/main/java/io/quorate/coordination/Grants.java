@@ -1,0 +1,13 @@
+package io.quorate.coordination;
+
+import io.quorate.coordination.RecentGrants.Grant;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** Tells requests when they have got their locks. A request that misses this learns it from its next renewal. */
+interface Grants extends Chore {
+    /** Adds a request before it is proposed. Any thread may call the listener. */
+    void add(String lock, UUID request, Consumer<Grant> listener);
+
+    void remove(UUID request);
+}

@@ -1,0 +1,80 @@
+package io.quorate.coordination;
+
+import io.quorate.api.Client;
+import io.quorate.coordination.CoordinationState.Granted;
+import io.quorate.coordination.RecentGrants.Grant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+
+/** Watches the locks for which a remote client waits, with one watch for each of its oldest requests. */
+final class RemoteGrants implements Grants {
+    /** Half of the watches of a client. The others remain for the application. */
+    private static final int MOST_WATCHES = 32;
+
+    private record Request(String lock, Consumer<Grant> listener) {}
+
+    private record Watch(CompletableFuture<Grant> answer, long begin) {}
+
+    private final Client<CoordinationState> client;
+    private final Map<UUID, Request> requests = new ConcurrentSkipListMap<>();
+    /** Belongs to the client's thread. */
+    private final Map<UUID, Watch> watches = new HashMap<>();
+
+    private volatile boolean abandoned;
+
+    RemoteGrants(Client<CoordinationState> client) {
+        this.client = client;
+    }
+
+    /** The watch begins with the next sweep. A request for a free lock is usually answered before that. */
+    @Override
+    public void add(String lock, UUID request, Consumer<Grant> listener) {
+        requests.put(request, new Request(lock, listener));
+    }
+
+    @Override
+    public void remove(UUID request) {
+        requests.remove(request);
+    }
+
+    @Override
+    public void step(long now) {
+        watches.entrySet().removeIf(watch -> isOver(watch.getKey(), watch.getValue(), now));
+        if (!abandoned) {
+            requests.entrySet().stream()
+                    .filter(request -> !watches.containsKey(request.getKey()))
+                    .limit(MOST_WATCHES - watches.size())
+                    .forEach(request -> watch(request.getKey(), request.getValue(), now));
+        }
+    }
+
+    private boolean isOver(UUID request, Watch watch, long now) {
+        if (abandoned || !requests.containsKey(request)) {
+            watch.answer.cancel(false);
+            return true;
+        }
+        return watch.answer.isDone() && now - watch.begin >= Refusals.RETRY_MILLIS;
+    }
+
+    private void watch(UUID id, Request request, long now) {
+        CompletableFuture<Grant> answer = client.watch(new Granted(request.lock, id));
+        watches.put(id, new Watch(answer, now));
+        CompletionStage<Grant> granted = answer;
+        granted.thenAccept(request.listener);
+    }
+
+    @Override
+    public boolean isDone() {
+        return abandoned && watches.isEmpty();
+    }
+
+    @Override
+    public void abandon() {
+        abandoned = true;
+    }
+}
