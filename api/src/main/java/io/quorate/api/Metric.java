@@ -92,7 +92,14 @@ public enum Metric {
     CERTIFICATE_REMAINING(
             Kind.GAUGE,
             "quorate_certificate_remaining_seconds",
-            "Time until this node's certificate expires. Missing without a certificate");
+            "Time until this node's certificate expires. Missing without a certificate"),
+
+    CLIENTS(Kind.GAUGE, "quorate_clients", "Clients in other processes that are connected to this node"),
+    CLIENT_BUFFERS(Kind.GAUGE, "quorate_client_buffer_bytes", "Memory for the requests and answers of these clients"),
+    EVICTED_SESSION_AGE(
+            Kind.GAUGE,
+            "quorate_evicted_session_age_seconds",
+            "Time for which the last forgotten session with a command had been unused. Missing until there is one");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

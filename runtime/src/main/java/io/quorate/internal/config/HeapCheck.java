@@ -24,6 +24,9 @@ final class HeapCheck {
         Map<String, Long> buffers = new LinkedHashMap<>();
         buffers.put("limits.pending-bytes", settings.limits().pendingBytes());
         buffers.put("the same size for session commands", settings.limits().pendingBytes());
+        if (!settings.clients().allowed().isEmpty()) {
+            buffers.put("half of it for remote clients", settings.limits().pendingBytes() / 2);
+        }
         buffers.put("limits.inbox-bytes", settings.limits().inboxBytes());
         buffers.put("limits.tail-bytes", settings.limits().tailBytes());
         buffers.put("sessions.max-bytes", settings.sessions().bytes());

@@ -133,6 +133,12 @@ final class ProductionRisks {
                     "every program that reaches the port can change the cluster; remove this setting, and run"
                             + " administration on the machines of the nodes");
         }
+        if (config.getBoolean("clients.insecure")) {
+            add(
+                    "clients.insecure",
+                    "every program that reaches the port has the rights of anonymous; remove this setting, and give the"
+                            + " clients certificates");
+        }
         String plain = "transport-tcp.tls.plain";
         if (config.hasPath(plain) && Spellings.word(config.getString(plain)).equals("accepted")) {
             add(plain, "nodes without a certificate are accepted; remove this setting when all nodes have one");

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
@@ -77,6 +78,20 @@ public final class ReplicaMetrics implements Metrics {
         value(Metric.MESSAGES_SKIPPED, skipped::sum);
         values.put(Metric.CERTIFICATE, () -> certificate(TimeUnit.DAYS));
         values.put(Metric.CERTIFICATE_REMAINING, () -> certificate(TimeUnit.SECONDS));
+    }
+
+    /**
+     * Adds the values about remote clients and their sessions.
+     *
+     * @param evictedMillis returns a negative number until a session is evicted
+     */
+    public void ofRemoteClients(DoubleSupplier connected, DoubleSupplier bytes, LongSupplier evictedMillis) {
+        value(Metric.CLIENTS, connected);
+        value(Metric.CLIENT_BUFFERS, bytes);
+        values.put(Metric.EVICTED_SESSION_AGE, () -> {
+            long millis = evictedMillis.getAsLong();
+            return millis < 0 ? Collections.emptySortedMap() : one(millis / 1000.0);
+        });
     }
 
     private void ofStatus() {

@@ -178,6 +178,7 @@ final class ReplicaAssembly {
         clients = clientServer(application);
         metrics = new ReplicaMetrics(
                 parts, publisher, requests, connected, writer.times(), scheduler::failures, transfers::failures);
+        metrics.ofRemoteClients(clients::connected, clients::bytes, applier::evictedSessionMillis);
         pacing = pacing();
         router = messageRouter(replica);
     }

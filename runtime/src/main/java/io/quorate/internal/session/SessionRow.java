@@ -25,6 +25,9 @@ final class SessionRow {
 
     private long bytes = BYTES;
 
+    /** The time of the last command, for operators. It is no part of the replicated state; -1 after a snapshot. */
+    long usedAt = -1;
+
     /**
      * A result that the client may request again.
      *

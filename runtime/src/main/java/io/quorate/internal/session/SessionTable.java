@@ -31,6 +31,18 @@ public final class SessionTable {
     private SessionBounds bounds = SessionBounds.DEFAULT;
     private long bytes;
     private List<Long> recoveries = List.of();
+    private long now;
+    private volatile long evictedMillis = -1;
+
+    /** Notes the time of the next entry, in milliseconds. It decides nothing. */
+    public void at(long millis) {
+        now = millis;
+    }
+
+    /** Returns how long ago the last evicted session had had a command; -1 if none is known. Any thread may call this. */
+    public long evictedMillis() {
+        return evictedMillis;
+    }
 
     /**
      * Notes the recoveries of the cluster. They are equal on all its replicas.
@@ -109,6 +121,7 @@ public final class SessionTable {
         SessionRow row = rows.get(command.session());
         Invariant.check(
                 row != null, () -> "session " + command.session() + " was removed before its command had a result");
+        row.usedAt = now;
         bytes -= row.bytes();
         row.keep(new Result(command.sequence(), index, SessionRow.checksum(command.command()), result));
         bytes += row.bytes();
@@ -123,7 +136,12 @@ public final class SessionTable {
     private void evict() {
         int room = Math.max(1, bounds.sessions() / 4);
         while (rows.size() > bounds.sessions() || bytes > bounds.bytes()) {
-            remove((unused.size() > room ? unused : rows).values().iterator().next());
+            SessionRow oldest =
+                    (unused.size() > room ? unused : rows).values().iterator().next();
+            if (oldest.usedAt >= 0) {
+                evictedMillis = now - oldest.usedAt;
+            }
+            remove(oldest);
         }
     }
 

@@ -315,6 +315,7 @@ public final class Applier {
     }
 
     private SessionVerdict judged(SessionEntry entry) {
+        sessions.at(context.time());
         if (entry instanceof SessionEntry.Opening opening) {
             return sessions.open(context.index, opening.bounds());
         }
@@ -440,6 +441,11 @@ public final class Applier {
         Map<Long, Optional<byte[]>> found = exceptions;
         exceptions = found.isEmpty() ? found : new TreeMap<>();
         return found.isEmpty() ? Collections.emptyMap() : found;
+    }
+
+    /** See {@link SessionTable#evictedMillis}. Any thread may call this. */
+    public long evictedSessionMillis() {
+        return sessions.evictedMillis();
     }
 
     /** Returns the results of the newest commands; empty unless the application keeps them. Any thread may call this. */

@@ -28,6 +28,7 @@ class ProductionRisksTest {
             storage = file
             storage-file.directory = /var/lib/orders
             admin.insecure = false
+            clients.insecure = false
             transport-tcp.tls { directory = %s, plain = refused }
             leader-election-ble.heartbeat-timeout = 500ms
             """;
@@ -76,6 +77,7 @@ class ProductionRisksTest {
     @CsvSource({
         "admin.insecure = true, every program that reaches the port can change the cluster",
         "transport-tcp.tls.directory = \"\", every program that reaches the node can read and change all data",
+        "clients.insecure = true, every program that reaches the port has the rights of anonymous",
         "transport-tcp.tls.directory = /none, there is no such directory",
         "transport-tcp.tls.plain = accepted, nodes without a certificate are accepted",
         "transport-tcp.tls.plain = Accepted, nodes without a certificate are accepted",

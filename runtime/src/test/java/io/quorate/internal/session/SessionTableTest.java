@@ -21,6 +21,18 @@ class SessionTableTest {
     private SessionTable table = new SessionTable();
     private long index;
 
+    @Test
+    void operatorsSeeHowLongAnEvictedSessionWasUnused() {
+        SessionBounds one = new SessionBounds(1, 1 << 20);
+        table.at(1_000);
+        SessionEntry.Command command = new SessionEntry.Command(open(one), 1, 0, ByteBuffer.allocate(1));
+        table.keep(command, ++index, Optional.empty());
+        assertThat(table.evictedMillis()).isNegative();
+        table.at(5_000);
+        open(one);
+        assertThat(table.evictedMillis()).isEqualTo(4_000);
+    }
+
     private long open(SessionBounds bounds) {
         table.open(++index, bounds);
         return index;

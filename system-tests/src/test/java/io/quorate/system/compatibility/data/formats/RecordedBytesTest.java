@@ -61,6 +61,7 @@ class RecordedBytesTest {
                         ApplicationSamples.all(),
                         MessageSamples.all(),
                         AdminSamples.all(),
+                        ClientSamples.all(),
                         ConnectionSamples.all())
                 .flatMap(Function.identity())
                 .collect(Collectors.toMap(Sample::name, Function.identity()));

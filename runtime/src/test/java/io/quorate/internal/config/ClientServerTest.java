@@ -1,0 +1,341 @@
+package io.quorate.internal.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Command;
+import io.quorate.api.Consistency;
+import io.quorate.api.Context;
+import io.quorate.api.Metric;
+import io.quorate.api.Query;
+import io.quorate.api.Replica;
+import io.quorate.api.Since;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.format.RequestFormats;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Cause;
+import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.Overloaded;
+import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.RemoteRequest.Ask;
+import io.quorate.internal.messages.RemoteRequest.Cancel;
+import io.quorate.internal.messages.RemoteRequest.Open;
+import io.quorate.internal.messages.RemoteRequest.Ping;
+import io.quorate.internal.messages.RemoteRequest.Propose;
+import io.quorate.internal.messages.RemoteRequest.Pull;
+import io.quorate.internal.messages.RemoteRequest.Watch;
+import io.quorate.spi.Reception;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Nothing that a remote client sends reaches the log unchecked, halts the replica, or costs unbounded memory. */
+@Timeout(60)
+class ClientServerTest extends ConfCase {
+    private static final int SEEDS = Integer.getInteger("seeds", 300);
+
+    static final class Notes {
+        private long letters;
+    }
+
+    /** Throws for every null, and so would stop the replica. */
+    record Note(
+            String text,
+            Map<String, List<String>> tags,
+            @Since(2) String author) implements Command<Notes, Long> {
+        @Override
+        public Long apply(Notes notes, Context context) {
+            tags.forEach((name, values) -> values.forEach(value -> notes.letters += name.length() + value.length()));
+            return notes.letters += text.length();
+        }
+    }
+
+    record Forbidden() implements Command<Notes, Void> {
+        @Override
+        public Void apply(Notes notes, Context context) {
+            throw new IllegalStateException("no client has this right");
+        }
+    }
+
+    record Blank(short kibibytes) implements Query<Notes, byte[]> {
+        @Override
+        public byte[] ask(Notes notes) {
+            return new byte[kibibytes << 10];
+        }
+    }
+
+    record Longer(long letters) implements Query<Notes, Optional<Long>> {
+        @Override
+        public Optional<Long> ask(Notes notes) {
+            return Optional.of(notes.letters).filter(found -> found > letters);
+        }
+    }
+
+    private static final StateMachine<Notes> MACHINE = StateMachine.of(Notes::new)
+            .command(1, Note.class)
+            .command(2, Forbidden.class)
+            .query(3, Blank.class)
+            .query(4, Longer.class)
+            .version(2);
+    private static final RequestFormats FORMATS = RequestFormats.of(MACHINE);
+    private static final Note NOTE = new Note("text", Map.of("a", List.of("b", "c")), null);
+
+    private Reception node;
+    private Replica<Notes> replica;
+
+    private void serve(String... lines) {
+        plugins.set(1, FakePlugin.none(new NoTransport() {
+            @Override
+            public void receive(Reception reception) {
+                node = reception;
+            }
+        }));
+        String rights = "clients.allow { writer = [Note, Blank, Longer, subscribe], reader = [Blank], anonymous = [] }";
+        replica = builder().start(file(withLines(rights, String.join("\n", lines))), MACHINE);
+        while (!replica.status().canServe()) {
+            settle();
+        }
+    }
+
+    @AfterEach
+    void close() {
+        replica.close();
+    }
+
+    private FakeClient admitted(String name) {
+        FakeClient client = new FakeClient(node, Optional.of(name), false);
+        assertThat(node.refusal(client)).isEmpty();
+        return client;
+    }
+
+    private static long session(FakeClient client) {
+        return ((RemoteAnswer.Opened) client.ask(new Open(1))).session();
+    }
+
+    private static ByteBuffer bytes(Command<?, ?> command) {
+        return ByteBuffer.wrap(FORMATS.commands().encode(command));
+    }
+
+    private static ByteBuffer bytes(Query<?, ?> query) {
+        return ByteBuffer.wrap(FORMATS.queries().encode(query, RemoteLimits.CONTENT_BYTES));
+    }
+
+    private static List<RemoteRequest> many(int count, LongFunction<RemoteRequest> request) {
+        return LongStream.rangeClosed(1, count).mapToObj(request).toList();
+    }
+
+    private static void assertRefused(RemoteAnswer answer, String reason) {
+        assertThat(answer).isInstanceOfSatisfying(Failure.class, failure -> {
+            assertThat(failure.cause()).isEqualTo(Cause.REFUSED);
+            assertThat(failure.reason()).contains(reason);
+        });
+    }
+
+    /** Lets the loop and the applier handle what they have got. */
+    private void settle() {
+        replica.read(notes -> true, Consistency.LOCAL).join().orThrow();
+    }
+
+    private double bufferedBytes() {
+        return replica.metrics().value(Metric.CLIENT_BUFFERS);
+    }
+
+    private void awaitReleasedMemory() {
+        while (bufferedBytes() != 0) {
+            settle();
+        }
+    }
+
+    @Test
+    void onlyListedClientsAreAdmittedAndThoseWithoutACertificateOnlyFromThisMachine() {
+        serve();
+        assertThat(node.refusal(new FakeClient(node, Optional.of("stranger"), true))
+                        .orElseThrow())
+                .contains("quorate.clients.allow.stranger");
+        assertThat(node.refusal(new FakeClient(node, Optional.empty(), false)).orElseThrow())
+                .contains("quorate.clients.insecure");
+        assertThat(node.refusal(new FakeClient(node, Optional.empty(), true))).isEmpty();
+        assertThat(replica.metrics().value(Metric.CLIENTS)).isEqualTo(1);
+        replica.close();
+        plugins.set(0, FakePlugin.memory());
+        serve("clients.insecure = true");
+        assertThat(node.refusal(new FakeClient(node, Optional.empty(), false))).isEmpty();
+    }
+
+    @Test
+    void aClientNeverReachesTheAdministration() {
+        serve();
+        FakeClient client = admitted("writer");
+        node.asked(client, ByteBuffer.wrap(new byte[] {2})); // An administrator's request for a snapshot.
+        assertThat(client.dismissal.getNow("")).contains("this is not the frame of a client");
+    }
+
+    @Test
+    void eachKindOfRequestNeedsItsRight() {
+        serve();
+        FakeClient reader = admitted("reader");
+        assertRefused(reader.ask(new Open(1)), "propose any command");
+        assertRefused(reader.ask(new Propose(2, 1, 1, 0, bytes(NOTE))), "use Note");
+        assertRefused(reader.ask(new Ask(3, 0, false, bytes(new Longer(0)))), "use Longer");
+        assertRefused(reader.ask(new Watch(4, 0, bytes(new Longer(0)))), "use Longer");
+        assertRefused(reader.ask(new Pull(5, 0, false)), "subscribe");
+        assertThat(reader.ask(new Ask(6, 0, false, bytes(new Blank((short) 1)))))
+                .isInstanceOf(Value.class);
+    }
+
+    @Test
+    void aNullAtAnyDepthOrAnInvalidSequenceIsRefused() {
+        serve();
+        FakeClient client = admitted("writer");
+        long session = session(client);
+        Note deep = new Note("", Map.of("a", Arrays.asList("b", null)), null);
+        assertRefused(
+                client.ask(new Propose(2, session, 1, 0, bytes(deep))), "an item in component tags of Note is null");
+        assertRefused(client.ask(new Propose(3, session, 1, 0, ByteBuffer.wrap(new byte[] {1, 0}))), "is null");
+        assertRefused(client.ask(new Propose(4, session, 1, 1, bytes(NOTE))), "invalid sequence");
+        assertThat(client.ask(new Propose(5, session, 1, 0, bytes(NOTE))))
+                .as("a component of a later version may be null")
+                .isInstanceOf(Value.class);
+    }
+
+    /** A replica with version 1 could not read a third component, not even an empty one. */
+    @Test
+    void aCommandEntersTheLogInItsShortestForm() {
+        serve("max-application-version = 1");
+        FakeClient client = admitted("writer");
+        long session = session(client);
+        ByteBuffer spelledOut = ByteBuffer.wrap(new byte[] {1, 4, 2, 'x', 1, 0});
+        long index = ((Value) client.ask(new Propose(2, session, 1, 0, spelledOut))).index();
+        settle();
+        ByteBuffer logged = replica.decided(index, 1).join().get(0).payload();
+        assertThat(logged).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2, 2, 'x'}));
+    }
+
+    @Test
+    void requestsAboveTheLimitsOfAConnectionAreOverloaded() {
+        serve();
+        FakeClient client = admitted("writer");
+        client.send(many(257, id -> new Ask(id, 0, false, bytes(new Blank((short) 0)))));
+        assertThat(client.answerTo(257).join()).isEqualTo(new Overloaded(257, 256, 256));
+        assertThat(client.answerTo(256).join()).isInstanceOf(Value.class);
+
+        FakeClient watcher = admitted("writer");
+        watcher.send(many(65, id -> new Watch(id, 0, bytes(new Longer(1)))));
+        assertThat(watcher.answerTo(65).join()).isEqualTo(new Overloaded(65, 64, 64));
+        assertThat(watcher.ask(new Cancel(7))).isInstanceOf(Failure.class);
+        watcher.send(List.of(new Watch(66, 0, bytes(new Longer(1)))));
+        replica.propose(NOTE).join().orThrow();
+        assertThat(watcher.answerTo(66).join()).isInstanceOf(Value.class);
+    }
+
+    @Test
+    void aClientThatDoesNotReadHoldsLittleMemoryAndGetsItsAnswersLater() {
+        serve();
+        FakeClient client = admitted("writer");
+        client.reads = false;
+        client.send(many(200, id -> new Ask(id, 0, false, bytes(new Blank((short) 500)))));
+        settle();
+        settle();
+        assertThat(bufferedBytes()).isBetween(500_000.0, 2_000_000.0);
+
+        client.reads = true;
+        assertThat(client.answerTo(1).join()).isInstanceOf(Value.class);
+        assertThat(client.answerTo(200).join()).isInstanceOf(Overloaded.class);
+        awaitReleasedMemory();
+    }
+
+    @Test
+    void allClientsShareOneBudgetThatLeavesRoomForSmallRequests() {
+        serve("limits.pending-bytes = 4MiB");
+        List<FakeClient> deaf = new ArrayList<>();
+        for (int i = 0; i < 20; i++) {
+            deaf.add(admitted("writer"));
+            deaf.get(i).reads = false;
+            deaf.get(i).send(List.of(new Ask(1, 0, false, bytes(new Blank((short) 900)))));
+        }
+        settle();
+        assertThat(bufferedBytes()).isBetween(1_000_000.0, 2_200_000.0);
+        assertThat(admitted("writer").ask(new Open(1))).isInstanceOf(RemoteAnswer.Opened.class);
+        deaf.forEach(node::left);
+        awaitReleasedMemory();
+    }
+
+    @Test
+    void aClientThatOnlyAsksIsDismissed() {
+        serve();
+        FakeClient client = admitted("writer");
+        client.reads = false;
+        LongStream.range(1, 10_000).forEach(id -> client.send(List.of(new Ping(id))));
+        assertThat(client.dismissal.getNow("")).contains("does not read");
+        assertThat(bufferedBytes()).isZero();
+    }
+
+    @Test
+    void theWaitsOfAClientEndWhenItLeaves() {
+        serve();
+        FakeClient client = admitted("writer");
+        client.send(List.of(new Watch(1, 0, bytes(new Longer(9))), new Pull(2, 1_000, false)));
+        assertThat(bufferedBytes()).isPositive();
+        node.left(client);
+        awaitReleasedMemory();
+    }
+
+    @Test
+    void aWatchSeesNoOlderStateThanItsClient() {
+        serve();
+        FakeClient client = admitted("writer");
+        long next = replica.status().applied() + 3;
+        client.send(List.of(new Watch(1, next, bytes(new Longer(-1)))));
+        CompletableFuture<RemoteAnswer> answer = client.answerTo(1);
+        settle();
+        while (!answer.isDone()) {
+            replica.propose(NOTE).join().orThrow();
+        }
+        assertThat(((Value) answer.join()).index()).isGreaterThanOrEqualTo(next);
+    }
+
+    @Test
+    void changedFramesLeaveTheReplicaServingAndKeepNoMemory() {
+        serve();
+        long session = session(admitted("writer"));
+        for (int seed = 0; seed < SEEDS; seed++) {
+            Random random = new Random(seed);
+            for (int round = 0; round < 50; round++) {
+                long settled = 100L * seed + round;
+                byte[] frame = FakeClient.frame(List.of(
+                        new RemoteRequest.Greet(1, 0),
+                        new Propose(2, session, settled + 1, settled, bytes(NOTE)),
+                        new Ask(3, 0, false, bytes(new Longer(0))),
+                        new Watch(4, 0, bytes(new Longer(Long.MAX_VALUE))),
+                        new Pull(5, settled, false),
+                        new Cancel(4)));
+                for (int changes = random.nextInt(4); changes > 0; changes--) {
+                    frame[random.nextInt(frame.length)] = (byte) random.nextInt(random.nextBoolean() ? 5 : 256);
+                }
+                FakeClient client = admitted("writer");
+                node.asked(client, ByteBuffer.wrap(frame, 0, frame.length - Math.max(0, random.nextInt(40) - 35)));
+                node.left(client);
+            }
+            assertThat(replica.propose(NOTE).join().orThrow())
+                    .as("seed %d", seed)
+                    .isPositive();
+        }
+        assertThat(replica.read(notes -> notes.letters, Consistency.LOCAL)
+                        .join()
+                        .orThrow())
+                .as("the letters, including those of intact frames")
+                .isGreaterThan(8L * SEEDS);
+        awaitReleasedMemory();
+    }
+}
