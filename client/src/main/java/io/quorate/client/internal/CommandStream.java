@@ -5,6 +5,7 @@ import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -20,6 +21,11 @@ import java.util.stream.Stream;
  * being applied leaves no gap, and can never be applied after a later one.
  */
 abstract class CommandStream implements CallSource {
+    /** The cluster keeps a result until a later request settles it, and forgets a session whose results are too large. */
+    private static final int UNSETTLED_BYTES = 2 << 20;
+
+    private static final int FIRST_WINDOW = 8;
+
     /** A command without a final answer. */
     abstract class Entry<R> implements RemoteCall {
         private final Command<?, R> command;
@@ -68,7 +74,9 @@ abstract class CommandStream implements CallSource {
         @Override
         public void answered(RemoteAnswer answer) {
             isUnderWay = false;
-            if (answer instanceof Failure failure) {
+            if (answer instanceof Value value) {
+                adapt(value.value().map(ByteBuffer::remaining).orElse(0));
+            } else if (answer instanceof Failure failure) {
                 isUncertain |= failure.cause() == Cause.UNCERTAIN;
                 obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
             }
@@ -104,6 +112,9 @@ abstract class CommandStream implements CallSource {
     private final Deque<Entry<?>> unsent = new ArrayDeque<>();
 
     private int underWay;
+    /** The limit on {@link #underWay}. It grows with each small result. */
+    private int window = FIRST_WINDOW;
+
     private boolean mustGoBack;
     private long notBefore;
 
@@ -158,9 +169,16 @@ abstract class CommandStream implements CallSource {
         repeat(isAhead ? 1 : ClientCore.RETRY_TICKS);
     }
 
+    private void adapt(int resultBytes) {
+        int most = Math.min(RemoteLimits.OPEN_REQUESTS, UNSETTLED_BYTES / Math.max(1, resultBytes));
+        window = Math.max(1, Math.min(window + 1, most));
+    }
+
     private void returned() {
         if (--underWay == 0) {
             quiet();
+        } else if (!unsent.isEmpty()) {
+            core.ready(this);
         }
     }
 
@@ -193,7 +211,7 @@ abstract class CommandStream implements CallSource {
                 unsent.addFirst(sent.removeLast());
             }
         }
-        Entry<?> next = firstOf(unsent);
+        Entry<?> next = underWay < window ? firstOf(unsent) : null;
         // After a gap, a command would come too early, until all before it are settled.
         if (next == null || (firstOf(sent) != null && sent.peekLast().sequence + 1 != next.sequence)) {
             return null;

@@ -115,6 +115,7 @@ final class ShapeBuilder {
     /** Otherwise, two classes with one simple name could exchange their numbers unnoticed. */
     private String uniqueName(Class<?> type) {
         boolean isShared = machine.types().stream()
+                .filter(other -> isOfRequests || !other.isQuery())
                 .map(StateMachine.Type::type)
                 .anyMatch(other -> other != type && other.getSimpleName().equals(type.getSimpleName()));
         return isShared ? type.getName().replace('.', '_') : type.getSimpleName();

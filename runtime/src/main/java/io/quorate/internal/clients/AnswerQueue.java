@@ -10,10 +10,8 @@ import java.util.function.Predicate;
 
 /** The encoded answers that wait for one client. Cuts them into frames as fast as the transport takes these. */
 final class AnswerQueue {
-    /** Answers may use this much memory although the budget of all clients is used up, so that work can end. */
-    private static final int FREE_BYTES = 32 << 10;
-    /** While this much waits, no further answer fits. So a client that does not read takes a small part of the budget. */
-    private static final int FULL_BYTES = 1 << 20;
+    /** An answer up to this size always fits, so that work can end. The caller limits their number. */
+    private static final int SMALL_BYTES = 256;
     /** The approximate memory of an answer in addition to its bytes. */
     private static final int OVERHEAD = 32;
 
@@ -32,15 +30,15 @@ final class AnswerQueue {
         this.budgetBytes = budgetBytes;
     }
 
-    /** Adds an answer. Returns false if there is no room. */
+    /**
+     * Adds an answer. Returns false if there is no room. Large answers leave a quarter of the budget for requests, and a
+     * client that does not read takes at most half of it.
+     */
     boolean offer(byte[] answer) {
-        boolean isFree = heldBytes + answer.length <= FREE_BYTES;
-        return heldBytes < FULL_BYTES && add(answer, isFree ? Long.MAX_VALUE : budgetBytes);
-    }
-
-    /** Adds a short answer in any case. The caller limits their number. */
-    void force(byte[] answer) {
-        add(answer, Long.MAX_VALUE);
+        if (answer.length <= SMALL_BYTES) {
+            return add(answer, Long.MAX_VALUE);
+        }
+        return heldBytes + answer.length <= budgetBytes / 2 && add(answer, budgetBytes / 4 * 3);
     }
 
     private boolean add(byte[] answer, long bound) {

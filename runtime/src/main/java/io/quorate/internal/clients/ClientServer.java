@@ -191,9 +191,10 @@ public final class ClientServer implements Reception {
     }
 
     private void welcome(RemoteCaller caller, RemoteRequest.Greet greeting) {
-        require(caller.greet(), "a second greeting");
         String shown = greeting.types() == typesChecksum ? "" : types;
-        caller.send(new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown));
+        require(
+                caller.welcome(new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown)),
+                "a second greeting");
         caller.send(standing(RemoteAnswer.UNASKED, status.get()));
     }
 
@@ -242,7 +243,7 @@ public final class ClientServer implements Reception {
             synchronized (callers) {
                 all = List.copyOf(callers.values());
             }
-            all.forEach(caller -> caller.send(news));
+            all.forEach(caller -> caller.tell(news));
         }
         flush();
     }

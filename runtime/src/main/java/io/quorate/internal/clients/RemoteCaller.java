@@ -77,10 +77,11 @@ final class RemoteCaller {
         this.answers = new AnswerQueue(budget, budgetBytes);
     }
 
-    /** Notes the greeting. Returns false if it is not the first one. */
-    synchronized boolean greet() {
+    /** Answers the greeting. Returns false if it is not the first one. */
+    synchronized boolean welcome(RemoteAnswer.Welcome welcome) {
         boolean isFirst = !isGreeted;
         isGreeted = true;
+        send(welcome);
         return isFirst;
     }
 
@@ -152,6 +153,13 @@ final class RemoteCaller {
         enqueue(answer.id(), RemoteCodec.ANSWERS.encode(answer), false);
     }
 
+    /** Sends an answer without a request, unless the client has not been welcomed yet. */
+    synchronized void tell(RemoteAnswer news) {
+        if (isGreeted) {
+            send(news);
+        }
+    }
+
     /** Adds an answer. If it does not fit, a short one lets the client repeat its request. */
     private void enqueue(long id, byte[] answer, boolean mayHaveEffect) {
         if (isGone) {
@@ -162,10 +170,9 @@ final class RemoteCaller {
             return;
         }
         if (!answers.offer(answer) && id != RemoteAnswer.UNASKED) {
-            answers.force(RemoteCodec.ANSWERS.encode(
-                    mayHaveEffect
-                            ? new Failure(id, Cause.UNCERTAIN, "the node has no room for the result")
-                            : new Overloaded(id, budget.now(), budgetBytes)));
+            String reason = "the node has no room for an answer of " + answer.length + " bytes (limits.pending-bytes)";
+            answers.offer(RemoteCodec.ANSWERS.encode(
+                    new Failure(id, mayHaveEffect ? Cause.UNCERTAIN : Cause.DROPPED, reason)));
         }
         askForFlush();
     }

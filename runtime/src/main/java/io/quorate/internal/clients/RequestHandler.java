@@ -38,16 +38,10 @@ public final class RequestHandler {
     private final ClientRequests<?> requests;
     private final Subscriptions subscriptions;
     private final Executor loop;
-    private final Executor whenOpen;
     private final Supplier<ReplicaStatus> status;
     private final RequestGuard guard;
     private Runnable flushSoon = () -> {};
 
-    /**
-     * Creates a handler.
-     *
-     * @param whenOpen runs a task as soon as this replica may use its state; called on the loop
-     */
     public RequestHandler(
             ReplicaSettings settings,
             Application<?> application,
@@ -55,7 +49,6 @@ public final class RequestHandler {
             ClientRequests<?> requests,
             Subscriptions subscriptions,
             Executor loop,
-            Executor whenOpen,
             Supplier<ReplicaStatus> status) {
         this.settings = settings;
         this.application = application;
@@ -63,7 +56,6 @@ public final class RequestHandler {
         this.requests = requests;
         this.subscriptions = subscriptions;
         this.loop = loop;
-        this.whenOpen = whenOpen;
         this.status = status;
         this.guard = new RequestGuard(
                 application.commands(), application.queries(), settings.limits().commandBytes());
@@ -221,10 +213,14 @@ public final class RequestHandler {
     }
 
     private void watch(Ticket ticket, long atLeast, Query<?, ?> query) {
+        if (!status.get().canServe()) { // Its state may not be loaded yet.
+            fail(ticket, Cause.DROPPED, settings.node() + " cannot serve clients now");
+            return;
+        }
         Supplier<Optional<RemoteAnswer>> question =
                 () -> applier.applied() >= atLeast ? evaluate(ticket.request.id(), query, true) : Optional.empty();
         answerAfterWait(ticket);
-        loop.execute(() -> requests.questions().addPatient(question, ticket.wait, whenOpen));
+        loop.execute(() -> requests.questions().addPatient(question, ticket.wait, Runnable::run));
     }
 
     private void answerAfterWait(Ticket ticket) {

@@ -274,15 +274,8 @@ final class ReplicaAssembly {
     }
 
     private ClientServer clientServer(Application<?> application) {
-        RequestHandler handler = new RequestHandler(
-                settings,
-                application,
-                applier,
-                requests,
-                subscriptions,
-                loop,
-                directories::whenOpen,
-                publisher::status);
+        RequestHandler handler =
+                new RequestHandler(settings, application, applier, requests, subscriptions, loop, publisher::status);
         LongSupplier lineage = () -> formation
                 .genesis()
                 .map(genesis -> Lineage.fingerprint(me.cluster(), genesis))

@@ -241,17 +241,17 @@ class ClientServerTest extends ConfCase {
 
     @Test
     void aClientThatDoesNotReadHoldsLittleMemoryAndGetsItsAnswersLater() {
-        serve();
+        serve("limits.pending-bytes = 8MiB");
         FakeClient client = admitted("writer");
         client.reads = false;
         client.send(many(200, id -> new Ask(id, 0, false, bytes(new Blank((short) 500)))));
         settle();
         settle();
-        assertThat(bufferedBytes()).isBetween(500_000.0, 2_000_000.0);
+        assertThat(bufferedBytes()).isBetween(500_000.0, 2_200_000.0);
 
         client.reads = true;
         assertThat(client.answerTo(1).join()).isInstanceOf(Value.class);
-        assertThat(client.answerTo(200).join()).isInstanceOf(Overloaded.class);
+        assertThat(client.answerTo(200).join()).hasFieldOrPropertyWithValue("cause", Cause.DROPPED);
         awaitReleasedMemory();
     }
 
@@ -265,7 +265,7 @@ class ClientServerTest extends ConfCase {
             deaf.get(i).send(List.of(new Ask(1, 0, false, bytes(new Blank((short) 900)))));
         }
         settle();
-        assertThat(bufferedBytes()).isBetween(1_000_000.0, 2_200_000.0);
+        assertThat(bufferedBytes()).isBetween(800_000.0, 1_600_000.0);
         assertThat(admitted("writer").ask(new Open(1))).isInstanceOf(RemoteAnswer.Opened.class);
         deaf.forEach(node::left);
         awaitReleasedMemory();
@@ -289,6 +289,17 @@ class ClientServerTest extends ConfCase {
         assertThat(bufferedBytes()).isPositive();
         node.left(client);
         awaitReleasedMemory();
+    }
+
+    @Test
+    void aNodeThatCannotServeKeepsNoWatch() {
+        serve();
+        replica.propose(new Forbidden()).join();
+        while (replica.status().canServe()) {
+            Thread.onSpinWait();
+        }
+        assertThat(admitted("writer").ask(new Watch(1, 0, bytes(new Longer(9)))))
+                .isEqualTo(new Failure(1, Cause.DROPPED, "n1 cannot serve clients now"));
     }
 
     @Test

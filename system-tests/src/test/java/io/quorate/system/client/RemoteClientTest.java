@@ -135,6 +135,20 @@ class RemoteClientTest {
         }
     }
 
+    /** All results together exceed what the cluster keeps for a session, and what a node keeps for a client. */
+    @Test
+    void largeResultsAndAnswersArriveInAPipeline() {
+        try (var members = single(ALL);
+                var client = to(members).connect(Bank.MACHINE)) {
+            List<CompletableFuture<Outcome<String>>> outcomes = IntStream.range(0, 500)
+                    .mapToObj(i ->
+                            i % 2 == 0 ? client.propose(new Print(100_000)) : client.query(new Bank.Statement(100_000)))
+                    .toList();
+            assertThat(outcomes)
+                    .allSatisfy(one -> assertThat(one.join().orThrow().length()).isEqualTo(100_000));
+        }
+    }
+
     private static String dropped(CompletableFuture<? extends Outcome<?>> outcome) {
         return ((Outcome.Dropped<?>) outcome.join()).reason();
     }
