@@ -7,6 +7,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Role;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +63,7 @@ final class VirtualNode implements VirtualClientThread {
                     case "await" -> await((Function<CoordinationState, Optional<?>>) arguments[0]);
                     case "status" -> status();
                     case "close" -> null;
+                    case "query", "health" -> InvocationHandler.invokeDefault(proxy, method, arguments);
                     default -> throw new UnsupportedOperationException(method.getName());
                 });
     }
