@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A copy of a state machine. It applies commands as a replica does: it decodes each command again, and can continue from
@@ -138,12 +139,12 @@ final class MachineCopy<S> implements Context {
 
     @Override
     public long after(Duration delay, Command<?, ?> command) {
-        return set(now.time + delay.toMillis(), command);
+        return set(now.time + Math.min(TimeUnit.MILLISECONDS.convert(delay), Long.MAX_VALUE - now.time), command);
     }
 
     @Override
     public long at(Instant date, Command<?, ?> command) {
-        return set(Duration.between(BEGIN, date).toMillis(), command);
+        return set(TimeUnit.MILLISECONDS.convert(Duration.between(BEGIN, date)), command);
     }
 
     private long set(long due, Command<?, ?> command) {

@@ -101,6 +101,48 @@ public final class StateMachineCheck<S> {
     }
 
     /**
+     * Checks that extreme values cannot make a command throw. Such a command would stop all replicas, so call this with the
+     * commands that remote clients may send. One value at a time is replaced, also within records and collections: by the
+     * limits of its type, by zero and -1, or by an empty, long or unusual text. The changed command is applied twice in place
+     * of the original. The remaining commands and the timers follow.
+     *
+     * <p>Values that a constructor refuses are left out, and so is null where nodes refuse it from a client. A command whose
+     * work grows with a number, and that sets no limit, may keep this method from returning.
+     *
+     * @param machine describes the application
+     * @param commands records with usual values, in a useful order. Their collections and optional values should not be empty
+     * @param <S> the type of the state
+     * @throws AssertionError names the changed command and the exception
+     * @throws IllegalArgumentException if a command is no record
+     */
+    public static <S> void extremes(StateMachine<S> machine, List<? extends Command<S, ?>> commands) {
+        StateMachineCheck<S> check = new StateMachineCheck<>(machine);
+        check.applyFirst(commands);
+        for (int i = 0; i < commands.size(); i++) {
+            for (Command<?, ?> extreme : ExtremeValues.of(commands.get(i), check.restarted.application.commands())) {
+                List<Command<?, ?>> changed = new ArrayList<>(commands);
+                changed.set(i, extreme);
+                changed.add(i, extreme);
+                check.survive(changed, "Command " + (i + 1) + " was replaced by " + part(extreme.toString(), 0));
+            }
+        }
+    }
+
+    private void survive(List<Command<?, ?>> commands, String change) {
+        log.clear();
+        effects.clear();
+        try {
+            applyFirst(commands);
+            restarted.restart(effect(log.size()));
+        } catch (AssertionError | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            throw new AssertionError(
+                    change + ", and applied twice. Then: " + (e instanceof AssertionError ? e.getMessage() : e)
+                            + "\nIf the value is never valid, refuse it in the constructor of the record.",
+                    e);
+        }
+    }
+
+    /**
      * Checks that a release can read the data of all earlier ones, as a replica does at its start. A file remembers their
      * types; keep it in version control. The check adds new types to it.
      *
@@ -132,10 +174,10 @@ public final class StateMachineCheck<S> {
 
     // Commands
 
-    private void applyFirst(List<? extends Command<S, ?>> commands) {
+    private void applyFirst(List<? extends Command<?, ?>> commands) {
         MachineCopy<S> copy = new MachineCopy<>(machine);
         effects.add(copy.effect());
-        for (Command<S, ?> command : commands) {
+        for (Command<?, ?> command : commands) {
             long now = (log.size() + 1) * STEP_MILLIS;
             fire(copy, now);
             apply(copy, now, 0, ByteBuffer.wrap(copy.application.commands().encode(command)));
