@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -61,6 +62,18 @@ public final class Coordination implements AutoCloseable {
         return new Coordination(replica, new RealClientThread(), new SecureRandom().nextLong());
     }
 
+    private static void requireRuntime() {
+        try {
+            Class.forName("io.quorate.Quorate", false, Coordination.class.getClassLoader());
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(
+                    "Coordination.start runs a node, but quorate-runtime is not on the class path. Depend on"
+                            + " quorate-coordination instead of quorate-coordination-client, or use a running cluster:"
+                            + " Coordination.of(Clients.to(address).connect(Coordination.MACHINE))",
+                    e);
+        }
+    }
+
     /**
      * Starts a replica that holds only coordination state. Blocks until the storage is recovered. The first start waits
      * for all members, and later ones for a majority; the methods of this object wait for that.
@@ -71,8 +84,10 @@ public final class Coordination implements AutoCloseable {
      * @return the coordination; the caller closes it
      * @throws io.quorate.api.ConfigurationException if a name or an address is invalid
      * @throws io.quorate.api.StartException if the storage or the address cannot be used
+     * @throws IllegalStateException if the application has only the artifact {@code quorate-coordination-client}
      */
     public static Coordination start(String node, Map<String, String> members, Path directory) {
+        requireRuntime();
         return on(Quorate.start(node, members, directory, CoordinationState.MACHINE));
     }
 
@@ -85,8 +100,10 @@ public final class Coordination implements AutoCloseable {
      * @return the coordination; the caller closes it
      * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
      * @throws io.quorate.api.StartException if the storage or the address cannot be used
+     * @throws IllegalStateException if the application has only the artifact {@code quorate-coordination-client}
      */
     public static Coordination start(Path file) {
+        requireRuntime();
         return on(Quorate.start(file, CoordinationState.MACHINE));
     }
 
@@ -97,8 +114,10 @@ public final class Coordination implements AutoCloseable {
      * @return the coordination; the caller closes it
      * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
      * @throws io.quorate.api.StartException if the storage or the address cannot be used
+     * @throws IllegalStateException if the application has only the artifact {@code quorate-coordination-client}
      */
     public static Coordination start(Config config) {
+        requireRuntime();
         return on(Quorate.start(config, CoordinationState.MACHINE));
     }
 
@@ -176,13 +195,17 @@ public final class Coordination implements AutoCloseable {
     }
 
     RenewedLease compete(String lock, Duration lease) {
-        long millis = lease.toMillis();
+        return compete(lock, lease, true);
+    }
+
+    RenewedLease compete(String lock, Duration lease, boolean waits) {
+        long millis = TimeUnit.MILLISECONDS.convert(lease);
         if (millis < SHORTEST_LEASE_MILLIS) {
             throw new IllegalArgumentException(
                     "a lease of " + millis + " ms is too short: the clocks of the cluster are"
                             + " not exact enough for less than " + SHORTEST_LEASE_MILLIS + " ms");
         }
-        RenewedLease made = new RenewedLease(this, lock, millis);
+        RenewedLease made = new RenewedLease(this, lock, millis, waits);
         made.begin();
         if (closed) {
             made.abandon();

@@ -16,8 +16,9 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
- * The replicated state of all locks, counters and maps. The records refuse names that are null: in the log, such a command
- * would stop all replicas.
+ * The replicated state of all locks, counters and maps. No command may throw, because that would stop all replicas. So
+ * the records refuse null, and every number has a meaning: a lease that is not above 0 ends at once, and an unknown place
+ * counts as lost.
  */
 final class CoordinationState {
     static final StateMachine<CoordinationState> MACHINE = StateMachine.of(CoordinationState::new)
@@ -95,6 +96,7 @@ final class CoordinationState {
             implements Command<CoordinationState, Optional<Standing>>, UrgentCommand {
         Enter {
             Objects.requireNonNull(lock, "lock");
+            Objects.requireNonNull(request, "request");
         }
 
         @Override
@@ -118,6 +120,10 @@ final class CoordinationState {
      */
     record Renew(Place place, long leaseMillis)
             implements Command<CoordinationState, Optional<Standing>>, UrgentCommand {
+        Renew {
+            Objects.requireNonNull(place, "place");
+        }
+
         @Override
         public Optional<Standing> apply(CoordinationState state, Context context) {
             return state.renew(place, leaseMillis, context);
@@ -130,6 +136,10 @@ final class CoordinationState {
      * @param place the place
      */
     record Leave(Place place) implements Command<CoordinationState, Void>, UrgentCommand {
+        Leave {
+            Objects.requireNonNull(place, "place");
+        }
+
         @Override
         public Void apply(CoordinationState state, Context context) {
             state.leave(place, context);
@@ -147,6 +157,7 @@ final class CoordinationState {
     record Withdraw(String lock, UUID request) implements Command<CoordinationState, Long>, UrgentCommand {
         Withdraw {
             Objects.requireNonNull(lock, "lock");
+            Objects.requireNonNull(request, "request");
         }
 
         @Override
@@ -215,6 +226,12 @@ final class CoordinationState {
      */
     record Write(Key key, Optional<Long> expected, Optional<byte[]> value)
             implements Command<CoordinationState, Boolean> {
+        Write {
+            Objects.requireNonNull(key, "key");
+            Objects.requireNonNull(expected, "expected");
+            Objects.requireNonNull(value, "value");
+        }
+
         @Override
         public Boolean apply(CoordinationState state, Context context) {
             long present = state.item(key).map(Item::version).orElse(0L);

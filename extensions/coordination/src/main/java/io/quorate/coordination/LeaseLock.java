@@ -1,8 +1,11 @@
 package io.quorate.coordination;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * A lock of the cluster. Its candidates get it in the order of their requests. The holder must renew a lease, which the
@@ -31,19 +34,54 @@ public final class LeaseLock {
      * @return the lease; the caller closes it
      * @throws InterruptedException if the thread is interrupted; it has then given up its place
      * @throws IllegalStateException if the replica or this object is closed, if the replica has halted, if the name does
-     *     not fit into a command, or if this node does not lead and has the setting {@code forwarding = false}
+     *     not fit into a command, or if this node does not lead and has the setting {@code forwarding = false}; on a
+     *     remote client, also if a node refuses the request, for instance for a missing right
      */
     public Lease acquire(Duration lease) throws InterruptedException {
         CompletableFuture<Lease> request = request(lease);
         try {
             return request.get();
         } catch (InterruptedException e) {
-            if (!request.cancel(false)) {
-                var unused = request.thenAccept(Lease::close); // The lock was granted at the same moment.
-            }
+            giveUp(request);
             throw e;
         } catch (ExecutionException e) {
             throw new IllegalStateException(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    /**
+     * Takes the lock if it is free, and does not queue for it. Blocks until the cluster answers.
+     *
+     * @param lease as for {@link #acquire}
+     * @return the lease, which the caller closes; empty if the lock is taken
+     * @throws InterruptedException if the thread is interrupted; it then does not keep the lock
+     * @throws IllegalStateException as for {@link #acquire}, or if the cluster does not answer for the duration of the lease
+     */
+    public Optional<Lease> tryAcquire(Duration lease) throws InterruptedException {
+        RenewedLease attempt = coordination.compete(name, lease, false);
+        long millis = TimeUnit.MILLISECONDS.convert(lease);
+        try {
+            return Optional.of(attempt.granted().get(millis, TimeUnit.MILLISECONDS));
+        } catch (InterruptedException e) {
+            giveUp(attempt.granted());
+            throw e;
+        } catch (TimeoutException e) {
+            giveUp(attempt.granted());
+            throw new IllegalStateException(
+                    "the cluster has not answered within " + millis + " ms: "
+                            + coordination.replica().health().detail(),
+                    e);
+        } catch (ExecutionException e) {
+            if (attempt.foundTaken()) {
+                return Optional.empty();
+            }
+            throw new IllegalStateException(e.getCause().getMessage(), e.getCause());
+        }
+    }
+
+    private static void giveUp(CompletableFuture<Lease> request) {
+        if (!request.cancel(false)) {
+            var unused = request.thenAccept(Lease::close); // The lock was granted at the same moment.
         }
     }
 

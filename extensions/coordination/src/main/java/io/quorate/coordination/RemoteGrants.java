@@ -1,30 +1,42 @@
 package io.quorate.coordination;
 
 import io.quorate.api.Client;
+import io.quorate.api.Outcome;
 import io.quorate.coordination.CoordinationState.Granted;
 import io.quorate.coordination.RecentGrants.Grant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
-/** Watches the locks for which a remote client waits, with one watch for each of its oldest requests. */
+/**
+ * Watches the locks for which a remote client waits, with one watch for each of its oldest requests. Polls for the other
+ * requests in turn, because the oldest ones may wait for long.
+ */
 final class RemoteGrants implements Grants {
     /** Half of the watches of a client. The others remain for the application. */
     private static final int MOST_WATCHES = 32;
+
+    /** The queries of one sweep. This bounds the load on the node, however many requests wait. */
+    private static final int MOST_POLLS = 16;
 
     private record Request(String lock, Consumer<Grant> listener) {}
 
     private record Watch(CompletableFuture<Grant> answer, long begin) {}
 
     private final Client<CoordinationState> client;
-    private final Map<UUID, Request> requests = new ConcurrentSkipListMap<>();
+    private final NavigableMap<UUID, Request> requests = new ConcurrentSkipListMap<>();
     /** Belongs to the client's thread. */
     private final Map<UUID, Watch> watches = new HashMap<>();
 
+    private Optional<UUID> lastPolled = Optional.empty();
+    private CompletableFuture<?> polls = CompletableFuture.completedFuture(null);
     private volatile boolean abandoned;
 
     RemoteGrants(Client<CoordinationState> client) {
@@ -50,7 +62,32 @@ final class RemoteGrants implements Grants {
                     .filter(request -> !watches.containsKey(request.getKey()))
                     .limit(MOST_WATCHES - watches.size())
                     .forEach(request -> watch(request.getKey(), request.getValue(), now));
+            if (polls.isDone()) {
+                pollNext();
+            }
         }
+    }
+
+    private void pollNext() {
+        List<Map.Entry<UUID, Request>> next =
+                lastPolled.map(last -> requests.tailMap(last, false)).orElse(requests).entrySet().stream()
+                        .filter(request -> !watches.containsKey(request.getKey()))
+                        .limit(MOST_POLLS)
+                        .toList();
+        lastPolled = next.size() < MOST_POLLS
+                ? Optional.empty()
+                : Optional.of(next.get(MOST_POLLS - 1).getKey());
+        polls = CompletableFuture.allOf(next.stream()
+                .map(request -> poll(request.getKey(), request.getValue()))
+                .toArray(CompletableFuture<?>[]::new));
+    }
+
+    private CompletableFuture<Void> poll(UUID id, Request request) {
+        return client.query(new Granted(request.lock, id), 0).thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Decided<Optional<Grant>> decided) {
+                decided.result().ifPresent(request.listener);
+            }
+        });
     }
 
     private boolean isOver(UUID request, Watch watch, long now) {

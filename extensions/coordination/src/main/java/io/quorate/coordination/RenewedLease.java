@@ -35,6 +35,9 @@ final class RenewedLease implements Lease, Chore {
     private final String lock;
     private final UUID request;
     private final long leaseMillis;
+    /** False if the request ends when it finds the lock taken. */
+    private final boolean waits;
+
     private final Tenure tenure;
     private final CompletableFuture<Lease> granted = new CompletableFuture<>();
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
@@ -59,14 +62,16 @@ final class RenewedLease implements Lease, Chore {
 
     private volatile Optional<Grant> offer = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
+    private volatile boolean foundTaken;
     private volatile boolean closed;
 
-    RenewedLease(Coordination coordination, String lock, long leaseMillis) {
+    RenewedLease(Coordination coordination, String lock, long leaseMillis, boolean waits) {
         ClientThread thread = coordination.thread();
         this.coordination = coordination;
         this.lock = lock;
         this.request = coordination.newRequest();
         this.leaseMillis = leaseMillis;
+        this.waits = waits;
         this.tenure = new Tenure(thread);
         this.grantNotice = new Notice(thread, granted, this::completeRequest);
         this.lossNotice = new Notice(thread, lost, () -> lost.complete(null));
@@ -155,7 +160,7 @@ final class RenewedLease implements Lease, Chore {
         next = now + Refusals.RETRY_MILLIS;
         Command<CoordinationState, Optional<Standing>> command = place.isPresent()
                 ? new Renew(place.get(), leaseMillis)
-                : new Enter(lock, request, leaseMillis, true, wasUncertain);
+                : new Enter(lock, request, leaseMillis, waits, wasUncertain);
         attempt = Optional.of(new Attempt(now, wasUncertain, Refusals.propose(coordination.replica(), command)));
         coordination.chores().wakeAfter(attempt.get().answer, this);
     }
@@ -167,7 +172,7 @@ final class RenewedLease implements Lease, Chore {
             isUncertain = place.isEmpty() && (last.wasUncertain || outcome instanceof Outcome.Unknown);
             next = now + Refusals.RETRY_MILLIS;
             if (tenure.phase() == Phase.WAITING) {
-                Refusals.ofRequest(outcome, coordination.replica().health()).ifPresent(this::refuse);
+                Refusals.ofRequest(outcome, coordination.replica()).ifPresent(this::refuse);
             }
             return;
         }
@@ -176,6 +181,10 @@ final class RenewedLease implements Lease, Chore {
         if (place.isEmpty()) {
             next = now;
             tenure.lose();
+            if (!waits && tenure.phase() == Phase.WAITING) {
+                foundTaken = true;
+                refuse("the lock is taken");
+            }
         } else {
             next = last.sent + leaseMillis / 3;
             tenure.extend(last.sent + leaseMillis / 10 * 9);
@@ -256,6 +265,11 @@ final class RenewedLease implements Lease, Chore {
     /** Returns the reason why the request has failed. */
     Optional<String> refusal() {
         return refusal;
+    }
+
+    /** True if the request has failed because it does not wait for another holder. */
+    boolean foundTaken() {
+        return foundTaken;
     }
 
     boolean isLost() {
