@@ -33,6 +33,7 @@
     <module>storage-file</module>
     <module>packaging/starter</module>
     <module>extensions/coordination</module>
+    <module>packaging/coordination-client</module>
     <module>extensions/metrics-micrometer</module>
     <module>extensions/spring-boot-starter</module>
     <module>tools/cli</module>

@@ -27,6 +27,7 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>io.quorate</groupId><artifactId>quorate-spring-boot-starter</artifactId><scope>test</scope>
