@@ -27,7 +27,7 @@ import javax.net.ssl.X509TrustManager;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The certificate of a node or administrator, with its key and the accepted authorities. All of them fit together. A new
+ * The certificate of a node, administrator or client, with its key and the accepted authorities. All of them fit together. A new
  * object is necessary after a change of the files. Thread-safe.
  */
 public final class Credentials {
@@ -64,7 +64,8 @@ public final class Credentials {
         try {
             this.name = CertifiedName.of(certificate)
                     .orElseThrow(() -> new IOException(files.certificate() + " has no name of the form"
-                            + " quorate://CLUSTER/node/NAME or quorate://CLUSTER/admin/NAME among its URIs"));
+                            + " quorate://CLUSTER/node/NAME, quorate://CLUSTER/admin/NAME or"
+                            + " quorate://CLUSTER/client/NAME among its URIs"));
             if (!PrivateKeys.isPair(content.key(), certificate.getPublicKey())) {
                 throw new IOException(files.mismatch());
             }
@@ -258,7 +259,7 @@ public final class Credentials {
         if (Stream.of("valid certification path", "any of the trust anchors", "Empty client certificate chain")
                 .anyMatch(text::contains)) {
             return "there is no certificate of an authority in " + authorities
-                    + "; all nodes and administrators of a cluster need" + " certificates of one authority";
+                    + "; all nodes, administrators and clients of a cluster need certificates of one authority";
         }
         return last instanceof SSLException && text.contains("fatal alert")
                 ? "the other end refuses the certificate of this end, and its log gives the reason (" + text + ")"

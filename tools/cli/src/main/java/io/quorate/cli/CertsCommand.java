@@ -26,10 +26,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "certs",
         description = {
-            "Makes or renews certificates for the nodes and administrators of one cluster.",
+            "Makes or renews certificates for the nodes, administrators and clients of one cluster.",
             "",
-            "Each name gets a directory for quorate.transport-tcp.tls.directory or for admin --tls. The first run also"
-                    + " makes the authority that signs them. Without names, all certificates in the directory are"
+            "Each name gets a directory for quorate.transport-tcp.tls.directory, --tls or Clients.tls. The first run"
+                    + " also makes the authority that signs them. Without names, all certificates in the directory are"
                     + " renewed. Running nodes use new files by themselves.",
             ""
         })
@@ -51,6 +51,13 @@ final class CertsCommand implements Callable<Integer> {
 
     @Option(names = "--admin", paramLabel = "NAME", split = ",", description = "The names of administrators.")
     private List<String> administrators = new ArrayList<>();
+
+    @Option(
+            names = "--client",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The names of clients, as in quorate.clients.allow.")
+    private List<String> clients = new ArrayList<>();
 
     @Option(
             names = "--cluster",
@@ -125,16 +132,24 @@ final class CertsCommand implements Callable<Integer> {
             CertifiedName node = new CertifiedName(owner, Role.NODE, checked(name));
             wanted.put(name, present.getOrDefault(name, node));
         }
-        for (String name : administrators) {
-            CertifiedName administrator = new CertifiedName(owner, Role.ADMIN, checked(name));
-            CertifiedName other = wanted.getOrDefault(name, present.getOrDefault(name, administrator));
-            UsageException.check(
-                    other.equals(administrator), "there is a node with the name " + name + "; choose another name");
-            wanted.put(name, administrator);
-        }
+        administrators.forEach(name -> add(new CertifiedName(owner, Role.ADMIN, checked(name)), wanted, present));
+        clients.forEach(name -> add(new CertifiedName(owner, Role.CLIENT, checked(name)), wanted, present));
         UsageException.check(
                 !wanted.isEmpty() || !present.isEmpty(), "name at least one node, for instance: certs DIR n1 n2 n3");
         return wanted.isEmpty() ? present : wanted;
+    }
+
+    /** A directory never changes its role, because its owner would get other rights with the next copy. */
+    private static void add(CertifiedName one, Map<String, CertifiedName> wanted, Map<String, CertifiedName> present) {
+        CertifiedName other = wanted.getOrDefault(one.name(), present.getOrDefault(one.name(), one));
+        String owner = switch (other.role()) {
+            case NODE -> "a node";
+            case ADMIN -> "an administrator";
+            case CLIENT -> "a client";
+        };
+        UsageException.check(
+                other.equals(one), "there is " + owner + " with the name " + one.name() + "; choose another name");
+        wanted.put(one.name(), one);
     }
 
     private String checked(String name) {

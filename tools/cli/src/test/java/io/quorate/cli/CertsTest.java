@@ -101,6 +101,16 @@ final class CertsTest {
         assertThat(certs(0, "anna")).contains("quorate://orders/admin/anna").doesNotContain("n1", "the new authority");
     }
 
+    @Test
+    void aClientKeepsItsRole() {
+        assertThat(certs(0, "n1", "--admin", "anna", "--client", "worker,audit", "--cluster", "orders"))
+                .contains("quorate://orders/client/worker", "quorate://orders/client/audit");
+        assertThat(certs(0, "worker")).contains("quorate://orders/client/worker");
+        assertThat(certs(2, "--admin", "worker")).contains("there is a client with the name worker");
+        assertThat(certs(2, "--client", "anna")).contains("there is an administrator with the name anna");
+        assertThat(certs(2, "n2", "--client", "n2")).contains("there is a node with the name n2");
+    }
+
     /** The nodes would refuse each other while the certificates of a new authority are copied to them. */
     @Test
     void aRenewalNeedsTheAuthority() throws IOException {
