@@ -17,6 +17,8 @@
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -8,11 +8,16 @@ if defined JAVA_HOME set "java=%JAVA_HOME:"=%\bin\java"
 set "libraries=%~dp0..\lib\*"
 if defined QUORATE_CLASSPATH set "libraries=%libraries%;%QUORATE_CLASSPATH%"
 
+rem Short commands start faster with these options. A server needs the optimizing compiler, and ends if its heap is full.
+set "tuning=-XX:+UseSerialGC -XX:TieredStopAtLevel=1"
+if "%~1"=="serve" set "tuning=-XX:+ExitOnOutOfMemoryError"
+if "%~1"=="--debug" if "%~2"=="serve" set "tuning=-XX:+ExitOnOutOfMemoryError"
+
 rem Versions before 17 do not know this option.
 "%java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
 if not "%errorlevel%"=="0" goto noJava
 
-"%java%" --enable-native-access=ALL-UNNAMED -Dguice_custom_class_loading=CHILD -XX:+UseSerialGC -XX:TieredStopAtLevel=1 %JAVA_OPTS% -cp "%libraries%" io.quorate.cli.Main %*
+"%java%" --enable-native-access=ALL-UNNAMED -Dguice_custom_class_loading=CHILD %tuning% %JAVA_OPTS% -cp "%libraries%" io.quorate.cli.Main %*
 exit /b %errorlevel%
 
 :noJava

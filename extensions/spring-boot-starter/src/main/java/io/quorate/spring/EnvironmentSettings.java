@@ -41,7 +41,11 @@ final class EnvironmentSettings {
 
     /** The variables that the transport, the commands for operators and the launchers read themselves. */
     private static final Set<List<String>> OTHER_VARIABLES = Set.of(
-            List.of(ROOT, "tls", "password"), List.of(ROOT, "tls"), List.of(ROOT, "classpath"), List.of(ROOT, "peers"));
+            List.of(ROOT, "tls", "password"),
+            List.of(ROOT, "tls"),
+            List.of(ROOT, "classpath"),
+            List.of(ROOT, "peers"),
+            List.of(ROOT, "fencing", "number"));
 
     private final Environment environment;
     private final ConfigObject known;

@@ -108,7 +108,7 @@ class EnvironmentSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"TLS_PASSWORD", "TLS", "CLASSPATH", "PEERS"})
+    @ValueSource(strings = {"TLS_PASSWORD", "TLS", "CLASSPATH", "PEERS", "FENCING_NUMBER"})
     void theVariablesOfTheTransportAndTheLaunchersAreNoSettings(String name) throws IOException {
         assertThat(read(VALID, "QUORATE_" + name + "=x")).isEqualTo(read(VALID));
     }

@@ -33,10 +33,12 @@ import picocli.CommandLine.UnmatchedArgumentException;
             AdminCommand.class,
             CertsCommand.class,
             ConfigCommand.class,
+            LockCommand.class,
             LogCommand.class,
             ModulesCommand.class,
             RecoverCommand.class,
             RestoreCommand.class,
+            ServeCommand.class,
         },
         synopsisSubcommandLabel = "COMMAND",
         exitCodeListHeading = "%nExit codes:%n",
@@ -46,6 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "2:the command line, a configuration, a directory or an address cannot be used",
             "3:the replica has halted, or the other members refuse its directory",
             "4 to 7:only admin: see quorate admin --help",
+            "69, 75, 76, 127:only lock, which also passes on the code of its command: see quorate lock --help",
             "130, 143:ended by Ctrl-C or SIGTERM",
         })
 public final class Main extends CommandGroup {
@@ -139,11 +142,19 @@ public final class Main extends CommandGroup {
     }
 
     /**
-     * Returns the log level. Only {@code kv} logs its progress; all other commands print their own output. The level
+     * Returns the log level. Only the servers log their progress; all other commands print their own output. The level
      * must be set before the first logger is created.
      */
     private static String logLevel(List<String> args) {
-        return args.contains(DEBUG) ? "DEBUG" : args.contains("kv") ? "INFO" : "ERROR";
+        if (own(args).contains(DEBUG)) {
+            return "DEBUG";
+        }
+        return !args.isEmpty() && List.of("kv", "serve").contains(args.get(0)) ? "INFO" : "ERROR";
+    }
+
+    /** Returns the arguments before {@code --}. The others are no options, and may belong to another program. */
+    static List<String> own(List<String> args) {
+        return args.contains("--") ? args.subList(0, args.indexOf("--")) : args;
     }
 
     /** Prints the list of commands. */
@@ -163,7 +174,7 @@ public final class Main extends CommandGroup {
 
     /** Prints one sentence instead of the whole help text. */
     private static int refuse(CommandLine command, String reason, List<String> args) {
-        if (args.contains(JSON)) {
+        if (own(args).contains(JSON)) {
             return new AnswerPrinter(command, true).print(Answer.failed(Outcome.UNUSABLE, reason));
         }
         PrintWriter err = command.getErr();
@@ -213,7 +224,7 @@ public final class Main extends CommandGroup {
         if (debug) {
             e.printStackTrace(err);
         }
-        if (args.contains(JSON)) {
+        if (own(args).contains(JSON)) {
             return new AnswerPrinter(command, true).print(Answer.failed(outcome(e, expected), reason));
         }
         err.println("quorate: " + AnswerPrinter.printable(reason));

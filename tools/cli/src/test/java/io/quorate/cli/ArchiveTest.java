@@ -2,8 +2,10 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.testkit.FreePorts;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,6 +83,31 @@ class ArchiveTest {
                     .startsWith("n1 of cluster orders")
                     .contains("serving, all is well");
             assertThat(quorate("log", "inspect", "n1")).contains("problem    none");
+        }
+    }
+
+    @Test
+    void itServesLocksToScripts() throws IOException, InterruptedException {
+        String address = FreePorts.address();
+        String monitoring = FreePorts.address();
+        Path file = ServeCommandTest.example(directory, address, monitoring);
+        ProcessBuilder builder = new ProcessBuilder(program.toString(), "serve", file.toString());
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        Process server =
+                builder.redirectError(directory.resolve("log").toFile()).start();
+        try {
+            assertThat(server.inputReader(StandardCharsets.UTF_8).readLine()).startsWith("n1 has started");
+            assertThat(server.info().commandLine().orElseThrow()).doesNotContain("TieredStopAtLevel");
+            assertThat(quorate("lock", "--connect", address, "backup", "--", "printenv", "QUORATE_FENCING_NUMBER"))
+                    .matches("[1-9][0-9]*\n");
+            try (var page =
+                    URI.create("http://" + monitoring + "/health/ready").toURL().openStream()) {
+                assertThat(page).asString(StandardCharsets.UTF_8).startsWith("serving");
+            }
+            server.destroy();
+            assertThat(server.waitFor()).isEqualTo(143);
+        } finally {
+            server.destroyForcibly();
         }
     }
 

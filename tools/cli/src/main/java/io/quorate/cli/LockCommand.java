@@ -1,0 +1,208 @@
+package io.quorate.cli;
+
+import io.quorate.api.Client;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.StartException;
+import io.quorate.api.StateMachine;
+import io.quorate.client.Clients;
+import io.quorate.coordination.Coordination;
+import io.quorate.coordination.Lease;
+import io.quorate.coordination.LeaseLock;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+        name = "lock",
+        customSynopsis = "quorate lock --connect=HOST:PORT [OPTIONS] NAME -- COMMAND...",
+        description = {
+            "Runs a command while it holds a lock of the cluster.",
+            "",
+            "The command finds the fencing number in QUORATE_FENCING_NUMBER. If the lease is lost or this program gets"
+                    + " SIGTERM, the command and its descendants get SIGTERM, and then SIGKILL. After kill -9 of this"
+                    + " program, the command continues, and the lock goes to the next candidate when the lease has ended.",
+            ""
+        },
+        exitCodeListHeading = "%nExit codes, besides that of the command:%n",
+        exitCodeList = {
+            "2:the command line or the certificate cannot be used, or the cluster refuses this client",
+            "69:no node answers, or the cluster has no quorum",
+            "75:the lock is still taken after --wait",
+            "76:the lease was lost, and the command was ended",
+            "127:the command cannot be started",
+            "130, 143:ended by Ctrl-C or SIGTERM",
+        })
+final class LockCommand implements Callable<Integer> {
+    private static final int UNAVAILABLE = 69;
+    private static final int TAKEN = 75;
+    private static final int TERMINATED = 143;
+
+    /** A tenth of it must be enough to end the command. */
+    private static final int SHORTEST_LEASE_SECONDS = 5;
+
+    private static final Duration DEADLINE = Duration.ofSeconds(10);
+    /** Java puts this character in place of bytes that the charset of the locale lacks. */
+    private static final char UNDECODABLE = 0xFFFD;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the lock, as for Coordination.lock.")
+    private String name;
+
+    @Parameters(
+            index = "1..*",
+            paramLabel = "COMMAND",
+            description = "The program and its arguments. No shell reads them.")
+    private List<String> command = new ArrayList<>();
+
+    @Option(
+            names = "--connect",
+            required = true,
+            paramLabel = "HOST:PORT",
+            split = ",",
+            description = "The addresses of nodes. One that answers is enough.")
+    private List<String> addresses;
+
+    @Option(
+            names = "--tls",
+            paramLabel = "DIR",
+            defaultValue = "${env:QUORATE_TLS}",
+            description = "The directory with the certificate of a client. Default: the variable QUORATE_TLS.")
+    private Path certificate;
+
+    @Option(
+            names = "--lease",
+            paramLabel = "SECONDS",
+            defaultValue = "30",
+            description = "The time for which the lock outlasts a silent holder; at least 5. Default: 30.")
+    private int leaseSeconds;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "SECONDS",
+            description = "The longest time to wait for another holder; 0 for not at all. Default: no limit.")
+    private Integer waitSeconds;
+
+    @Option(
+            names = "--part",
+            paramLabel = "N",
+            description = "For nodes of an application: the number under which it includes Coordination.MACHINE.")
+    private Integer part;
+
+    /** Stands for the state of an application, of which this client uses only one part. */
+    private static final class Host {}
+
+    @Override
+    public Integer call() {
+        check();
+        InterruptOnExit signals = new InterruptOnExit();
+        try (signals;
+                Client<?> client = clients().connect(machine());
+                Coordination coordination = Coordination.of(client)) {
+            return run(client, coordination.lock(name));
+        } catch (StartException e) {
+            return fail(
+                    e.subject() == StartException.Subject.ADDRESS ? UNAVAILABLE : ExitCode.UNUSABLE,
+                    e.getMessage() + (e.subject() == StartException.Subject.TYPES ? adviceOnPart() : ""));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return TERMINATED;
+        }
+    }
+
+    private void check() {
+        List<String> all = spec.commandLine().getParent().getParseResult().originalArgs();
+        UsageException.check(
+                !command.isEmpty() && Main.own(all).size() + 1 + command.size() == all.size(),
+                "write the name of the lock, then --, and then the command: lock --connect HOST:PORT NAME -- COMMAND");
+        UsageException.check(
+                all.stream().allMatch(argument -> argument.indexOf(UNDECODABLE) < 0),
+                "an argument has characters that the locale lacks, so it cannot be passed on unchanged; set LC_ALL to a"
+                        + " locale with its encoding, for instance C.UTF-8");
+        UsageException.check(!name.isEmpty(), "the name of the lock is empty");
+        UsageException.check(
+                leaseSeconds >= SHORTEST_LEASE_SECONDS,
+                "--lease must be at least " + SHORTEST_LEASE_SECONDS + " seconds, not " + leaseSeconds);
+        UsageException.check(waitSeconds == null || waitSeconds >= 0, "--wait must be 0 or more, not " + waitSeconds);
+        UsageException.check(part == null || part > 0, "--part must be above 0, not " + part);
+    }
+
+    private Clients clients() {
+        try {
+            Clients plain = Clients.to(addresses.toArray(String[]::new)).deadline(DEADLINE);
+            return certificate == null ? plain : plain.tls(certificate);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--connect: " + e.getMessage());
+        }
+    }
+
+    private StateMachine<?> machine() {
+        return part == null ? Coordination.MACHINE : StateMachine.of(Host::new).with(part, Coordination.MACHINE);
+    }
+
+    private String adviceOnPart() {
+        return "\nIf the nodes have coordination as part N of an application, give --part N; otherwise leave it out";
+    }
+
+    private int run(Client<?> client, LeaseLock lock) throws InterruptedException {
+        Duration duration = Duration.ofSeconds(leaseSeconds);
+        Optional<Lease> lease;
+        try {
+            lease = acquire(lock, duration);
+        } catch (IllegalStateException e) {
+            return e.getCause() instanceof TimeoutException
+                    ? fail(UNAVAILABLE, e.getMessage())
+                    : fail(ExitCode.UNUSABLE, e.getMessage() + adviceOnPart());
+        }
+        if (lease.isPresent()) {
+            return new LeasedProcess(lease.get(), duration, this::complain).run(command);
+        }
+        Health health = client.health();
+        return health.state() == Health.State.SERVING
+                ? fail(TAKEN, "the lock '" + name + "' is taken, so the command was not started")
+                : fail(UNAVAILABLE, "the cluster does not answer, so the command was not started: " + health.detail());
+    }
+
+    /** Returns nothing if the time is over. Closing the coordination gives up a place in the queue. */
+    private Optional<Lease> acquire(LeaseLock lock, Duration duration) throws InterruptedException {
+        if (waitSeconds == null) {
+            return Optional.of(lock.acquire(duration));
+        } else if (waitSeconds == 0) {
+            return lock.tryAcquire(duration);
+        }
+        CompletableFuture<Lease> request = lock.request(duration).orTimeout(waitSeconds, TimeUnit.SECONDS);
+        try {
+            return Optional.of(request.get());
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                return Optional.empty();
+            }
+            throw new IllegalStateException(e.getCause().getMessage(), e);
+        }
+    }
+
+    private int fail(int exitCode, String reason) {
+        complain(reason);
+        return exitCode;
+    }
+
+    private void complain(String text) {
+        PrintWriter err = spec.commandLine().getErr();
+        err.println("quorate: " + AnswerPrinter.printable(text));
+        err.flush();
+    }
+}

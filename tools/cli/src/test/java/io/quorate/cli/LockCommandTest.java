@@ -1,0 +1,296 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import io.quorate.Quorate;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.Replica;
+import io.quorate.api.StateMachine;
+import io.quorate.coordination.Coordination;
+import io.quorate.coordination.Lease;
+import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Linux;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs real commands under the locks of a node in this process. */
+@Tag("process")
+@Timeout(90)
+class LockCommandTest {
+    private static final Duration LONG = Duration.ofHours(1);
+    /** Starts a child that ignores SIGTERM and writes its id to the file $0. The script itself notes SIGTERM in $0.term. */
+    private static final String STUBBORN = """
+            trap 'touch "$0.term"; exit' TERM
+            sh -c 'trap "" TERM; echo $$ > "$0.new"; mv "$0.new" "$0"; exec sleep 80' "$0" &
+            wait""";
+
+    @TempDir
+    private Path directory;
+
+    private final String address = FreePorts.address();
+    private final StringWriter output = new StringWriter();
+    private final List<ProcessHandle> started = new ArrayList<>();
+    private Replica<?> node;
+    private Coordination member;
+
+    private static final class Shop {
+        private long orders;
+    }
+
+    record Order(long amount) implements Command<Shop, Long> {
+        @Override
+        public Long apply(Shop shop, Context context) {
+            shop.orders += amount;
+            return shop.orders;
+        }
+    }
+
+    @BeforeEach
+    void needsAShell() {
+        Linux.assume("a POSIX shell and signals");
+    }
+
+    private void start(StateMachine<?> machine, String settings) {
+        node = Quorate.start(
+                ConfigFactory.parseString(
+                        "quorate { cluster = locks, node = n1, protocol = raft, members.n1 = \"" + address
+                                + "\", storage-file.directory = "
+                                + ConfigUtil.quoteString(directory.resolve("n1").toString())
+                                + "\n" + settings + "}"),
+                machine);
+        member = Coordination.of(node);
+    }
+
+    private void start() {
+        start(Coordination.MACHINE, "clients.allow.anonymous = [coordination]");
+    }
+
+    @AfterEach
+    void stop() {
+        started.forEach(ProcessHandle::destroyForcibly);
+        if (node != null) {
+            member.close();
+            node.close();
+        }
+    }
+
+    private String[] arguments(String options, String... command) {
+        return Stream.concat(Stream.of(("lock --connect " + address + " " + options).split(" ")), Stream.of(command))
+                .toArray(String[]::new);
+    }
+
+    private int execute(String... args) {
+        PrintWriter writer = new PrintWriter(output);
+        return Main.commandLine().setOut(writer).setErr(writer).execute(args);
+    }
+
+    private String lock(int exitCode, String options, String... command) {
+        output.getBuffer().setLength(0);
+        assertThat(execute(arguments(options, command))).as("%s", output).isEqualTo(exitCode);
+        return output.toString();
+    }
+
+    private Process spawn(String options, String... command) throws IOException {
+        List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
+        words.addAll(List.of(arguments(options, command)));
+        Process process = new ProcessBuilder(words).start();
+        started.add(process.toHandle());
+        return process;
+    }
+
+    private ProcessHandle awaitChild(Path file) throws IOException {
+        Awaitility.await().atMost(AdminNodes.PATIENCE).until(() -> Files.exists(file));
+        ProcessHandle child =
+                ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
+        started.add(child);
+        return child;
+    }
+
+    /** A killed orphan counts as alive until the system has reaped it, but it has no program any more. */
+    private static boolean runs(ProcessHandle process) {
+        return process.isAlive() && process.info().command().isPresent();
+    }
+
+    @Test
+    void theCommandGetsItsArgumentsAndTheFencingNumber() throws Exception {
+        start();
+        Lease before = member.lock("a").acquire(LONG);
+        before.close();
+        Path file = directory.resolve("out");
+        List<String> odd = List.of(
+                "", "a  b", "*", "$HOME", "${sys:user.dir}", "\"q\"", "@" + file, "--", "--help", "--wait", "x,y");
+        String script = "printf '%s\\n' \"$QUORATE_FENCING_NUMBER\" \"$@\" > \"$0\"; exit 9";
+        lock(
+                9,
+                "--lease 3600 a --",
+                Stream.concat(Stream.of("sh", "-c", script, file.toString()), odd.stream())
+                        .toArray(String[]::new));
+
+        List<String> lines = Files.readAllLines(file);
+        assertThat(lines.subList(1, lines.size())).isEqualTo(odd);
+        assertThat(Long.parseLong(lines.get(0)))
+                .isStrictlyBetween(
+                        before.number(), member.lock("a").acquire(LONG).number());
+    }
+
+    @Test
+    void aTakenLockKeepsTheCommandFromStarting() throws InterruptedException {
+        start();
+        Path file = directory.resolve("ran");
+        try (Lease held = member.lock("a").acquire(LONG)) {
+            assertThat(lock(75, "--lease 3600 --wait 0 a -- touch", file.toString()))
+                    .contains("the lock 'a' is taken");
+            assertThat(lock(75, "--lease 3600 --wait 1 a -- touch", file.toString()))
+                    .contains("the lock 'a' is taken");
+        }
+        assertThat(file).doesNotExist();
+        assertThat(lock(127, "--lease 3600 --wait 30 a --", file.toString())).contains("Cannot run program");
+        lock(0, "--wait 0 a -- true");
+    }
+
+    @Test
+    void anApplicationNeedsTheNumberOfItsPart() {
+        start(
+                StateMachine.of(Shop::new).command(1, Order.class).version(2).with(100, Coordination.MACHINE),
+                "clients.allow.anonymous = [coordination]");
+        lock(0, "--part 100 a -- true");
+        assertThat(lock(2, "a -- true")).contains("--part N");
+        assertThat(lock(2, "--part 7 a -- true")).contains("--part N");
+    }
+
+    @Test
+    void aCertificateDecidesAboutTheRights() {
+        Path certs = directory.resolve("certs");
+        execute("certs", certs.toString(), "n1", "--client", "cron,audit", "--cluster", "locks");
+        start(
+                Coordination.MACHINE,
+                "clients.allow { cron = [coordination], audit = [Count] }, transport-tcp.tls.directory = "
+                        + ConfigUtil.quoteString(certs.resolve("n1").toString()));
+        lock(
+                0,
+                "--connect " + FreePorts.address() + " --tls",
+                certs.resolve("cron").toString(),
+                "a",
+                "--",
+                "true");
+        assertThat(lock(2, "--tls", certs.resolve("audit").toString(), "a", "--", "true"))
+                .contains("lacks the right");
+        assertThat(lock(2, "a -- true")).contains("only connections with TLS");
+    }
+
+    @Test
+    void theCommandLineIsChecked() {
+        assertThat(lock(2, "a --")).contains("NAME -- COMMAND");
+        assertThat(lock(2, "a ls")).contains("NAME -- COMMAND");
+        assertThat(lock(2, "-- a ls")).contains("NAME -- COMMAND");
+        assertThat(lock(2, "--lease 4 a -- ls --json")).startsWith("quorate: --lease must be at least 5");
+        assertThat(lock(2, "--wait -1 a -- ls")).contains("--wait must be");
+        assertThat(lock(2, "--part 0 a -- ls")).contains("--part must be");
+        assertThat(lock(2, "--connect nowhere a -- ls")).contains("not host:port");
+        assertThat(lock(2, "a -- ls", Character.toString(0xFFFD))).contains("LC_ALL");
+    }
+
+    @Test
+    void theCommandHasTheStreamsAndEndsWithSigterm() throws Exception {
+        start();
+        String script =
+                "trap 'echo ended >&2; exit' TERM; sleep 80 > /dev/null 2>&1 & read -r line; echo \"$line\"; wait";
+        Process lock = spawn("--lease 3600 a -- sh -c", script);
+        lock.getOutputStream().write("hello\n".getBytes(StandardCharsets.UTF_8));
+        lock.getOutputStream().flush();
+        assertThat(lock.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("hello");
+        List<ProcessHandle> descendants = lock.descendants().toList();
+        started.addAll(descendants);
+        CompletableFuture<Boolean> overlap = member.lock("a")
+                .request(LONG)
+                .thenApply(lease -> descendants.stream().anyMatch(LockCommandTest::runs));
+
+        lock.toHandle().destroy();
+        assertThat(lock.waitFor()).isEqualTo(143);
+        assertThat(lock.errorReader(StandardCharsets.UTF_8).lines()).contains("ended");
+        assertThat(descendants).hasSize(2);
+        assertThat(overlap.get(20, TimeUnit.SECONDS)).isFalse();
+    }
+
+    @Test
+    void aProcessThatIgnoresSigtermIsKilledAlsoAsAnOrphan() throws Exception {
+        Path file = directory.resolve("child");
+        Process script = new ProcessBuilder("sh", "-c", STUBBORN, file.toString()).start();
+        started.add(script.toHandle());
+        ProcessHandle child = awaitChild(file);
+        ProcessTree tree = new ProcessTree(script.toHandle());
+        tree.terminate();
+        tree.await(AdminNodes.PATIENCE, script::isAlive);
+        assertThat(directory.resolve("child.term")).exists();
+        assertThat(runs(child)).isTrue();
+
+        assertThat(tree.kill()).isEmpty();
+        Awaitility.await().until(() -> !runs(child));
+    }
+
+    @Test
+    @Tag("search")
+    void aLostLeaseEndsAllProcessesBeforeItsEnd() throws Exception {
+        start();
+        Path file = directory.resolve("child");
+        lock(0, "other -- true"); // Loads the classes.
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20); // The cluster begins to count later.
+        CompletableFuture<Integer> exitCode = CompletableFuture.supplyAsync(
+                () -> execute(arguments("--lease 20 a -- sh -c", STUBBORN, file.toString())),
+                task -> new Thread(task).start());
+        ProcessHandle child = awaitChild(file);
+        node.close();
+
+        Awaitility.await()
+                .atMost(Duration.ofNanos(end - System.nanoTime()))
+                .pollInterval(Duration.ofMillis(10))
+                .until(() -> !runs(child));
+        assertThat(directory.resolve("child.term")).exists();
+        assertThat(exitCode.get()).isEqualTo(76);
+        assertThat(output.toString()).contains("the lock is lost");
+    }
+
+    @Test
+    @Tag("search")
+    void afterSigkillTheCommandContinuesAndTheLockMovesOn() throws Exception {
+        start();
+        Path file = directory.resolve("child");
+        Process lock = spawn("--lease 5 a -- sh -c", STUBBORN, file.toString());
+        ProcessHandle child = awaitChild(file);
+        lock.destroyForcibly();
+
+        assertThat(member.lock("a").acquire(LONG).held()).isTrue();
+        assertThat(runs(child)).isTrue();
+    }
+
+    @Test
+    @Tag("search")
+    void anAbsentClusterHasItsOwnExitCode() {
+        assertThat(lock(69, "a -- true")).contains("no node has admitted the client");
+    }
+}
