@@ -14,6 +14,11 @@
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-common</artifactId></dependency>
+    <!-- spi brings these, too. But if an application lists quorate-client first, Maven takes spi from there, without them. -->
+    <dependency><groupId>com.google.inject</groupId><artifactId>guice</artifactId></dependency>
+    <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>
+    <dependency><groupId>jakarta.inject</groupId><artifactId>jakarta.inject-api</artifactId></dependency>
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
