@@ -24,6 +24,9 @@
         <exclusion><groupId>com.typesafe</groupId><artifactId>config</artifactId></exclusion>
       </exclusions>
     </dependency>
+    <!-- Only for javac, which wants the modules that the module-info of spi offers to plugins. -->
+    <dependency><groupId>com.google.inject</groupId><artifactId>guice</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>com.typesafe</groupId><artifactId>config</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>

@@ -5,9 +5,9 @@ open module io.quorate.spi {
     requires java.logging;
     requires com.esotericsoftware.kryo.kryo5;
     // Only plugins need these, and the runtime requires them. A client works without them.
-    requires static com.google.guice;
-    requires static jakarta.inject;
-    requires static typesafe.config;
+    requires static transitive com.google.guice;
+    requires static transitive jakarta.inject;
+    requires static transitive typesafe.config;
 
     exports io.quorate.spi;
     exports io.quorate.spi.disk;
