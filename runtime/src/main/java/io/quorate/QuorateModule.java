@@ -8,6 +8,7 @@ import com.google.inject.Provider;
 import com.google.inject.Scopes;
 import com.google.inject.util.Types;
 import com.typesafe.config.Config;
+import io.quorate.api.Client;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
@@ -24,9 +25,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * install(QuorateModule.of(Orders.class, Orders.MACHINE, config));
  * </pre>
  *
- * <p>It binds {@code Replica<Orders>} as a singleton, which starts when Guice creates it, and which the application closes. It
- * also binds the {@link NodeId} of the node, and the {@link QuorateBuilder} from which the replica starts. Getting these two
- * starts nothing.
+ * <p>It binds {@code Replica<Orders>} as a singleton, which starts when Guice creates it, and which the application closes.
+ * {@code Client<Orders>} is the same object. The module also binds the {@link NodeId} of the node, and the {@link
+ * QuorateBuilder} from which the replica starts. Getting these two starts nothing.
  *
  * <p>The explicit bindings of the injector take part:
  *
@@ -135,6 +136,13 @@ public final class QuorateModule<S> implements Module {
                     return replica;
                 })
                 .in(Scopes.SINGLETON);
+        // Guice accepts an equal link from the application.
+        binder.bind(clientKey()).to(replicaKey());
+    }
+
+    @SuppressWarnings("unchecked") // The type has exactly this argument.
+    private Key<Client<S>> clientKey() {
+        return (Key<Client<S>>) qualified.ofType(Types.newParameterizedType(Client.class, state));
     }
 
     @SuppressWarnings("unchecked") // The type has exactly this argument.

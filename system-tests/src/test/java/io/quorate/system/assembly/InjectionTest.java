@@ -15,6 +15,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.quorate.Quorate;
 import io.quorate.QuorateBuilder;
 import io.quorate.QuorateModule;
+import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.NodeId;
@@ -134,6 +135,17 @@ class InjectionTest {
                         throw e.getCause();
                     }
                 }));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theReplicaIsAlsoBoundAsAClient(boolean applicationLinksIt) {
+        Key<Client<Sum>> client = new Key<>() {};
+        Module own = applicationLinksIt ? binder -> binder.bind(client).to(REPLICA) : binder -> {};
+        Injector injector = Guice.createInjector(QuorateModule.of(Sum.class, MACHINE, inFiles()), own);
+        try (Replica<Sum> replica = injector.getInstance(REPLICA)) {
+            assertThat(injector.getInstance(client)).isSameAs(replica);
+        }
     }
 
     @Test
