@@ -17,6 +17,7 @@
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId></dependency>

@@ -11,6 +11,7 @@ import io.quorate.examples.compare.Comparison;
 import io.quorate.examples.counter.CounterExample;
 import io.quorate.examples.guice.GuiceExample;
 import io.quorate.examples.jobs.JobService;
+import io.quorate.examples.jobs.JobWorker;
 import io.quorate.examples.kv.KvNode;
 import io.quorate.examples.ranking.RankingExample;
 import io.quorate.examples.transfer.TransferExample;
@@ -118,8 +119,28 @@ public final class AllCommands {
                 Add a job, lend it on another node, and list all jobs:
                   curl -d 'paint the door' localhost:8081/create
                   curl -X POST localhost:8082/claim
-                  curl localhost:8083/jobs""");
+                  curl localhost:8083/jobs
+                Or let workers do the jobs, each in a terminal of its own:
+                  ./quorate worker""");
         Thread.currentThread().join(); // The nodes run until Ctrl-C.
+    }
+
+    @Command(
+            name = "worker",
+            description = "Runs the client example: does the jobs of ./quorate jobs in another process.")
+    static void worker(
+            @Option(
+                            names = "--connect",
+                            paramLabel = "HOST:PORT",
+                            defaultValue = "127.0.0.1:7451",
+                            description = "A node of the service, or several with commas. Default: 127.0.0.1:7451.")
+                    String addresses)
+            throws InterruptedException {
+        try {
+            JobWorker.main(addresses);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException("--connect: " + e.getMessage());
+        }
     }
 
     @Command(

@@ -7,6 +7,7 @@ import io.quorate.Quorate;
 import io.quorate.examples.jobs.JobService.Claim;
 import io.quorate.examples.jobs.JobService.Create;
 import io.quorate.examples.jobs.JobService.Done;
+import io.quorate.examples.jobs.JobService.FreeJob;
 import io.quorate.examples.jobs.JobService.Job;
 import io.quorate.examples.jobs.JobService.Renew;
 import io.quorate.testkit.FreePorts;
@@ -32,24 +33,41 @@ class JobServiceTest {
         var cluster = TestCluster.of(3, JobService.MACHINE);
         var replica = cluster.replica("n1");
         replica.propose(new Create("paint")).join().orThrow();
-        Job first = replica.propose(new Claim()).join().orThrow().orElseThrow();
+        Job first = replica.propose(new Claim(30)).join().orThrow().orElseThrow();
         cluster.advance(Duration.ofSeconds(20));
-        assertThat(replica.propose(new Renew(first.token())).join().orThrow()).isPresent();
+        assertThat(replica.propose(new Renew(first.token(), 30)).join().orThrow())
+                .isPresent();
         cluster.advance(Duration.ofSeconds(20));
-        assertThat(replica.propose(new Claim()).join().orThrow()).isEmpty();
+        assertThat(replica.propose(new Claim(30)).join().orThrow()).isEmpty();
         cluster.advance(Duration.ofSeconds(20));
-        Job second = replica.propose(new Claim()).join().orThrow().orElseThrow();
+        Job second = replica.propose(new Claim(30)).join().orThrow().orElseThrow();
         assertThat(second.token()).isGreaterThan(first.token());
-        assertThat(replica.propose(new Renew(first.token())).join().orThrow()).isEmpty();
+        assertThat(replica.propose(new Renew(first.token(), 30)).join().orThrow())
+                .isEmpty();
         assertThat(replica.propose(new Done(first.token())).join().orThrow()).isFalse();
         assertThat(replica.propose(new Done(second.token())).join().orThrow()).isTrue();
+    }
+
+    @Test
+    void aWatchEndsWithTheRenewedLoan() {
+        var cluster = TestCluster.of(3, JobService.MACHINE);
+        var replica = cluster.replica("n1");
+        long number = replica.propose(new Create("paint")).join().orThrow();
+        Job job = replica.propose(new Claim(3)).join().orThrow().orElseThrow();
+        var free = replica.watch(new FreeJob());
+        cluster.advance(Duration.ofSeconds(2));
+        replica.propose(new Renew(job.token(), 3)).join().orThrow();
+        cluster.advance(Duration.ofSeconds(2));
+        assertThat(free).isNotDone();
+        cluster.advance(Duration.ofSeconds(2));
+        assertThat(free).isCompletedWithValue(number);
     }
 
     @Test
     void allReplicasStayEqual() {
         StateMachineCheck.run(
                 JobService.MACHINE,
-                List.of(new Create("paint"), new Claim(), new Renew(2), new Create("dig"), new Done(4)));
+                List.of(new Create("paint"), new Claim(30), new Renew(2, 30), new Create("dig"), new Done(4)));
     }
 
     private static HttpResponse<String> send(HttpServer server, String path, String body)
