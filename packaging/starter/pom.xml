@@ -10,11 +10,12 @@
   </parent>
   <artifactId>quorate-starter</artifactId>
   <name>Quorate starter</name>
-  <description>One dependency for applications: the runtime, both protocols, the TCP transport and the file storage.</description>
+  <description>One dependency for applications: the runtime, the client, both protocols, the TCP transport and the file storage.</description>
   <properties><module.name>io.quorate.starter</module.name></properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-omnipaxos</artifactId><scope>runtime</scope></dependency>

@@ -1,0 +1,5 @@
+module tickets {
+    requires io.quorate.client;
+
+    opens tickets;
+}

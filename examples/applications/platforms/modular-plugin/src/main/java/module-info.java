@@ -1,0 +1,3 @@
+module tape {
+    requires io.quorate.spi;
+}
