@@ -10,7 +10,7 @@
   </parent>
   <artifactId>quorate-spring-boot-starter</artifactId>
   <name>Quorate starter for Spring Boot</name>
-  <description>Starts a replica in Spring Boot 3.5 and 4, with health, metrics and locks for scheduled tasks.</description>
+  <description>Starts a replica or a client in Spring Boot 3.5 and 4, with health, metrics and locks for scheduled tasks.</description>
   <properties>
     <module.name>io.quorate.spring</module.name>
     <!-- The module is compiled against the oldest version that it supports. An application chooses its own. -->

@@ -1,5 +1,6 @@
 package io.quorate.spring;
 
+import io.quorate.api.Client;
 import io.quorate.api.ConfigurationException;
 import io.quorate.api.Problem;
 import io.quorate.api.Replica;
@@ -13,8 +14,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/** Offers a {@link Coordination} on the replica of the application. */
-@AutoConfiguration(after = ReplicaAutoConfiguration.class)
+/** Offers a {@link Coordination} on the replica of the application, or else on its remote client. */
+@AutoConfiguration(after = {ReplicaAutoConfiguration.class, ClientAutoConfiguration.class})
 @ConditionalOnClass(Coordination.class)
 public final class CoordinationAutoConfiguration {
     CoordinationAutoConfiguration() {}
@@ -30,8 +31,20 @@ public final class CoordinationAutoConfiguration {
     @ConditionalOnBean(Replica.class)
     @ConditionalOnMissingBean
     Coordination quorateCoordination(Replica<?> replica) {
+        return on(replica);
+    }
+
+    @Bean
+    @Lazy
+    @ConditionalOnBean(Client.class)
+    @ConditionalOnMissingBean({Coordination.class, Replica.class})
+    Coordination quorateClientCoordination(Client<?> client) {
+        return on(client);
+    }
+
+    private static Coordination on(Client<?> client) {
         try {
-            return Coordination.of(replica);
+            return Coordination.of(client);
         } catch (IllegalArgumentException e) {
             String text = "the state machine has no part for locks, which Coordination and @SchedulerLock need."
                     + " Append .with(100, Coordination.MACHINE) to it, with a number that it does not use yet."

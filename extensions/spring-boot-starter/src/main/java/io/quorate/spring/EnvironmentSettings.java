@@ -76,6 +76,11 @@ final class EnvironmentSettings {
                 .atKey(ROOT);
     }
 
+    /** Returns the settings below {@code quorate} as they are written, with their placeholders. */
+    static ConfigObject unchecked(Environment environment, ConfigObject known) {
+        return new EnvironmentSettings(environment, known).merged();
+    }
+
     /** Spring numbers the items of a list. Numbers are valid names, but then the node would have one, too. */
     private void refuseListOfMembers(ConfigValue settings) {
         ConfigValue node = standard(settings, "node");

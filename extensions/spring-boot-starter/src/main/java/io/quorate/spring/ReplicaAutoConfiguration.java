@@ -9,12 +9,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * Starts a replica with the settings {@code quorate.*}, unless the application defines its own. The replica is never lazy,
- * because the other nodes need its vote.
+ * Starts a replica with the settings {@code quorate.*}, unless the application defines its own or is a remote client.
+ * The replica is never lazy, because the other nodes need its vote.
  */
 @AutoConfiguration
 public final class ReplicaAutoConfiguration {
@@ -34,6 +35,7 @@ public final class ReplicaAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @Conditional(RoleConditions.IsMember.class)
     @ConditionalOnBean(StateMachine.class)
     @ConditionalOnMissingBean(Replica.class)
     static class WithMachine {
@@ -52,6 +54,7 @@ public final class ReplicaAutoConfiguration {
 
     /** The replica has the same log as that of {@code Coordination.start}. */
     @Configuration(proxyBeanMethods = false)
+    @Conditional(RoleConditions.IsMember.class)
     @ConditionalOnClass(Coordination.class)
     @ConditionalOnMissingBean({StateMachine.class, Replica.class, Coordination.class})
     static class CoordinationAlone {

@@ -1,31 +1,44 @@
 package io.quorate.spring;
 
+import io.quorate.api.Client;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ReplicaStatus.Health;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The health of all replicas at one moment, without the types that differ between the versions of Spring Boot.
+ * The health of all replicas and remote clients at one moment, without the types that differ between the versions of
+ * Spring Boot.
  *
- * @param statuses the statuses by the names of the beans
+ * @param statuses the statuses of the replicas, by the names of the beans
+ * @param remote the health of the remote clients, by the names of the beans
  */
-record ReplicaHealth(Map<String, ReplicaStatus> statuses) {
+record ReplicaHealth(Map<String, ReplicaStatus> statuses, Map<String, Health> remote) {
     /** Asks each replica. A listener would not do, because a stalled replica calls none. */
-    static ReplicaHealth of(Map<String, Replica<?>> replicas) {
+    static ReplicaHealth of(Map<String, Client<?>> clients) {
         Map<String, ReplicaStatus> statuses = new TreeMap<>();
-        replicas.forEach((name, replica) -> statuses.put(name, replica.status()));
-        return new ReplicaHealth(statuses);
+        Map<String, Health> remote = new TreeMap<>();
+        clients.forEach((name, client) -> {
+            if (client instanceof Replica<?> replica) {
+                statuses.put(name, replica.status());
+            } else {
+                remote.put(name, client.health());
+            }
+        });
+        return new ReplicaHealth(statuses, remote);
     }
 
+    /** Remote clients do not count: they reconnect by themselves, and a restart cannot bring back their cluster. */
     boolean isAlive() {
         return statuses.values().stream().allMatch(ReplicaStatus::isAlive);
     }
 
     boolean isReady() {
-        return statuses.values().stream().allMatch(ReplicaStatus::canServe);
+        return statuses.values().stream().allMatch(ReplicaStatus::canServe)
+                && remote.values().stream().allMatch(health -> health.state().canServe());
     }
 
     /** Returns the code of the actuator's status. */
@@ -39,18 +52,25 @@ record ReplicaHealth(Map<String, ReplicaStatus> statuses) {
     Map<String, Object> details() {
         Map<String, Object> details = new TreeMap<>();
         statuses.forEach((name, status) -> details.put(name, details(status)));
+        remote.forEach((name, health) -> details.put(name, details(health)));
         return details;
     }
 
     private static Map<String, Object> details(ReplicaStatus status) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("node", status.node().text());
-        details.put("state", word(status.health().state()));
-        if (!status.health().detail().isEmpty()) {
-            details.put("reason", status.health().detail());
-        }
+        details.putAll(details(status.health()));
         details.put("role", word(status.role()));
         status.leader().ifPresent(leader -> details.put("leader", leader.text()));
+        return details;
+    }
+
+    private static Map<String, Object> details(Health health) {
+        Map<String, Object> details = new LinkedHashMap<>();
+        details.put("state", word(health.state()));
+        if (!health.detail().isEmpty()) {
+            details.put("reason", health.detail());
+        }
         return details;
     }
 

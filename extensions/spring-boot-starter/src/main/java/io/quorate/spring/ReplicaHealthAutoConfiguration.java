@@ -1,6 +1,6 @@
 package io.quorate.spring;
 
-import io.quorate.api.Replica;
+import io.quorate.api.Client;
 import java.util.Map;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -16,12 +16,15 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
 
-/** Adds the health indicator {@code quorate}, and lets all replicas take part in the readiness and liveness probes. */
+/**
+ * Adds the health indicator {@code quorate}. All replicas take part in the readiness and liveness probes, and remote clients
+ * in the readiness probe.
+ */
 @AutoConfiguration(
-        after = ReplicaAutoConfiguration.class,
+        after = {ReplicaAutoConfiguration.class, ClientAutoConfiguration.class},
         before = ApplicationAvailabilityAutoConfiguration.class,
         beforeName = "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityProbesAutoConfiguration")
-@ConditionalOnBean(Replica.class)
+@ConditionalOnBean(Client.class)
 @ConditionalOnExpression("${management.health.quorate.enabled:${management.health.defaults.enabled:true}}")
 @PropertySource("classpath:io/quorate/spring/probes.properties")
 public final class ReplicaHealthAutoConfiguration {
@@ -33,8 +36,8 @@ public final class ReplicaHealthAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(ApplicationAvailability.class)
-    ReplicaAvailability applicationAvailability(Map<String, Replica<?>> replicas) {
-        return new ReplicaAvailability(() -> ReplicaHealth.of(replicas));
+    ReplicaAvailability applicationAvailability(Map<String, Client<?>> clients) {
+        return new ReplicaAvailability(() -> ReplicaHealth.of(clients));
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -43,9 +46,9 @@ public final class ReplicaHealthAutoConfiguration {
     @ConditionalOnMissingBean(name = INDICATOR)
     static class Boot3 {
         @Bean(INDICATOR)
-        org.springframework.boot.actuate.health.HealthIndicator indicator(Map<String, Replica<?>> replicas) {
+        org.springframework.boot.actuate.health.HealthIndicator indicator(Map<String, Client<?>> clients) {
             return () -> {
-                ReplicaHealth health = ReplicaHealth.of(replicas);
+                ReplicaHealth health = ReplicaHealth.of(clients);
                 return org.springframework.boot.actuate.health.Health.status(health.code())
                         .withDetails(health.details())
                         .build();
@@ -58,9 +61,9 @@ public final class ReplicaHealthAutoConfiguration {
     @ConditionalOnMissingBean(name = INDICATOR)
     static class Boot4 {
         @Bean(INDICATOR)
-        HealthIndicator indicator(Map<String, Replica<?>> replicas) {
+        HealthIndicator indicator(Map<String, Client<?>> clients) {
             return () -> {
-                ReplicaHealth health = ReplicaHealth.of(replicas);
+                ReplicaHealth health = ReplicaHealth.of(clients);
                 return Health.status(health.code())
                         .withDetails(health.details())
                         .build();

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  */
 final class SettingNames {
     private static final String MEMBERS = "members";
+    private static final List<String> ALLOWED_CLIENTS = List.of("clients", "allow");
 
     private SettingNames() {}
 
@@ -24,10 +25,13 @@ final class SettingNames {
      *
      * @param words the elements of the name after {@code quorate}
      * @param known the known settings
-     * @param separator stood between the words if they are the name of one member
+     * @param separator stood between the words if they are the name of one member or client
      */
     static List<String> path(List<String> words, ConfigObject known, String separator) {
         List<String> path = path(words, known);
+        if (path.size() > 3 && path.subList(0, 2).equals(ALLOWED_CLIENTS)) {
+            return withOneClientName(path, separator);
+        }
         return path.size() > 2 && path.get(0).equals(MEMBERS)
                 ? List.of(MEMBERS, String.join(separator, path.subList(1, path.size())))
                 : path;
@@ -47,6 +51,15 @@ final class SettingNames {
         // As a section, the unknown name node.name would hide the setting node.
         boolean hides = !words.isEmpty() && key(words.subList(0, 1), known).isPresent();
         return hides ? List.of(String.join("-", words)) : words;
+    }
+
+    /** A number at the end is the index of a right. */
+    private static List<String> withOneClientName(List<String> path, String separator) {
+        int end = path.get(path.size() - 1).matches("\\d+") ? path.size() - 1 : path.size();
+        List<String> joined = new ArrayList<>(ALLOWED_CLIENTS);
+        joined.add(String.join(separator, path.subList(2, end)));
+        joined.addAll(path.subList(end, path.size()));
+        return joined;
     }
 
     /** True if a word is an index of a setting that may be a list. */

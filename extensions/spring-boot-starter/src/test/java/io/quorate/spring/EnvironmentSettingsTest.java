@@ -65,6 +65,23 @@ class EnvironmentSettingsTest {
     }
 
     @Test
+    void theRightsOfAClientAreAListThatAVariableReplaces() throws IOException {
+        String rights = VALID + "  clients.allow:\n    night-shift: [Add, subscribe]\n    audit: [Sum, subscribe]";
+        Config config = read(
+                rights,
+                "QUORATE_CLIENTS_ALLOW_AUDIT_0=Add",
+                "QUORATE_CLIENTS_ALLOW_DAY_SHIFT_0=Sum",
+                "QUORATE_CLIENTS_ALLOW_LATE_SHIFT=Add,Sum");
+
+        assertThat(config.getObject("quorate.clients.allow").unwrapped())
+                .isEqualTo(Map.of(
+                        "night-shift", List.of("Add", "subscribe"),
+                        "audit", List.of("Add"),
+                        "day-shift", List.of("Sum"),
+                        "late-shift", "Add,Sum"));
+    }
+
+    @Test
     void aFileMayUseCamelCaseAndPlaceholders() throws IOException {
         Config config = read(VALID + "  limits.pendingBytes: ${PENDING:2MiB}", "QUORATE_NODE=n2");
 

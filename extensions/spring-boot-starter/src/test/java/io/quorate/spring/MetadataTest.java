@@ -26,7 +26,10 @@ class MetadataTest {
             "management.health.quorate.enabled",
             "java.lang.Boolean",
             true,
-            "If true, the replicas take part in the health endpoint and in the readiness and liveness probes.");
+            "If true, replicas and clients take part in the health endpoint and the readiness probe, and replicas in the"
+                    + " liveness probe.");
+
+    private static final String LISTS = "java.util.Map<java.lang.String,java.util.List<java.lang.String>>";
 
     private record Property(String name, String type, Object defaultValue, String description) {}
 
@@ -47,7 +50,10 @@ class MetadataTest {
                 description = comments.stream().map(String::strip).collect(Collectors.joining(" "));
             }
             properties.add(new Property(
-                    name, type(value), value instanceof ConfigObject ? null : value.unwrapped(), description));
+                    name,
+                    name.equals("quorate.clients.allow") ? LISTS : type(value),
+                    value instanceof ConfigObject ? null : value.unwrapped(),
+                    description));
         }
     }
 
@@ -69,6 +75,7 @@ class MetadataTest {
                 "quorate",
                 ReferenceSettings.load(List.of(getClass().getClassLoader())).root(),
                 properties);
+        collect("quorate", ClientSettings.DEFAULTS, properties);
         properties.sort(Comparator.comparing(Property::name));
         Gson gson = new GsonBuilder().disableHtmlEscaping().create();
         String expected = properties.stream()

@@ -44,7 +44,7 @@ class SchedulerLockTest extends StarterCase {
     @EnableSchedulerLock(defaultLockAtMostFor = "7s")
     static class OwnDefaults {}
 
-    private static Optional<SimpleLock> lock(ApplicationContext context) {
+    static Optional<SimpleLock> lock(ApplicationContext context) {
         return context.getBean(LockProvider.class)
                 .lock(new LockConfiguration(Instant.now(), "report", Duration.ofMinutes(1), Duration.ZERO));
     }

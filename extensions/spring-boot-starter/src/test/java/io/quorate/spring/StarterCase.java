@@ -63,11 +63,15 @@ abstract class StarterCase {
 
     /** Returns an application with the auto-configurations that the jars of Quorate list. */
     ApplicationContextRunner withAllLibraries() {
+        return withoutStarter().withConfiguration(listedConfigurations());
+    }
+
+    static AutoConfigurations listedConfigurations() {
         Class<?>[] listed = ImportCandidates.load(AutoConfiguration.class, null).getCandidates().stream()
                 .filter(name -> name.startsWith("io.quorate."))
                 .map(name -> ClassUtils.resolveClassName(name, null))
                 .toArray(Class<?>[]::new);
-        return withoutStarter().withConfiguration(AutoConfigurations.of(listed));
+        return AutoConfigurations.of(listed);
     }
 
     ApplicationContextRunner withStarter() {

@@ -1,0 +1,63 @@
+package io.quorate.spring;
+
+import io.quorate.api.Client;
+import io.quorate.api.StateMachine;
+import io.quorate.coordination.Coordination;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+
+/**
+ * Opens a remote client with the settings {@code quorate.client.*}, unless the application defines its own. The client
+ * connects in the background. It is never lazy, so that wrong settings stop the start.
+ */
+@AutoConfiguration
+public final class ClientAutoConfiguration {
+    private static final String CLIENT = "quorateClient";
+
+    ClientAutoConfiguration() {}
+
+    @Bean
+    static ShutdownOrder quorateClientShutdownOrder() {
+        return new ShutdownOrder(Client.class);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(RoleConditions.IsClient.class)
+    @ConditionalOnBean(StateMachine.class)
+    @ConditionalOnMissingBean(Client.class)
+    static class WithMachine {
+        /** Among several machines, Spring would silently choose a bean with the name of the parameter. */
+        @Bean(CLIENT)
+        @Lazy(false)
+        Client<?> client(StateMachine<?> onlyOrPrimaryMachine, Environment environment) {
+            return ClientSettings.read(environment).open(onlyOrPrimaryMachine);
+        }
+
+        @Bean
+        static StateTypePostProcessor quorateClientStateTypePostProcessor() {
+            return new StateTypePostProcessor(CLIENT, Client.class);
+        }
+    }
+
+    /** The client of a cluster that holds only coordination state. */
+    @Configuration(proxyBeanMethods = false)
+    @Conditional(RoleConditions.IsClient.class)
+    @ConditionalOnClass(Coordination.class)
+    @ConditionalOnMissingBean({StateMachine.class, Client.class, Coordination.class})
+    static class CoordinationAlone {
+        /** A wildcard would let Spring inject it as the client of any state, if the application forgot its machine. */
+        @Bean(CLIENT)
+        @Lazy(false)
+        @SuppressWarnings("unchecked") // No code outside of coordination can name its state.
+        Client<Void> client(Environment environment) {
+            return (Client<Void>) ClientSettings.read(environment).open(Coordination.MACHINE);
+        }
+    }
+}

@@ -1,0 +1,188 @@
+package io.quorate.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.client.Clients;
+import io.quorate.coordination.Coordination;
+import io.quorate.spring.SchedulerLockTest.MachineWithPart;
+import io.quorate.spring.SchedulerLockTest.Report;
+import io.quorate.testkit.FreePorts;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.SimpleLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+
+class ClientAutoConfigurationTest extends StarterCase {
+    private final String address = FreePorts.address();
+
+    record Till(Client<Counter> client) {}
+
+    record OfAnotherState(Client<String> client) {}
+
+    private static ApplicationContextRunner withoutSettings() {
+        return new ApplicationContextRunner().withConfiguration(listedConfigurations());
+    }
+
+    private ApplicationContextRunner client() {
+        return withoutSettings().withPropertyValues("quorate.client.addresses=" + address);
+    }
+
+    private ApplicationContextRunner member() {
+        return withAllLibraries()
+                .withPropertyValues("quorate.members.n1=" + address, "quorate.clients.allow.anonymous[0]=coordination");
+    }
+
+    private static String health(ApplicationContext context) {
+        ApplicationAvailability availability = context.getBean(ApplicationAvailability.class);
+        return availability.getLivenessState() + " " + availability.getReadinessState() + " "
+                + context.getBean(HealthIndicator.class).health();
+    }
+
+    private static void awaitHealth(ApplicationContext context, String beginning) {
+        await().pollInterval(Duration.ofMillis(5))
+                .untilAsserted(() -> assertThat(health(context)).startsWith(beginning));
+    }
+
+    @Test
+    void aClientStartsBeforeItsClusterAndIsReadyOnlyWithIt() {
+        String waiting = "CORRECT REFUSING_TRAFFIC OUT_OF_SERVICE {quorateClient={state=no-quorum, reason=";
+        client().withUserConfiguration(MachineWithPart.class, Till.class).run(client -> {
+            AvailabilityChangeEvent.publish(client, LivenessState.CORRECT);
+            AvailabilityChangeEvent.publish(client, ReadinessState.ACCEPTING_TRAFFIC);
+            assertThat(client).doesNotHaveBean(Replica.class);
+            assertThat(health(client)).startsWith(waiting);
+
+            member().withPropertyValues("quorate.clients.allow.anonymous[1]=Add")
+                    .withUserConfiguration(MachineWithPart.class, Till.class)
+                    .run(member -> {
+                        awaitHealth(client, "CORRECT ACCEPTING_TRAFFIC UP {quorateClient={state=serving}}");
+                        client.getBean(Till.class)
+                                .client()
+                                .propose(new Add(40))
+                                .join()
+                                .orThrow();
+                        Client<Counter> local = member.getBean(Till.class).client();
+                        assertThat(local).isSameAs(member.getBean(Replica.class));
+                        assertThat(local.propose(new Add(2)).join().orThrow()).isEqualTo(42);
+                    });
+
+            awaitHealth(client, waiting);
+        });
+    }
+
+    @Test
+    void aClientWithoutAMachineSharesTheLocksOfTheMembers() {
+        var application = client().withBean(Report.class);
+        member().run(member -> application.run(client -> {
+            List<String> runs = new ArrayList<>();
+            Report report = client.getBean(Report.class);
+            SimpleLock ofMember = SchedulerLockTest.lock(member).orElseThrow();
+            report.write(() -> runs.add("while the member has the lock"));
+            ofMember.unlock();
+            report.write(() -> runs.add("afterwards"));
+            assertThat(runs).containsExactly("afterwards");
+        }));
+    }
+
+    /** Spring closes beans in the reverse order of their creation, and the scheduler is the oldest one here. */
+    @Test
+    void theClientIsClosedAfterTheSchedulers() {
+        List<Client<?>> clients = new ArrayList<>();
+        List<Health.State> states = new ArrayList<>();
+        Runnable note = () -> states.add(clients.get(0).health().state());
+        client().withUserConfiguration(Machine.class)
+                .withClassLoader(new FilteredClassLoader(Coordination.class, LockProvider.class))
+                .withBean(ThreadPoolTaskScheduler.class, () -> new ThreadPoolTaskScheduler() {
+                    @Override
+                    public void destroy() {
+                        note.run();
+                        super.destroy();
+                    }
+                })
+                .run(context -> clients.add(context.getBean(Client.class)));
+        note.run();
+
+        assertThat(states).containsExactly(Health.State.NO_QUORUM, Health.State.CLOSED);
+    }
+
+    @Test
+    void variablesSetTheAddressesAndTheDeadline() {
+        var variables = variables(
+                "QUORATE_CLIENT_ADDRESSES=" + address + "," + FreePorts.address(), "QUORATE_CLIENT_DEADLINE=20ms");
+        withoutSettings()
+                .withInitializer(
+                        context -> context.getEnvironment().getPropertySources().addFirst(variables))
+                .withUserConfiguration(MachineWithPart.class, Till.class)
+                .run(context -> assertThat(context.getBean(Till.class).client().propose(new Add(1)))
+                        .succeedsWithin(Duration.ofSeconds(4))
+                        .isInstanceOf(Outcome.Dropped.class));
+    }
+
+    @Test
+    void aKubernetesServiceNamedQuorateClientLeavesAMemberAlone() {
+        member().withInitializer(context ->
+                        context.getEnvironment().getPropertySources().addFirst(variables(service("QUORATE_CLIENT"))))
+                .run(context -> assertThat(context).hasSingleBean(Replica.class));
+    }
+
+    @Test
+    void aClientOfTheApplicationReplacesOnlyThatOfTheStarter() {
+        for (var application : List.of(withoutSettings(), client(), member())) {
+            application
+                    .withBean("own", Client.class, () -> Clients.to(address).open(Coordination.MACHINE))
+                    .run(context -> {
+                        boolean isMember = context.getEnvironment().containsProperty("quorate.node");
+                        assertThat(context).hasSingleBean(Coordination.class).doesNotHaveBean("quorateClient");
+                        assertThat(context.containsBean("quorateReplica")).isEqualTo(isMember);
+                    });
+        }
+    }
+
+    @Test
+    void aClientIsNotInjectedForAnotherState() {
+        for (var application : List.of(client(), client().withUserConfiguration(MachineWithPart.class))) {
+            application
+                    .withUserConfiguration(OfAnotherState.class)
+                    .run(context -> assertThat(context).getFailure().hasMessageContaining("No qualifying bean"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            client.adresses=localhost:7421                  | quorate.client.adresses: unknown setting; did you mean 'client.addresses'?
+            clients.addresses=localhost:7421                | quorate.clients.addresses: unknown setting; did you mean 'client.addresses'?
+            client=localhost:7421                           | quorate.client: unknown setting
+            client.tls=certs                                | client.tls.directory
+            client.allow.worker=Add node=n1                 | a member admits clients with clients.allow
+            client.addresses=localhost:7421 node=n1 cluster=a | Remove either quorate.client or the settings of a member: cluster, node
+            client.deadline=1s                              | quorate.client.addresses: a client needs the address of a node
+            client.addresses=localhost                      | quorate.client.addresses:
+            client.addresses=${NODES}                       | set it as a property or an environment variable
+            client.addresses=localhost:7421 client.deadline=2h   | quorate.client.deadline: this is 2h, but must be 10ms to 1h
+            client.addresses=localhost:7421 client.deadline=soon | quorate.client.deadline: Invalid value
+            client.addresses=localhost:7421 client.tls.directory=missing | the client cannot use its certificate
+            """)
+    void aMistakeStopsTheStart(String settings, String report) {
+        withoutSettings()
+                .withPropertyValues(("quorate." + settings.replace(" ", " quorate.")).split(" ", -1))
+                .run(context -> assertThat(report(context.getStartupFailure())).contains(report));
+    }
+}
