@@ -134,8 +134,7 @@ public final class AllCommands {
                             paramLabel = "HOST:PORT",
                             defaultValue = "127.0.0.1:7451",
                             description = "A node of the service, or several with commas. Default: 127.0.0.1:7451.")
-                    String addresses)
-            throws InterruptedException {
+                    String addresses) {
         try {
             JobWorker.main(addresses);
         } catch (IllegalArgumentException e) {

@@ -78,10 +78,11 @@ public final class JobService {
     }
 
     /** A timer applies this at the end of each loan, because a watch sees only changes of the state, and has no clock. */
-    record NoteTime() implements Command<JobService, Long> {
+    record NoteTime() implements Command<JobService, Void> {
         @Override
-        public Long apply(JobService service, Context context) {
-            return service.notedTime = context.time();
+        public Void apply(JobService service, Context context) {
+            service.notedTime = context.time();
+            return null;
         }
     }
 

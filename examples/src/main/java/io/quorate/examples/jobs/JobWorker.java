@@ -10,6 +10,7 @@ import io.quorate.examples.jobs.JobService.FreeJob;
 import io.quorate.examples.jobs.JobService.Job;
 import io.quorate.examples.jobs.JobService.Renew;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 
 /** Does jobs in a process of its own. If it dies, its loan ends, and another worker gets the job. */
 public final class JobWorker {
@@ -18,7 +19,7 @@ public final class JobWorker {
     private JobWorker() {}
 
     /** Works until the process ends. The arguments are addresses of nodes; one is enough. */
-    public static void main(String... addresses) throws InterruptedException {
+    public static void main(String... addresses) {
         try (Client<JobService> jobs = Clients.to(addresses).connect(JobService.MACHINE)) {
             System.out.println("waiting for jobs");
             while (true) {
@@ -33,9 +34,9 @@ public final class JobWorker {
         }
     }
 
-    private static boolean work(Client<JobService> jobs, Job job) throws InterruptedException {
+    private static boolean work(Client<JobService> jobs, Job job) {
         for (int words = job.text().split(" ", -1).length; words > 0; words--) {
-            Thread.sleep(500); // Stands for a step of the work.
+            LockSupport.parkNanos(500_000_000); // Stands for a step of the work.
             if (propose(jobs, new Renew(job.token(), LOAN_SECONDS), Optional.empty())
                     .isEmpty()) {
                 return false;
