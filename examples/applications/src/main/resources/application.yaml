@@ -10,4 +10,3 @@ quorate:
     n2: 127.0.0.1:7422
     n3: 127.0.0.1:7423
   storage-file.directory: data/${quorate.node}
-  clients.allow.anonymous: Add, Sum, coordination
