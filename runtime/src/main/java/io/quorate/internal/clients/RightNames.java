@@ -59,6 +59,13 @@ public final class RightNames {
         return name.isEmpty() ? "state" : name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
     }
 
+    /** Returns all names that can be granted. */
+    public List<String> all() {
+        return meanings.keySet().stream()
+                .filter(name -> problem(name).isEmpty())
+                .toList();
+    }
+
     /** Returns the reason why a name cannot be granted, as text for the operator; empty if it can. */
     public Optional<String> problem(String name) {
         List<Set<Class<?>>> found = meanings.getOrDefault(name, List.of());

@@ -89,6 +89,17 @@ final class AppliedOracle {
         return places.getOrDefault(command, 0L);
     }
 
+    /** Returns the first index with a state. Checks that it is a state of the history. */
+    long indexOf(Ledger.View view) {
+        long index = history.entrySet().stream()
+                .filter(entry -> entry.getValue().view().equals(view))
+                .mapToLong(Map.Entry::getKey)
+                .findFirst()
+                .orElse(0);
+        read(index, view);
+        return index;
+    }
+
     boolean isApplied(String command) {
         return places.containsKey(command);
     }

@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.NodeId;
+import io.quorate.api.Query;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.support.Invariant;
@@ -89,6 +90,22 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
+    /** The query for the present view. */
+    record Look() implements Query<Ledger, View> {
+        @Override
+        public View ask(Ledger ledger) {
+            return ledger.view;
+        }
+    }
+
+    /** The query for a view with at least some number of commands. */
+    record Reached(long count) implements Query<Ledger, Optional<View>> {
+        @Override
+        public Optional<View> ask(Ledger ledger) {
+            return Optional.of(ledger.view).filter(view -> view.count >= count);
+        }
+    }
+
     /** The state of a part that version 2 adds. No client uses it. */
     static final class Added {}
 
@@ -100,6 +117,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     private final TimeOracle times;
     private final int ballast;
     private final boolean hasAlarms;
+    private final boolean isRemote;
     private final Optional<StateMachine<?>> part;
     private View view = View.EMPTY;
     private boolean otherwise;
@@ -113,6 +131,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         this.times = world.times;
         this.ballast = world.setup.ballast();
         this.hasAlarms = Randomness.of(world.setup.seed(), "alarms").chance(0.3);
+        this.isRemote = world.hasRemoteLedger;
         this.part = world.setup.part();
     }
 
@@ -124,6 +143,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
                 .command(3, Alarm.class)
                 .snapshots(this);
         StateMachine<Ledger> all = part.map(other -> first.with(5, other)).orElse(first);
+        if (isRemote) {
+            all = all.query(7, Look.class).query(8, Reached.class).keepingResults();
+        }
         return release.hasSecondVersion()
                 ? all.version(2).command(4, Newer.class).with(6, ADDED)
                 : all;

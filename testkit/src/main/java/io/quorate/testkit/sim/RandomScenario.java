@@ -26,6 +26,11 @@ abstract class RandomScenario {
         cluster = new SimCluster(setup.apply(random));
     }
 
+    RandomScenario(Randomness random, SimCluster cluster) {
+        this.random = random;
+        this.cluster = cluster;
+    }
+
     /** Runs all steps, and then checks the answers to all clients. */
     final <T> T play(Supplier<T> steps) {
         try {

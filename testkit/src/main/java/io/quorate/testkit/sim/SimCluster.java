@@ -55,13 +55,18 @@ public final class SimCluster {
      * @param application describes the application; empty for the ledger
      */
     public SimCluster(SimSetup setup, Optional<StateMachine<?>> application) {
+        this(new SimWorld(setup, application, false));
+    }
+
+    SimCluster(SimWorld world) {
+        this.world = world;
+        SimSetup setup = world.setup;
         Quorums quorums = Quorums.majority(setup.nodes());
         TreeMap<NodeId, String> members = new TreeMap<>();
         for (int i = 1; i <= setup.nodes(); i++) {
             members.put(NodeId.of("n" + i), "n" + i + ":7400");
         }
         plan = new InitialCluster("sim", setup.factory().name(), members, quorums);
-        world = new SimWorld(setup, application);
         for (int i = 1; i <= setup.nodes() + setup.later().spares(); i++) {
             NodeId id = NodeId.of("n" + i);
             TreeMap<NodeId, String> listed = new TreeMap<>(members);

@@ -32,6 +32,7 @@ final class SimNetwork {
     private static final int LATENESS = 15;
 
     private static final long SILENCE_MICROS = 400_000;
+    private static final long RETRANSMISSION_MICROS = 200_000;
     private static final int REORDERED_MILLIS = 20;
 
     /** One direction between two places. */
@@ -181,7 +182,7 @@ final class SimNetwork {
         scheduler.after(1000 + random.below(DIAL_MICROS), () -> {
             Optional<SimTransport> there = up.values().stream()
                     .filter(one -> one.hello().address().equals(address))
-                    .filter(one -> paused.getOrDefault(one.place, 0L) <= scheduler.now())
+                    .filter(one -> !isPaused(one.place))
                     .filter(one ->
                             !isBlocked(new Link(from.place, one.place)) && !isBlocked(new Link(one.place, from.place)))
                     .findFirst();
@@ -248,6 +249,27 @@ final class SimNetwork {
 
     private boolean isBlocked(Link link) {
         return blocked.containsKey(link);
+    }
+
+    // The connections of remote clients
+
+    /** Returns the process that listens at a place. */
+    Optional<SimTransport> listener(NodeId place) {
+        return Optional.ofNullable(up.get(place));
+    }
+
+    boolean isPaused(NodeId place) {
+        return paused.getOrDefault(place, 0L) > scheduler.now();
+    }
+
+    boolean isBlocked(NodeId from, NodeId to) {
+        return isBlocked(new Link(from, to));
+    }
+
+    /** Returns the microseconds for a frame of an ordered connection, which sends a lost frame again. */
+    long streamDelay(Randomness ofClient) {
+        long way = WAY_MICROS / 3 + ofClient.below(WAY_MICROS + worst(Kind.DELAY) * 1000L);
+        return ofClient.chance(worst(Kind.LOSS) / 100.0) ? way + RETRANSMISSION_MICROS : way;
     }
 
     // Frames

@@ -7,6 +7,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.clients.RightNames;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.replica.LocalReplica;
@@ -104,13 +105,14 @@ final class SimNode {
             view = world.directories.isPresent(place, disk)
                     ? Optional.of(world.safety.view(id, place))
                     : Optional.empty();
+            StateMachine<?> described = application.orElseGet(ledger::machine);
             replica = LocalReplica.start(new ReplicaParts<>(
-                    replicaSettings(settings(random)),
+                    replicaSettings(settings(random), clients(described)),
                     protocols(),
                     files.map(real -> real.open(random)).orElseGet(disk::open),
                     transport,
                     lanes,
-                    application.orElseGet(ledger::machine),
+                    described,
                     new BuiltInPolicy(world.setup.later().voters(), 1_000, world.setup.donors(), false, 10_000),
                     clocks,
                     random::nextLong,
@@ -224,7 +226,7 @@ final class SimNode {
         this.subscriber = new SimSubscriber(world, place, disk.snapshots::fetched);
     }
 
-    private ReplicaSettings replicaSettings(InitialCluster first) {
+    private ReplicaSettings replicaSettings(InitialCluster first, ClientSettings clients) {
         return new ReplicaSettings(
                 id,
                 place + ":7400",
@@ -235,12 +237,23 @@ final class SimNode {
                 false,
                 world.setup.sessions(),
                 release.maxVersion(),
-                ClientSettings.NONE);
+                clients);
+    }
+
+    /** Gives remote clients all rights, if the simulation can have any. */
+    private ClientSettings clients(StateMachine<?> described) {
+        return world.admitsClients()
+                ? new ClientSettings(
+                        Map.of(ClientSettings.ANONYMOUS, new RightNames(described).all()),
+                        ClientSettings.NONE.most(),
+                        false)
+                : ClientSettings.NONE;
     }
 
     /** Opens the disk for the commands of an operator. The node must be down. */
     NodeDirectory directory(Randomness random) {
-        return new NodeDirectory(replicaSettings(plan), world.protocols, disk.open(), random::nextLong);
+        return new NodeDirectory(
+                replicaSettings(plan, ClientSettings.NONE), world.protocols, disk.open(), random::nextLong);
     }
 
     /** Creates the same node with an image of a disk, at the same place or another one. */

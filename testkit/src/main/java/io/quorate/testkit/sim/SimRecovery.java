@@ -25,7 +25,7 @@ public record SimRecovery(String node, long last, long decided, long kept, int l
      * @param survivors the names of the nodes whose directories still exist
      * @return the result
      */
-    static SimRecovery of(SimCluster cluster, List<String> survivors) {
+    public static SimRecovery of(SimCluster cluster, List<String> survivors) {
         Randomness random = Randomness.of(cluster.world.setup.seed(), "recovery " + cluster.nowMillis());
         List<SurvivingDirectory> directories = new ArrayList<>();
         survivors.forEach(name ->

@@ -161,7 +161,7 @@ public record SimSetup(
         return with(limits(limits.deadlineTicks(), bytes, limits.tailBytes()));
     }
 
-    private SimSetup with(ReplicaLimits other) {
+    SimSetup with(ReplicaLimits other) {
         return new SimSetup(
                 factory, nodes, seed, other, snapshots, transfers, donors, ballast, recording, files, later, sessions,
                 part);

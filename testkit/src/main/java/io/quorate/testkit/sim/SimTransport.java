@@ -1,12 +1,18 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.clients.ClientServer;
+import io.quorate.internal.clients.FrontDesk;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
 import java.nio.ByteBuffer;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
@@ -22,6 +28,8 @@ final class SimTransport implements Transport {
 
     private Hello hello;
     private Receiver receiver;
+    private Reception reception;
+    private final Set<SimVisit> visitors = new LinkedHashSet<>();
     private boolean closed;
 
     SimTransport(SimNetwork network, NodeId place) {
@@ -74,7 +82,7 @@ final class SimTransport implements Transport {
         }
     }
 
-    private static NodeId place(String address) {
+    static NodeId place(String address) {
         return NodeId.of(address.substring(0, address.indexOf(':')));
     }
 
@@ -95,7 +103,38 @@ final class SimTransport implements Transport {
         if (!closed) {
             closed = true;
             network.went(place);
+            visitors.forEach(SimVisit::hostEnded);
+            visitors.clear();
         }
+    }
+
+    @Override
+    public void receive(Reception answering) {
+        reception = answering;
+    }
+
+    Reception reception() {
+        return reception;
+    }
+
+    /** Accepts a visitor, or returns the reason for its refusal. */
+    Optional<String> admit(SimVisit visitor) {
+        Optional<String> refusal = reception.refusal(visitor);
+        if (refusal.isEmpty()) {
+            visitors.add(visitor);
+        }
+        return refusal;
+    }
+
+    void left(SimVisit visitor) {
+        visitors.remove(visitor);
+        reception.left(visitor);
+    }
+
+    /** True if the replica counts a remote client, or memory for one. */
+    boolean holdsClients() {
+        ClientServer server = (ClientServer) ((FrontDesk) reception).clients();
+        return server.connected() != 0 || server.bytes() != 0;
     }
 
     void connected(SimTransport peer) {

@@ -23,6 +23,11 @@ final class SimWorld {
     /** The first release of the application of a user. If it is empty, the nodes run the {@link Ledger}. */
     final Optional<StateMachine<?>> application;
 
+    /** True if the {@link Ledger} has queries and keeps results, for remote clients. */
+    final boolean hasRemoteLedger;
+    /** The number of remote clients that were started. */
+    int clients;
+
     final SortedMap<String, ProtocolFactory> protocols = new TreeMap<>();
     final SimScheduler scheduler;
     final SimTrace trace;
@@ -41,7 +46,8 @@ final class SimWorld {
     private Optional<SimFailure> failure = Optional.empty();
     private boolean losesData;
 
-    SimWorld(SimSetup setup, Optional<StateMachine<?>> application) {
+    SimWorld(SimSetup setup, Optional<StateMachine<?>> application, boolean hasRemoteLedger) {
+        this.hasRemoteLedger = hasRemoteLedger;
         this.setup = setup;
         this.application = application;
         setup.protocols().forEach((name, factory) -> protocols.put(name, WatchedFactory.ofOneCluster(factory)));
@@ -56,6 +62,10 @@ final class SimWorld {
         safety = new SafetyOracle(
                 directories,
                 new ActingOracle(protocol -> protocols.get(protocol).changesVoters()));
+    }
+
+    boolean admitsClients() {
+        return application.isPresent() || hasRemoteLedger;
     }
 
     /** Adds a machine. It may replace another one with the same name. */

@@ -1,0 +1,98 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
+import io.quorate.spi.support.Invariant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** Records the calls of remote clients. {@link HistoryCheck} judges their outcomes, and this class their order and end. */
+final class RemoteHistory {
+    private final SimCluster cluster;
+    private final SimWorld world;
+    private final Map<CompletionStage<?>, String> open = new LinkedHashMap<>();
+    private final List<Order> orders = new ArrayList<>();
+    /** Counts the situations that this run has reached. */
+    final Map<String, Integer> counts = new TreeMap<>();
+    /** The highest index that any client has seen. */
+    long highest;
+
+    /** Commands that must be applied in this order. */
+    private record Order(List<String> commands, boolean allowsGaps) {}
+
+    RemoteHistory(SimCluster cluster) {
+        this.cluster = cluster;
+        this.world = cluster.world;
+    }
+
+    void count(String situation) {
+        counts.merge(situation, 1, Integer::sum);
+    }
+
+    /** Returns a list for commands that must be applied in its order. */
+    List<String> newOrder(boolean allowsGaps) {
+        Order order = new Order(new ArrayList<>(), allowsGaps);
+        orders.add(order);
+        return order.commands;
+    }
+
+    /** Begins a command, or else a linearizable query. */
+    Operation begin(String client, Optional<String> command) {
+        command.ifPresent(world.times::sent);
+        Operation operation = new Operation(NodeId.of(client), command, world.scheduler.now());
+        cluster.operations.add(operation);
+        return operation;
+    }
+
+    void end(Operation operation, Outcome<Ledger.View> outcome) {
+        operation.complete(world.scheduler.now(), outcome);
+        world.trace.add(23, operation::toString);
+    }
+
+    /** Expects that a future completes without a failure, and judges its value. */
+    <T> void expect(String what, CompletionStage<T> future, Consumer<T> judge) {
+        open.put(future, what + " of " + cluster.nowMillis() + " ms");
+        future.whenComplete((value, failure) -> {
+            open.remove(future);
+            if (failure == null) {
+                world.checked(() -> judge.accept(value));
+            } else if (!(failure instanceof CancellationException)) {
+                world.failed(what + " has failed: " + failure, failure);
+            }
+        });
+    }
+
+    /** Describes the futures that are not complete. */
+    List<String> open() {
+        return List.copyOf(open.values());
+    }
+
+    void checkOrders() {
+        orders.forEach(this::check);
+    }
+
+    private void check(Order order) {
+        long last = 0;
+        boolean hasGap = false;
+        for (String command : order.commands) {
+            long place = world.applied.place(command);
+            if (place > 0) {
+                long before = last;
+                Invariant.check(
+                        place > before,
+                        () -> command + " is applied at " + place + ", but an earlier command of its client at "
+                                + before);
+                Invariant.check(order.allowsGaps || !hasGap, () -> "a session has a gap before " + command);
+                last = place;
+            }
+            hasGap |= place == 0;
+        }
+    }
+}

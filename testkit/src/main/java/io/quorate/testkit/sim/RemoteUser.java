@@ -1,0 +1,87 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.spi.support.Invariant;
+import io.quorate.testkit.sim.Ledger.View;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** An application with a remote client. Checks that no answer is older than what it had seen before it asked. */
+final class RemoteUser {
+    final SimClient<Ledger> process;
+    final Client<Ledger> client;
+    private final SimCluster cluster;
+    private final RemoteHistory history;
+    private final List<String> proposed;
+    private long seen;
+
+    RemoteUser(SimCluster cluster, RemoteHistory history, SimClient<Ledger> process) {
+        this.cluster = cluster;
+        this.history = history;
+        this.process = process;
+        this.client = process.client();
+        this.proposed = history.newOrder(true);
+    }
+
+    void saw(long index) {
+        seen = Math.max(seen, index);
+        history.highest = Math.max(history.highest, index);
+    }
+
+    Operation propose(String command) {
+        proposed.add(command);
+        Operation operation = history.begin(process.name, Optional.of(command));
+        history.expect("a command of " + process.name, client.propose(Ledger.command(command)), outcome -> {
+            history.count("command " + outcome.getClass().getSimpleName());
+            ended(operation, outcome);
+        });
+        return operation;
+    }
+
+    void query() {
+        Operation operation = history.begin(process.name, Optional.empty());
+        history.expect("a query of " + process.name, client.query(new Ledger.Look()), outcome -> {
+            history.count("query " + outcome.getClass().getSimpleName());
+            ended(operation, outcome);
+        });
+    }
+
+    void ended(Operation operation, Outcome<View> outcome) {
+        history.end(operation, outcome);
+        saw(operation.index());
+    }
+
+    /** Asks for a state that is at least as new as an index, which some client has seen. */
+    CompletableFuture<Outcome<View>> query(long atLeast) {
+        long floor = Math.max(seen, atLeast);
+        CompletableFuture<Outcome<View>> answer = client.query(new Ledger.Look(), atLeast);
+        history.expect("a local query of " + process.name, answer, outcome -> {
+            if (outcome instanceof Outcome.Decided<View> state) {
+                Invariant.check(
+                        state.index() >= floor,
+                        () -> process.name + " goes back in time from " + floor + " to " + state);
+                cluster.world.applied.read(state.index(), state.result());
+                history.count("local query");
+                saw(state.index());
+            }
+        });
+        return answer;
+    }
+
+    /** Waits until the state has some more commands than this client has seen. The number may be negative. */
+    CompletableFuture<View> watch(long more) {
+        long known = cluster.world.applied.viewAt(seen).count();
+        CompletableFuture<View> answer = client.watch(new Ledger.Reached(known + more));
+        history.expect("a watch of " + process.name, answer, view -> {
+            Invariant.check(
+                    view.count() >= known + Math.max(0, more),
+                    () -> process.name + " knew " + known + " commands and waited for " + more + " more, but got "
+                            + view);
+            history.count("watch");
+            saw(cluster.world.applied.indexOf(view));
+        });
+        return answer;
+    }
+}

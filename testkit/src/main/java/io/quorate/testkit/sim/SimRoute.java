@@ -1,0 +1,46 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.NodeId;
+import io.quorate.spi.support.Randomness;
+import java.util.Optional;
+
+/** The network between one remote client and the nodes. All its connections share these conditions. */
+final class SimRoute {
+    static final long USUAL_BUFFER_BYTES = 1 << 20;
+
+    private final SimWorld world;
+    final Randomness random;
+    /** The node whose partitions this client shares. Empty if partitions of the cluster do not affect it. */
+    Optional<NodeId> neighbour = Optional.empty();
+    /** The size of the answers that a node's transport keeps for this client. */
+    long bufferBytes = USUAL_BUFFER_BYTES;
+    /** The longest additional delay of a frame. */
+    long slownessMicros;
+
+    private long cutUntil;
+
+    SimRoute(SimWorld world, Randomness random) {
+        this.world = world;
+        this.random = random;
+    }
+
+    void cut(long micros) {
+        cutUntil = Math.max(cutUntil, world.scheduler.now() + micros);
+    }
+
+    SimPipe to(NodeId place) {
+        return new SimPipe(world.scheduler, this::delay, () -> works(place, neighbour.orElse(place), place));
+    }
+
+    SimPipe from(NodeId place) {
+        return new SimPipe(world.scheduler, this::delay, () -> works(place, place, neighbour.orElse(place)));
+    }
+
+    private long delay() {
+        return world.network.streamDelay(random) + random.between(0, slownessMicros);
+    }
+
+    private boolean works(NodeId node, NodeId from, NodeId to) {
+        return world.scheduler.now() >= cutUntil && !world.network.isPaused(node) && !world.network.isBlocked(from, to);
+    }
+}
