@@ -1,6 +1,7 @@
 package io.quorate.testkit;
 
 import io.quorate.api.Change;
+import io.quorate.api.Client;
 import io.quorate.api.Replica;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -108,6 +110,8 @@ final class SimulatedCalls {
             running = following(stage);
         } else if (result instanceof Session<?> session) {
             running = through(Session.class, () -> session);
+        } else if (result instanceof Client<?> part) {
+            running = through(Client.class, () -> part);
         } else if (result instanceof Change change) {
             running = through(Change.class, () -> change);
         }
@@ -123,6 +127,14 @@ final class SimulatedCalls {
                 future.completeExceptionally(failure);
             }
         });
+        if (stage instanceof Future<?> source) { // A cancelled watch must free its place.
+            CompletionStage<Object> end = future;
+            end.whenComplete((value, failure) -> {
+                if (future.isCancelled()) {
+                    source.cancel(false);
+                }
+            });
+        }
         return future;
     }
 

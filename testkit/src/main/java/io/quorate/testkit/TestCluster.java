@@ -2,11 +2,14 @@ package io.quorate.testkit;
 
 import io.quorate.Quorate;
 import io.quorate.api.Change;
+import io.quorate.api.Client;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
+import io.quorate.client.internal.RemoteClient;
+import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
@@ -48,8 +51,10 @@ public final class TestCluster<S> {
 
     private final SimCluster cluster;
     private final SimulatedCalls calls;
+    private final StateMachine<S> machine;
 
     TestCluster(SimSetup setup, StateMachine<S> machine) {
+        this.machine = machine;
         cluster = new SimCluster(setup, Optional.of(machine));
         calls = new SimulatedCalls(cluster);
         cluster.time().move(0);
@@ -99,6 +104,37 @@ public final class TestCluster<S> {
                 () -> cluster.replica(node)
                         .orElseThrow(() ->
                                 new IllegalStateException(node + " is stopped: call restart(\"" + node + "\") first")));
+    }
+
+    /**
+     * Starts a client in a process that is no member, and waits until a node has admitted it. It has all rights. Its
+     * commands and queries are encoded and checked as on a real connection, and it moves to another node when its node is
+     * stopped or isolated.
+     *
+     * @return a new client; the test need not close it
+     */
+    public Client<S> client() {
+        return client(machine);
+    }
+
+    /**
+     * Starts a client with another release of the application, otherwise like {@link #client()}.
+     *
+     * @param release describes the application; may be older or newer than that of the nodes
+     * @return a new client; the test need not close it
+     * @throws StartException if no node runs, or if the client and the nodes would misread each other
+     */
+    @SuppressWarnings("unchecked") // The client has the state machine of this type.
+    public Client<S> client(StateMachine<S> release) {
+        RemoteClient<S> client = (RemoteClient<S>) new SimClient<>(cluster, release, cluster.names()).client();
+        calls.await("admission", client.admission().toCompletableFuture()::isDone);
+        try {
+            client.awaitAdmission();
+        } catch (StartException e) {
+            client.close();
+            throw e;
+        }
+        return calls.through(Client.class, () -> client);
     }
 
     /**
