@@ -1,0 +1,65 @@
+package io.quorate.client.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class NodeChoiceTest {
+    private static final List<String> SEEDS = List.of("a:1", "b:1");
+
+    private final NodeChoice choice = new NodeChoice(SEEDS, new Randomness(1));
+
+    private List<String> next(int count) {
+        return Stream.generate(choice::next).limit(count).toList();
+    }
+
+    @Test
+    void aRoundHasTheSeedsAndThenTheOtherMembers() {
+        choice.members(List.of("b:1", "c:1", "d:1"));
+
+        assertThat(next(2)).containsExactlyInAnyOrderElementsOf(SEEDS);
+        assertThat(choice.isRoundOver()).isFalse();
+        assertThat(next(2)).containsExactlyInAnyOrder("c:1", "d:1");
+        assertThat(choice.isRoundOver()).isTrue();
+    }
+
+    @Test
+    void theNodeThatWasLeftComesLast() {
+        choice.members(List.of("c:1"));
+        for (int i = 0; i < 10; i++) {
+            String left = choice.next();
+            choice.served();
+
+            assertThat(next(3)).endsWith(left).doesNotHaveDuplicates();
+        }
+    }
+
+    @Test
+    void clientsSpreadOverTheSeeds() {
+        assertThat(LongStream.range(0, 20).mapToObj(seed -> new NodeChoice(SEEDS, new Randomness(seed)).next()))
+                .containsAll(SEEDS);
+    }
+
+    @Test
+    void pausesAndPatienceGrowBetweenRoundsUntilANodeServes() {
+        next(1);
+        assertThat(choice.pause()).isZero();
+        next(1);
+        assertThat(choice.pause()).isBetween(Ticks.ofMillis(50), Ticks.ofMillis(100));
+        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(2));
+
+        next(100);
+        assertThat(choice.pause()).isBetween(Ticks.ofMillis(500), Ticks.ofMillis(1_000));
+        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(10));
+
+        choice.served();
+        assertThat(choice.pause()).isZero();
+        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(2));
+    }
+}
