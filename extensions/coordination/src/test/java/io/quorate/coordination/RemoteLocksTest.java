@@ -1,0 +1,100 @@
+package io.quorate.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimSetup;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Locks of workers that are no members, in the simulator. */
+class RemoteLocksTest {
+    private static final int SEEDS =
+            Integer.getInteger("simulator.seeds", "deep".equals(System.getProperty("tests.level")) ? 200 : 4);
+    private static final long FIRST = Long.getLong("quorate.seed", 1);
+    private static final Duration LEASE = Duration.ofSeconds(5);
+
+    private SimCluster cluster;
+    private RemoteWorker holder;
+    private Lease lease;
+    private CompletableFuture<Lease> next;
+
+    /** Lets one worker hold the lock for longer than a lease, while another one waits. */
+    private void start(String protocol) {
+        cluster = new SimCluster(
+                SimSetup.of(Quorate.with().protocol(protocol), 1), Optional.of(CoordinationState.MACHINE));
+        holder = new RemoteWorker(cluster, 1, 1_000);
+        CompletableFuture<Lease> first = holder.coordination.lock("a").request(LEASE);
+        assertThat(cluster.runUntil(first::isDone, 10_000)).isTrue();
+        lease = first.join();
+        next = new RemoteWorker(cluster, 2, 1_000).coordination.lock("a").request(LEASE);
+        cluster.runFor(LEASE.toMillis() + 1_000);
+        assertThat(lease.held()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, true", "omnipaxos, false", "raft, true", "raft, false"})
+    void aDeadOrCutOffWorkerLosesItsLease(String protocol, boolean dies) {
+        start(protocol);
+
+        if (dies) {
+            holder.kill();
+        } else {
+            holder.process.cutOff(60_000);
+        }
+
+        assertThat(cluster.runUntil(next::isDone, LEASE.toMillis() + 500)).isTrue();
+        assertThat(lease.held()).isFalse();
+        assertThat(next.join().number()).isGreaterThan(lease.number());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aWorkerKeepsItsLeaseWhenItsNodeDies(String protocol) {
+        start(protocol);
+
+        cluster.crash(holder.process.node().orElseThrow());
+        cluster.runFor(2 * LEASE.toMillis());
+
+        assertThat(lease.held()).isTrue();
+        assertThat(next).isNotDone();
+    }
+
+    @Test
+    void omnipaxos() {
+        search("omnipaxos");
+    }
+
+    @Test
+    void raft() {
+        search("raft");
+    }
+
+    private static void search(String protocol) {
+        ProtocolFactory factory = Quorate.with().protocol(protocol);
+        int grants = 0;
+        int losses = 0;
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            try {
+                RemoteLockTrial trial = new RemoteLockTrial(SimSetup.swarm(factory, seed));
+                trial.run();
+                grants += trial.grants;
+                losses += trial.losses;
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError(
+                        e.getMessage() + "\nreplay it with ./quorate test 'RemoteLocksTest#" + protocol
+                                + "' -Dsimulator.seeds=1 -Dquorate.seed=" + seed,
+                        e);
+            }
+        }
+        System.out.println(protocol + ": " + SEEDS + " seeds, " + grants + " grants, " + losses + " lost leases");
+        assertThat(grants).isGreaterThan(SEEDS);
+    }
+}
