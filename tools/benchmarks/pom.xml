@@ -24,6 +24,7 @@
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-browser</artifactId><version>${project.version}</version></dependency>
@@ -92,6 +93,9 @@
         <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId><version>3.3.0</version></dependency>
         <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId><version>3.3.0</version></dependency>
         <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId><version>3.3.0</version></dependency>
+        <dependency><groupId>io.etcd</groupId><artifactId>jetcd-core</artifactId><version>0.8.6</version></dependency>
+        <!-- The version that jetcd needs. SOFAJRaft would bring an older one. -->
+        <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>3.25.8</version></dependency>
         <dependency><groupId>io.microraft</groupId><artifactId>microraft</artifactId><version>0.7</version></dependency>
         <dependency><groupId>io.netty</groupId><artifactId>netty-all</artifactId></dependency>
       </dependencies>

@@ -3,8 +3,10 @@ package io.quorate.benchmarks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.benchmarks.cluster.Quorates;
+import io.quorate.benchmarks.cluster.RemoteQuorate;
 import io.quorate.benchmarks.ideal.Ideal;
 import io.quorate.benchmarks.trial.Candidate;
+import io.quorate.benchmarks.trial.Connection;
 import io.quorate.benchmarks.trial.Load;
 import io.quorate.benchmarks.trial.LocalCluster;
 import io.quorate.benchmarks.trial.Measurement;
@@ -52,6 +54,18 @@ class ClustersTest {
         double keepAlives = 1000 * 15 / (0.1 * measured.figure(Measurement.OPS));
         assertThat(measured.figure(Measurement.SOCKET_WRITES))
                 .isBetween(3000.0, measured.figure(Measurement.MESSAGES) + keepAlives);
+    }
+
+    /** The trial itself checks that each replica has applied each command once. */
+    @Test
+    void aRemoteCandidateGetsItsCommandsThroughOneClient(@TempDir Path directory) throws Exception {
+        try (LocalCluster cluster = LocalCluster.start(new RemoteQuorate("raft"), 3, directory, false)) {
+            assertThat(cluster.target()).isInstanceOf(Connection.class);
+            long nanos = TimeUnit.MILLISECONDS.toNanos(100);
+            Trial.Results results = new Trial(cluster, 64, nanos, nanos).run(List.of(Load.closed(256)), words -> {});
+            assertThat(results.voids()).isEmpty();
+            assertThat(results.commands()).isGreaterThanOrEqualTo(256);
+        }
     }
 
     @ParameterizedTest

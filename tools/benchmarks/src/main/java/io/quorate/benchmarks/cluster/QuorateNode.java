@@ -67,7 +67,7 @@ final class QuorateNode implements Node {
         complete(completion, replica.read(machine -> null));
     }
 
-    private static <R> void complete(Completion completion, CompletionStage<Outcome<R>> answer) {
+    static <R> void complete(Completion completion, CompletionStage<Outcome<R>> answer) {
         answer.whenComplete((outcome, failure) -> {
             if (outcome instanceof Outcome.Decided) {
                 completion.done(true);

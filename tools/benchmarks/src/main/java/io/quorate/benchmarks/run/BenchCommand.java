@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -43,7 +44,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             description =
-                    "The candidates to measure; 'ideal' is always added. By default, all but the variants with -tls, -metrics and -cached.")
+                    "The candidates to measure; 'ideal' is always added. By default, all but the variants with -tls, -metrics, -cached and -remote.")
     private List<String> only = List.of();
 
     @Option(names = "--rounds", description = "Number of rounds; 9 by default, 3 with --quick.")
@@ -158,6 +159,10 @@ public final class BenchCommand implements Callable<Integer> {
             chosen.forEach(Candidates::named);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
+        }
+        for (String name : chosen) {
+            Optional<String> obstacle = Candidates.named(name).obstacle();
+            UsageException.check(obstacle.isEmpty(), name + " cannot run: " + obstacle.orElse(""));
         }
         chosen.remove(Ideal.NAME);
         chosen.add(Ideal.NAME);

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.cluster.QuorateVariant;
 import io.quorate.benchmarks.cluster.Quorates;
+import io.quorate.benchmarks.cluster.RemoteQuorate;
 import io.quorate.benchmarks.ideal.Ideal;
 import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.spi.support.Nearest;
@@ -22,6 +23,8 @@ final class Candidates {
             QuorateVariant.monitored("raft"),
             QuorateVariant.cached("omnipaxos"),
             QuorateVariant.cached("raft"),
+            new RemoteQuorate("omnipaxos"),
+            new RemoteQuorate("raft"),
             new Ideal());
 
     static List<Candidate> all() {
@@ -34,12 +37,13 @@ final class Candidates {
         return all().stream().map(Candidate::name).toList();
     }
 
-    /** Returns the candidates of a run that names none: all with their default settings. */
+    /** Returns the candidates of a run that names none: all with their default settings, and without a client. */
     static List<String> usual() {
         return all().stream()
                 .filter(candidate ->
                         candidate instanceof Quorates || candidate instanceof Ideal || !OWN.contains(candidate))
                 .map(Candidate::name)
+                .filter(name -> !name.endsWith(Candidate.REMOTE))
                 .toList();
     }
 

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.ideal.Ideal;
 import io.quorate.benchmarks.stats.Statistics.Interval;
+import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Load;
 import io.quorate.benchmarks.trial.Measurement;
 import java.util.ArrayList;
@@ -60,7 +61,7 @@ final class Table {
 
     /** Returns the sentences below the table. */
     static List<String> comparisons(Summary summary, Cell cell) {
-        return Stream.of(variants(summary, cell), reads(summary, cell), growth(summary, cell))
+        return Stream.of(variants(summary, cell), clients(summary, cell), reads(summary, cell), growth(summary, cell))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -77,6 +78,29 @@ final class Table {
             }
         }
         return lines;
+    }
+
+    /** Compares Quorate's remote client with the client of each peer, one sentence each. */
+    private static List<String> clients(Summary summary, Cell cell) {
+        List<String> remote = summary.candidates(cell).stream()
+                .filter(name -> name.endsWith(Candidate.REMOTE))
+                .toList();
+        List<String> peers = remote.stream().filter(Candidates::isPeer).toList();
+        List<String> lines = new ArrayList<>();
+        for (Summary.Key key : summary.keys(cell)) {
+            if (remote.contains(key.candidate()) && !peers.contains(key.candidate())) {
+                peers.forEach(peer -> againstPeer(summary, cell, key, peer).ifPresent(lines::add));
+            }
+        }
+        return lines;
+    }
+
+    private static Optional<String> againstPeer(Summary summary, Cell cell, Summary.Key key, String peer) {
+        Summary.Key theirs = new Summary.Key(peer, key.load());
+        return summary.ratio(cell, key, theirs, Measurement.OPS)
+                .flatMap(rate -> summary.ratio(cell, key, theirs, Measurement.P50)
+                        .map(latency -> key.candidate() + ", " + key.load().label() + ": " + text(rate)
+                                + " of the throughput and " + text(latency) + " of the median latency of " + peer));
     }
 
     /** Compares the throughput of reads and commands of the same candidate, one sentence each. */

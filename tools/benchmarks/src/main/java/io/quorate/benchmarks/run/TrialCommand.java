@@ -80,7 +80,8 @@ final class TrialCommand implements Callable<Integer> {
     }
 
     private void measure(PrintStream out) throws Exception {
-        Candidate started = processes ? new RemoteCandidate(candidate, this::nodeCommand) : Candidates.named(candidate);
+        Candidate named = Candidates.named(candidate);
+        Candidate started = processes ? new RemoteCandidate(named, this::nodeCommand) : named;
         try (Cluster cluster = LocalCluster.start(started, replicas, directory, !memory)) {
             Trial trial = new Trial(
                     cluster,

@@ -1,7 +1,12 @@
 package io.quorate.benchmarks.trial;
 
+import java.util.Optional;
+
 /** An implementation that the benchmark can measure. */
 public interface Candidate {
+    /** The end of the name of each candidate that {@linkplain #connect has a client}. */
+    String REMOTE = "-remote";
+
     /**
      * Returns the name in options and reports.
      *
@@ -17,4 +22,23 @@ public interface Candidate {
      * @throws Exception if the replica cannot be started
      */
     Node start(NodeSpec spec) throws Exception;
+
+    /**
+     * Connects the candidate's own client to the leader, which may run in another process.
+     *
+     * @param leader the replica that leads
+     * @return the client, which the caller closes; empty if commands go directly to the leader's {@link Node}
+     */
+    default Optional<Connection> connect(NodeSpec leader) {
+        return Optional.empty();
+    }
+
+    /**
+     * Tells why the candidate cannot run on this machine.
+     *
+     * @return the reason, and what to do; empty if it can run
+     */
+    default Optional<String> obstacle() {
+        return Optional.empty();
+    }
 }

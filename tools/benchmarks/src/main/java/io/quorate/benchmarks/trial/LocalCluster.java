@@ -4,13 +4,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** A cluster with all replicas on this machine, and the client in this process. */
 public final class LocalCluster implements Cluster {
     private final List<Node> nodes = new ArrayList<>();
     private final Meters meters = new Meters();
+    private final Candidate candidate;
+    private final List<NodeSpec> specs;
+    /** The number of the replica that led last; 0 before the first one. */
+    private int leader;
 
-    private LocalCluster() {}
+    private Optional<Connection> client = Optional.empty();
+
+    private LocalCluster(Candidate candidate, List<NodeSpec> specs) {
+        this.candidate = candidate;
+        this.specs = specs;
+    }
 
     /**
      * Starts the replicas and waits until one of them leads.
@@ -23,9 +33,9 @@ public final class LocalCluster implements Cluster {
      * @throws Exception if a replica does not start or no leader is elected
      */
     public static LocalCluster start(Candidate candidate, int count, Path directory, boolean durable) throws Exception {
-        LocalCluster cluster = new LocalCluster();
+        LocalCluster cluster = new LocalCluster(candidate, NodeSpec.all(count, directory, durable));
         try {
-            for (NodeSpec spec : NodeSpec.all(count, directory, durable)) {
+            for (NodeSpec spec : cluster.specs) {
                 cluster.nodes.add(candidate.start(spec));
             }
             cluster.target();
@@ -38,7 +48,14 @@ public final class LocalCluster implements Cluster {
 
     @Override
     public Target target() {
-        return Cluster.awaitLeader(() -> nodes.stream().filter(Node::leads).findFirst());
+        Node node = Cluster.awaitLeader(() -> nodes.stream().filter(Node::leads).findFirst());
+        NodeSpec spec = specs.get(nodes.indexOf(node));
+        if (spec.number() != leader) {
+            leader = spec.number();
+            client.ifPresent(Connection::close);
+            client = candidate.connect(spec);
+        }
+        return client.isPresent() ? client.get() : node;
     }
 
     @Override
@@ -57,6 +74,7 @@ public final class LocalCluster implements Cluster {
 
     @Override
     public void close() {
+        client.ifPresent(Connection::close);
         nodes.forEach(Node::close);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.peers;
 
+import java.util.concurrent.CompletionStage;
 import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Completion;
 import io.quorate.benchmarks.trial.Counter;
@@ -39,7 +40,7 @@ import org.apache.ratis.util.SizeInBytes;
 public final class Ratis implements Candidate {
     private static final int SEGMENT_BYTES = 64 << 20;
     private static final int OUTSTANDING_BYTES = 256 << 20;
-    private static final int OUTSTANDING = 65_536;
+    static final int OUTSTANDING = 65_536;
 
     @Override
     public String name() {
@@ -54,6 +55,7 @@ public final class Ratis implements Candidate {
     private static RaftProperties properties(NodeSpec spec) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(spec.directory().toFile()));
+        GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
         GrpcConfigKeys.Server.setPort(properties, spec.port());
         RaftServerConfigKeys.Log.setUseMemory(properties, !spec.durable());
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
@@ -62,7 +64,7 @@ public final class Ratis implements Candidate {
         return properties;
     }
 
-    private static RaftGroup group(NodeSpec spec) {
+    static RaftGroup group(NodeSpec spec) {
         RaftGroupId id = RaftGroupId.valueOf(UUID.nameUUIDFromBytes("bench".getBytes(StandardCharsets.UTF_8)));
         return RaftGroup.valueOf(
                 id,
@@ -72,6 +74,16 @@ public final class Ratis implements Candidate {
                                 .setAddress(spec.address(number))
                                 .build())
                         .toList());
+    }
+
+    static void complete(Completion completion, CompletionStage<RaftClientReply> answer) {
+        answer.whenComplete((reply, failure) -> {
+            if (failure == null && !reply.isSuccess()) {
+                completion.failed(reply.getException());
+            } else {
+                completion.done(failure);
+            }
+        });
     }
 
     private static final class Machine extends BaseStateMachine {
@@ -127,14 +139,7 @@ public final class Ratis implements Candidate {
                     .setType(RaftClientRequest.writeRequestType())
                     .build();
             try {
-                server.submitClientRequestAsync(request).whenComplete((reply, failure) -> {
-                    RaftClientReply answer = reply;
-                    if (failure == null && !answer.isSuccess()) {
-                        completion.failed(answer.getException());
-                    } else {
-                        completion.done(failure);
-                    }
-                });
+                complete(completion, server.submitClientRequestAsync(request));
             } catch (IOException e) {
                 completion.failed(e);
             }

@@ -53,7 +53,7 @@ class BenchCommandTest {
                 "--payloads=-1 | did you mean '--payload'?",
                 "--only=omnipaxs | did you mean 'omnipaxos'?",
                 "--only=nobody | there are omnipaxos, raft, omnipaxos-tls, raft-tls, omnipaxos-metrics, raft-metrics,"
-                        + " omnipaxos-cached, raft-cached, ideal",
+                        + " omnipaxos-cached, raft-cached, omnipaxos-remote, raft-remote, ideal",
                 "--rounds=0 | --rounds must be 1 or more, not 0",
                 "--rounds=x | is not an int",
                 "--seconds=0 | --seconds must be 0.001 or more, not 0.0",

@@ -96,6 +96,21 @@ class ReportsTest {
     }
 
     @Test
+    void aRemoteClientIsComparedWithTheLocalRateAndWithTheClientsOfPeers() {
+        List<Round> rounds = List.of(
+                round(1, "raft", 6000, 200),
+                round(1, "raft-remote", 4200, 300),
+                round(1, "etcd-remote", 600, 1200),
+                round(1, "aeron", 1000, 500));
+        assertThat(MarkdownReport.of(new Summary(rounds), List.of()).lines())
+                .filteredOn(line -> line.contains("of the throughput"))
+                .containsExactly(
+                        "raft-remote, W=16: 0.70 [0.70, 0.70] of the throughput of raft",
+                        "raft-remote, W=16: 7.00 [7.00, 7.00] of the throughput and 0.25 [0.25, 0.25] of the median"
+                                + " latency of etcd-remote");
+    }
+
+    @Test
     void csvHasEveryRound() {
         List<String> lines = CsvReport.of(summary()).lines().toList();
         assertThat(lines).hasSize(6);

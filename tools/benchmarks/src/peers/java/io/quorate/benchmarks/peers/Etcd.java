@@ -1,0 +1,78 @@
+package io.quorate.benchmarks.peers;
+
+import io.etcd.jetcd.ByteSequence;
+import io.etcd.jetcd.Client;
+import io.etcd.jetcd.kv.PutResponse;
+import io.quorate.benchmarks.trial.Candidate;
+import io.quorate.benchmarks.trial.Completion;
+import io.quorate.benchmarks.trial.Connection;
+import io.quorate.benchmarks.trial.Node;
+import io.quorate.benchmarks.trial.NodeSpec;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+
+/**
+ * Etcd with its Java client jetcd. A command is the new value of one key, because the other candidates have no growing
+ * set of keys either.
+ */
+public final class Etcd implements Candidate {
+    private static final String VARIABLE = "QUORATE_ETCD";
+    private static final ByteSequence KEY = ByteSequence.from("bench", StandardCharsets.UTF_8);
+
+    @Override
+    public String name() {
+        return "etcd" + REMOTE;
+    }
+
+    private static Optional<Path> program() {
+        String chosen = System.getenv(VARIABLE);
+        Stream<Path> places = chosen != null
+                ? Stream.of(Path.of(chosen))
+                : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                        .map(directory -> Path.of(directory, "etcd"));
+        return places.filter(Files::isRegularFile).filter(Files::isExecutable).findFirst();
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        String chosen = System.getenv(VARIABLE);
+        String problem = chosen == null ? "etcd is not on the PATH" : VARIABLE + "=" + chosen + " is not a program";
+        return program().isPresent()
+                ? Optional.empty()
+                : Optional.of(problem + "; install etcd-server from Debian or etcd from conda-forge, and put it on the"
+                        + " PATH or set " + VARIABLE + " to its file");
+    }
+
+    @Override
+    public Node start(NodeSpec spec) throws IOException {
+        if (!spec.durable()) {
+            throw new IllegalStateException("etcd cannot run without a disk; leave out --memory");
+        }
+        return new EtcdMember(program().orElseThrow(), spec);
+    }
+
+    @Override
+    public Optional<Connection> connect(NodeSpec leader) {
+        return Optional.of(
+                new Remote(Client.builder().endpoints(EtcdMember.endpoint(leader)).build()));
+    }
+
+    private record Remote(Client client) implements Connection {
+        @Override
+        public void submit(byte[] command, Completion completion) {
+            CompletionStage<PutResponse> answer = client.getKVClient().put(KEY, ByteSequence.from(command));
+            answer.whenComplete((response, failure) -> completion.done(failure));
+        }
+
+        @Override
+        public void close() {
+            client.close();
+        }
+    }
+}
