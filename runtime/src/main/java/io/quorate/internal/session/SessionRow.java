@@ -1,11 +1,9 @@
 package io.quorate.internal.session;
 
 import io.quorate.internal.session.SessionEntry.Command;
-import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.zip.CRC32C;
 
 /**
  * The replicated record of one session. Its size in bytes decides which sessions are removed. So the formula for the
@@ -94,7 +92,7 @@ final class SessionRow {
     }
 
     /** Returns the verdict on a command; empty if the command must be applied. */
-    Optional<SessionVerdict> judge(Command command) {
+    Optional<SessionVerdict> judge(Command command, CommandChecksum checksum) {
         if (command.sequence() == last + 1) {
             return Optional.empty();
         }
@@ -106,7 +104,7 @@ final class SessionRow {
             return Optional.of(SessionVerdict.Refusal.SETTLED);
         }
         return Optional.of(
-                kept.checksum == checksum(command.command())
+                kept.checksum == checksum.of(command.command())
                         ? new SessionVerdict.Answered(kept.index, kept.result)
                         : SessionVerdict.Refusal.ANOTHER);
     }
@@ -115,12 +113,5 @@ final class SessionRow {
         results.put(result.sequence(), result);
         last = result.sequence();
         bytes += result.bytes();
-    }
-
-    /** Computes a checksum. It detects two different commands that a client sent with the same sequence by mistake. */
-    static int checksum(ByteBuffer command) {
-        CRC32C sum = new CRC32C();
-        sum.update(command);
-        return (int) sum.getValue();
     }
 }

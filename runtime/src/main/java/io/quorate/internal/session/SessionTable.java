@@ -28,6 +28,7 @@ public final class SessionTable {
     /** The sessions without an applied command, in the same order. */
     private final LinkedHashMap<Long, SessionRow> unused = new LinkedHashMap<>(16, 0.75f, true);
 
+    private final CommandChecksum checksum = new CommandChecksum();
     private SessionBounds bounds = SessionBounds.DEFAULT;
     private long bytes;
     private List<Long> recoveries = List.of();
@@ -106,7 +107,7 @@ public final class SessionTable {
         if (row.last() > 0) {
             unused.remove(row.session());
         }
-        return row.judge(command);
+        return row.judge(command, checksum);
     }
 
     /**
@@ -123,7 +124,7 @@ public final class SessionTable {
                 row != null, () -> "session " + command.session() + " was removed before its command had a result");
         row.usedAt = now;
         bytes -= row.bytes();
-        row.keep(new Result(command.sequence(), index, SessionRow.checksum(command.command()), result));
+        row.keep(new Result(command.sequence(), index, checksum.of(command.command()), result));
         bytes += row.bytes();
         unused.remove(row.session());
         if (row.bytes() > bounds.bytes()) {
