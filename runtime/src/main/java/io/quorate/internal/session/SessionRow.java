@@ -1,9 +1,10 @@
 package io.quorate.internal.session;
 
 import io.quorate.internal.session.SessionEntry.Command;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /**
  * The replicated record of one session. Its size in bytes decides which sessions are removed. So the formula for the
@@ -16,8 +17,13 @@ final class SessionRow {
     private final long session;
     /** The client no longer needs answers up to this sequence. */
     private long settled;
-    /** Invariant: the sequences are consecutive and above {@code settled}. No command after them was applied. */
-    private final TreeMap<Long, Result> results = new TreeMap<>();
+    /**
+     * Invariant: from {@code first} on, the sequences are consecutive from {@code settled + 1} to {@code last}. The places
+     * before it are null, and fill at most half of the list.
+     */
+    private List<Result> results = new ArrayList<>();
+
+    private int first;
     /** The last sequence that was applied or given up. */
     private long last;
 
@@ -50,13 +56,13 @@ final class SessionRow {
         this.settled = settled;
         this.last = last;
         for (Result result : results) {
-            this.results.put(result.sequence(), result);
+            this.results.add(result);
             bytes += result.bytes();
         }
     }
 
     SessionRow copy() {
-        return new SessionRow(session, settled, last, results.values());
+        return new SessionRow(session, settled, last, results());
     }
 
     long session() {
@@ -72,7 +78,7 @@ final class SessionRow {
     }
 
     Collection<Result> results() {
-        return results.values();
+        return results.subList(first, results.size());
     }
 
     long bytes() {
@@ -86,8 +92,12 @@ final class SessionRow {
     void settle(long upTo) {
         settled = Math.max(settled, upTo);
         last = Math.max(last, settled);
-        while (!results.isEmpty() && results.firstKey() <= settled) {
-            bytes -= results.pollFirstEntry().getValue().bytes();
+        while (first < results.size() && results.get(first).sequence() <= settled) {
+            bytes -= results.set(first++, null).bytes();
+        }
+        if (first > results.size() / 2) {
+            results = new ArrayList<>(results());
+            first = 0;
         }
     }
 
@@ -99,10 +109,10 @@ final class SessionRow {
         if (command.sequence() > last) {
             return Optional.of(SessionVerdict.Refusal.AHEAD);
         }
-        Result kept = results.get(command.sequence());
-        if (kept == null) {
+        if (command.sequence() <= settled) {
             return Optional.of(SessionVerdict.Refusal.SETTLED);
         }
+        Result kept = results.get(first + (int) (command.sequence() - settled - 1));
         return Optional.of(
                 kept.checksum == checksum.of(command.command())
                         ? new SessionVerdict.Answered(kept.index, kept.result)
@@ -110,7 +120,7 @@ final class SessionRow {
     }
 
     void keep(Result result) {
-        results.put(result.sequence(), result);
+        results.add(result);
         last = result.sequence();
         bytes += result.bytes();
     }

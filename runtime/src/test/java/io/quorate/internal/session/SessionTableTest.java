@@ -86,6 +86,22 @@ class SessionTableTest {
     }
 
     @Test
+    void eachOpenResultIsFoundWhileOlderOnesAreSettled() {
+        long session = open();
+        for (int sequence = 1; sequence <= 50; sequence++) {
+            int settled = Math.max(0, sequence - 7);
+            assertThat(apply(session, sequence, settled, "c" + sequence)).isEqualTo("applied");
+            for (int open = settled + 1; open <= sequence; open++) {
+                assertThat(apply(session, open, 0, "c" + open)).startsWith("was c" + open);
+            }
+            if (settled > 0) {
+                assertThat(table.judge(command(session, settled, 0, "c" + settled)))
+                        .contains(SessionVerdict.Refusal.SETTLED);
+            }
+        }
+    }
+
+    @Test
     void theOrderIsKept() {
         long session = open();
         assertThat(apply(session, 2, 0, "b")).isEqualTo("AHEAD");
