@@ -27,6 +27,9 @@ public final class NodeLink {
     private final String address;
     private final Duration patience;
     private final AnswerReader reader = new AnswerReader();
+    /** Keeps its memory, so that it does not grow again for each frame. */
+    private final WireOutput out = new WireOutput(RemoteLimits.FRAME_BYTES);
+
     private final Map<Long, Sent> sent = new LinkedHashMap<>();
     /** The requests that have their numbers, and are in no frame yet. */
     private final Deque<RemoteRequest> outgoing = new ArrayDeque<>();
@@ -90,7 +93,8 @@ public final class NodeLink {
             hasMore = false;
             return Optional.empty();
         }
-        WireOutput out = new WireOutput(RemoteLimits.FRAME_BYTES).number(RemoteCodec.MESSAGES);
+        out.clear();
+        out.number(RemoteCodec.MESSAGES);
         int count = 0;
         do {
             RemoteCodec.REQUESTS.write(outgoing.remove(), out);
