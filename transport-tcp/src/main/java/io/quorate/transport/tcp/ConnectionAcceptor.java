@@ -7,8 +7,6 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -64,7 +62,7 @@ final class ConnectionAcceptor {
     }
 
     /**
-     * Registers a new connection. If too many connections have no finished handshake, closes the oldest one of the highest
+     * Registers a new connection. If too many connections have no finished handshake, closes one of the highest
      * {@link #rank}. A peer therefore gets through, even if other hosts open connections all the time.
      */
     void opened(IncomingConnection connection) {
@@ -75,10 +73,27 @@ final class ConnectionAcceptor {
                     () -> "more than " + transport.settings().maxHandshakes()
                             + " connections have no finished handshake; closing one of the host with the most");
             transport.counters().broken.increment();
-            IncomingConnection oldest = Collections.max(handshakes, Comparator.comparingInt(ranks()));
-            handshakes.remove(oldest);
-            oldest.close("closed to accept newer connections");
+            IncomingConnection victim = victim();
+            handshakes.remove(victim);
+            victim.close("closed to accept newer connections");
         }
+    }
+
+    /**
+     * Chooses the oldest handshake of the highest rank, but spares those in the older half that have begun TLS. Otherwise
+     * none would last long enough for its cryptography while a crowd of clients keeps retrying.
+     */
+    private IncomingConnection victim() {
+        ToIntFunction<IncomingConnection> ranks = ranks();
+        int highest = handshakes.stream().mapToInt(ranks).max().orElseThrow();
+        List<IncomingConnection> candidates = handshakes.stream()
+                .filter(one -> ranks.applyAsInt(one) == highest)
+                .toList();
+        int middle = (candidates.size() - 1) / 2;
+        return candidates.subList(0, middle).stream()
+                .filter(one -> !one.isEncrypted())
+                .findFirst()
+                .orElse(candidates.get(middle));
     }
 
     /**

@@ -82,6 +82,27 @@ final class HandshakeStormTest extends TcpCase {
         assertThat(begun.get()).isGreaterThan(100);
     }
 
+    /** If each new connection replaced the oldest one, a crowd that keeps retrying would never get in. */
+    @Test
+    void aCrowdDoesNotInterruptTheOldestHandshakesWithTls() throws IOException {
+        TlsCase certificates = new TlsCase(directory);
+        Settings settings = new Settings();
+        settings.maxHandshakes = 4;
+        TransportNode node = start(N1, settings.tls(certificates.node("n1"), false));
+        byte[] hello = clientHello(Credentials.read(certificates.node("n2")));
+        List<RawSocket> crowd = new ArrayList<>();
+        try {
+            for (int i = 0; i < 10; i++) {
+                crowd.add(RawSocket.dial(node.hello().address()).send(hello));
+                crowd.get(i).read(1);
+            }
+            crowd.subList(2, 8).forEach(RawSocket::awaitClosed);
+            assertThat(counters(node).broken.sum()).as("the closed connections").isEqualTo(6);
+        } finally {
+            crowd.forEach(HandshakeStormTest::close);
+        }
+    }
+
     /** A connection whose handshake waits for the worker. */
     private record Waiting(SSLEngine engine, EmbeddedChannel channel, Runnable task) {
         void close() {
