@@ -1,19 +1,24 @@
 package io.quorate.system.process;
 
 import io.quorate.spi.support.Randomness;
+import io.quorate.system.process.RemoteWorker.Verdict;
 import io.quorate.testkit.history.History;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Clients that send random commands to all nodes and record the answers. */
+/** Clients that send random commands to all nodes and record the answers: Redis clients, and remote ones. */
 final class Clients {
     private static final int CLIENTS = 6;
+    /** More than one, so that a session has several open commands. */
+    private static final int CALLERS_PER_WORKER = 2;
+
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(80);
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Some clients give up before the node does, which ends a command after 5 s. */
@@ -27,10 +32,19 @@ final class Clients {
     private final KvCluster cluster;
     private final History<KvCall, String> history = new History<>();
     private final List<Thread> threads = new ArrayList<>();
+    private final List<WorkerProcess> workers;
+    private final LongAdder remoteAnswers = new LongAdder();
     private volatile boolean stopping;
 
-    Clients(KvCluster cluster, long seed) {
+    Clients(KvCluster cluster, List<WorkerProcess> workers, long seed) {
         this.cluster = cluster;
+        this.workers = workers;
+        for (WorkerProcess worker : workers) {
+            for (int i = 1; i <= CALLERS_PER_WORKER; i++) {
+                String name = worker.name() + "." + i;
+                threads.add(new Thread(() -> run(name, worker, Randomness.of(seed, name)), name));
+            }
+        }
         for (int i = 1; i <= CLIENTS; i++) {
             String name = "client " + i;
             threads.add(new Thread(() -> run(name, Randomness.of(seed, name)), name));
@@ -50,6 +64,40 @@ final class Clients {
 
     History<KvCall, String> history() {
         return history;
+    }
+
+    List<WorkerProcess> workers() {
+        return workers;
+    }
+
+    /** Returns the number of calls of workers that were answered. */
+    long remoteAnswers() {
+        return remoteAnswers.sum();
+    }
+
+    private void run(String name, WorkerProcess worker, Randomness random) {
+        for (int written = 1; !stopping; written++) {
+            call(name, worker, KvCall.random(random, name + "." + written + " "));
+            LockSupport.parkNanos(random.below(LONGEST_PAUSE_NANOS));
+        }
+    }
+
+    /** Sends a command. Returns false if the worker got no answer. */
+    private boolean call(String name, WorkerProcess worker, KvCall command) {
+        History<KvCall, String>.Call call = history.begin(name, command);
+        WorkerProcess.Answer answer = worker.call(command);
+        if (answer.verdict() == Verdict.ANSWERED) {
+            call.answered(answer.text());
+            remoteAnswers.increment();
+        } else if (answer.verdict() == Verdict.REFUSED) {
+            call.refused();
+        }
+        return answer.verdict() == Verdict.ANSWERED;
+    }
+
+    /** Writes and reads all keys through one worker. Returns false if a command got no answer. */
+    boolean isServed(WorkerProcess worker) {
+        return KvCall.ofAllKeys().allMatch(command -> call(worker.name(), worker, command));
     }
 
     private void run(String name, Randomness random) {

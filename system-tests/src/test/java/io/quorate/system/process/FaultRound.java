@@ -7,10 +7,12 @@ import io.quorate.testkit.history.Linearizability;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Starts a cluster, carries out a {@link FaultSchedule} under load, and judges all answers. {@link FaultsTest} starts
@@ -20,10 +22,12 @@ final class FaultRound {
     /** Makes the log grow over many segments and snapshots within a minute. */
     private static final String SETTINGS = """
         admin.insecure = true
+        clients { insecure = true, allow.anonymous = [KvCommand, Get, coordination] }
         storage-file { segment-bytes = 64KiB, spare-bytes = 0 }
         snapshots { entries = 2000, step = 100, margin-entries = 200, max-log-entries = 10000 }
         """;
 
+    private static final List<String> WORKERS = List.of("w1", "w2");
     private static final long BEGIN = System.nanoTime();
 
     private final GuardedFile file;
@@ -44,7 +48,12 @@ final class FaultRound {
         KvHost spare = network.add("spare", disks.resolve("spare"), environment);
         schedule = FaultSchedule.of(seed);
         cluster = new KvCluster(directory, protocol(seed), SETTINGS, hosts);
-        clients = new Clients(cluster, seed);
+        List<String> seeds = hosts.values().stream().map(KvHost::address).toList();
+        List<WorkerProcess> workers = new ArrayList<>();
+        for (String name : WORKERS) {
+            workers.add(new WorkerProcess(name, network.add(name, disks.resolve(name), environment), seeds, directory));
+        }
+        clients = new Clients(cluster, workers, seed);
         faults = new Faults(cluster, network, spare, clients, seed);
     }
 
@@ -82,13 +91,14 @@ final class FaultRound {
         }
         System.out.printf(
                 Locale.ROOT,
-                "seed %d, %s: %d faults, %d calls, %s, %s%n",
+                "seed %d, %s: %d faults, %d calls, %d answers to remote clients, %s, %s%n",
                 seed,
                 protocol(seed),
                 round.schedule.steps().stream()
                         .mapToInt(step -> step.faults().size())
                         .sum(),
                 round.clients.history().size(),
+                round.clients.remoteAnswers(),
                 round.file,
                 good ? "good" : "FAILED");
         Runtime.getRuntime().halt(good ? 0 : 1);
@@ -113,13 +123,16 @@ final class FaultRound {
     private void play() throws IOException, InterruptedException {
         cluster.startAll();
         cluster.names().forEach(faults::awaitService);
+        faults.awaitWorkers();
         clients.start();
         for (FaultSchedule.Step step : schedule.steps()) {
             faults.run(step);
         }
         faults.awaitService();
+        faults.awaitWorkers();
         clients.stop();
-        file.awaitWriters(cluster.names());
+        file.awaitWriters(
+                Stream.concat(cluster.names().stream(), WORKERS.stream()).toList());
         file.check();
         note("checks " + clients.history().size() + " calls");
         Linearizability.check(clients.history(), new KvCall.Rules()).orThrow();

@@ -35,6 +35,7 @@ final class Faults {
     private final Clients clients;
     private final Members members;
     private final Randomness random;
+    private final Randomness workerRandom;
     private final Deque<Runnable> ends = new ArrayDeque<>();
     /** The nodes whose disk was full. No other node may end by itself. */
     private final Set<String> full = new TreeSet<>();
@@ -47,6 +48,7 @@ final class Faults {
         this.clients = clients;
         this.members = new Members(cluster);
         this.random = Randomness.of(seed, "victims");
+        this.workerRandom = Randomness.of(seed, "workers");
     }
 
     private static void pass(long millis) {
@@ -93,6 +95,13 @@ final class Faults {
         });
     }
 
+    /** Waits until all workers get answers. */
+    void awaitWorkers() {
+        for (WorkerProcess worker : clients.workers()) {
+            await("service for " + worker.name()).atMost(PATIENCE).until(() -> clients.isServed(worker));
+        }
+    }
+
     /** Returns all nodes in random order. The leader is often the first. */
     private List<String> victims() {
         List<String> nodes = FaultSchedule.shuffled(random, cluster.names());
@@ -110,8 +119,12 @@ final class Faults {
             case NETWORK -> {
                 ends.push(network::heal);
                 cutLinks(fault);
+                cutWorkers();
             }
-            case NODE -> breakNode(fault, nodes.get(0));
+            case NODE -> {
+                breakNode(fault, nodes.get(0));
+                breakWorker(fault);
+            }
             case MEMBERS -> changeMembers(fault, nodes, time);
             case DIRECTORY -> {
                 awaitService(nodes.get(0));
@@ -135,6 +148,20 @@ final class Faults {
             }
             case FULL_DISK -> fillDisk(node);
             default -> throw new IllegalArgumentException(fault.toString());
+        }
+    }
+
+    /** Lets a worker share the fault of a node. The other workers have to live through that fault. */
+    private void breakWorker(ProcessFault fault) {
+        WorkerProcess worker =
+                FaultSchedule.shuffled(workerRandom, clients.workers()).get(0);
+        if (fault == ProcessFault.KILL) {
+            FaultRound.note(fault + " " + worker.name());
+            worker.restart();
+        } else if (fault == ProcessFault.PAUSE) {
+            FaultRound.note(fault + " " + worker.name());
+            worker.signal("STOP");
+            ends.push(() -> worker.signal("CONT"));
         }
     }
 
@@ -179,6 +206,16 @@ final class Faults {
             case CHAINED -> separate(List.of(leader), List.of(hub));
             case LOSS -> network.lose(LOST_PERCENT);
             default -> throw new IllegalArgumentException(fault.toString());
+        }
+    }
+
+    /** Cuts each worker off from two nodes. Its connection only falls silent. */
+    private void cutWorkers() {
+        for (WorkerProcess worker : clients.workers()) {
+            List<String> lost =
+                    FaultSchedule.shuffled(workerRandom, cluster.names()).subList(0, 2);
+            FaultRound.note(worker.name() + " does not reach " + lost);
+            lost.forEach(node -> network.cut(worker.name(), node));
         }
     }
 

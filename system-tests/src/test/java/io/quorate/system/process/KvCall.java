@@ -1,16 +1,23 @@
 package io.quorate.system.process;
 
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.api.Query;
+import io.quorate.examples.kv.KvCommand;
+import io.quorate.examples.kv.KvStore;
+import io.quorate.examples.kv.Reply;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.history.Specification;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
 
 /**
- * A command of a Redis client for one key.
+ * A command of a client for one key.
  *
  * @param op the command
  * @param key the key
@@ -26,6 +33,14 @@ record KvCall(Op op, String key, String value) {
         APPEND,
         DEL,
         INCR
+    }
+
+    /** Reads a key for a remote client. */
+    record Get(String key) implements Query<KvStore, Reply> {
+        @Override
+        public Reply ask(KvStore store) {
+            return command(KvCommand.Op.GET, key).apply(store);
+        }
     }
 
     /** Returns a write and a read of each key. */
@@ -55,6 +70,36 @@ record KvCall(Op op, String key, String value) {
             case DEL -> Long.toString(client.del(key));
             case INCR -> Long.toString(client.incr(key));
         };
+    }
+
+    /** Sends the command through a remote client. */
+    CompletableFuture<Outcome<Reply>> send(Client<KvStore> client) {
+        return switch (op) {
+            case GET -> client.query(new Get(key));
+            case SET -> client.propose(command(KvCommand.Op.SET, key, value));
+            case GETSET -> client.propose(command(KvCommand.Op.GETSET, key, value));
+            case APPEND -> client.propose(command(KvCommand.Op.APPEND, key, value));
+            case DEL -> client.propose(command(KvCommand.Op.DEL, key));
+            case INCR -> client.propose(command(KvCommand.Op.INCRBY, key, "1"));
+        };
+    }
+
+    private static KvCommand command(KvCommand.Op op, String... args) {
+        return new KvCommand(
+                op,
+                Stream.of(args).map(arg -> arg.getBytes(StandardCharsets.UTF_8)).toList());
+    }
+
+    /** Returns the answer as a Redis client shows it. */
+    static String text(Reply reply) {
+        if (reply instanceof Reply.Bulk bulk) {
+            return StandardCharsets.UTF_8.decode(bulk.value().duplicate()).toString();
+        } else if (reply instanceof Reply.Int number) {
+            return Long.toString(number.value());
+        } else if (reply instanceof Reply.Text text) {
+            return text.text();
+        }
+        return reply instanceof Reply.Null ? "" : reply.toString();
     }
 
     /** The right answers. The state of a key is its value, which is empty if there is none. */

@@ -121,7 +121,12 @@ final class KvCluster implements AutoCloseable {
     }
 
     void start(String node) {
-        processes.put(node, start(node, config(node), host(node)));
+        start(node, "");
+    }
+
+    /** Starts a node with additional lines in its configuration. */
+    void start(String node, String more) {
+        processes.put(node, start(node, config(node) + more, host(node)));
     }
 
     /** Starts a node with the jars of another release. */

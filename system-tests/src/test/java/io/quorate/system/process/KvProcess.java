@@ -25,14 +25,7 @@ final class KvProcess {
         try {
             output = Files.createTempFile(
                     config.getParent(), config.getFileName().toString(), ".log");
-            List<String> command = new ArrayList<>(host.launcher());
-            command.addAll(List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx256m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-Xshare:auto"));
-            command.addAll(options);
+            List<String> command = new ArrayList<>(java(host, options));
             Class<?> program = host.environment().containsKey(LockingNode.FILE) ? LockingNode.class : AllCommands.class;
             command.addAll(List.of(program.getName(), "kv", "--config", config.toString()));
             ProcessBuilder builder =
@@ -50,6 +43,19 @@ final class KvProcess {
         this.process = builder.redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
+    }
+
+    /** Returns the command that starts a small JVM on a host. */
+    static List<String> java(KvHost host, List<String> options) {
+        List<String> command = new ArrayList<>(host.launcher());
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xshare:auto"));
+        command.addAll(options);
+        return command;
     }
 
     String output() {
@@ -79,6 +85,10 @@ final class KvProcess {
 
     /** Sends STOP to pause the process, or CONT to continue it. */
     void signal(String name) {
+        signal(process, name);
+    }
+
+    static void signal(Process process, String name) {
         try {
             new ProcessBuilder("kill", "-" + name, Long.toString(process.pid()))
                     .start()

@@ -1,5 +1,6 @@
 package io.quorate.system.process;
 
+import io.quorate.api.StateMachine;
 import io.quorate.cli.ExitCode;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
@@ -19,6 +20,9 @@ final class LockingNode {
     /** The environment variable with the path of the file. */
     static final String FILE = "GUARDED_FILE";
 
+    static final StateMachine<KvStore> MACHINE =
+            KvStore.MACHINE.query(20, KvCall.Get.class).with(100, Coordination.MACHINE);
+
     private static final Duration LEASE = Duration.ofSeconds(2);
     /** Some writers use the lock for longer than a lease. They are late if a fault keeps them from renewing it. */
     private static final int MANY_WRITES = 120;
@@ -33,14 +37,19 @@ final class LockingNode {
      * @param args the same as for {@code ./quorate}: {@code kv --config FILE}
      */
     public static void main(String[] args) {
-        KvNode node = KvNode.start(Path.of(args[2]), System.out, KvStore.MACHINE.with(100, Coordination.MACHINE));
-        GuardedFile file = new GuardedFile(Path.of(System.getenv(FILE)));
-        String name = node.replica().status().node().toString();
-        Thread writer = new Thread(() -> compete(Coordination.of(node.replica()), file, name), "writer");
-        writer.setDaemon(true);
-        writer.start();
+        KvNode node = KvNode.start(Path.of(args[2]), System.out, MACHINE);
+        startWriter(
+                Coordination.of(node.replica()), node.replica().status().node().toString());
         System.out.println("the replica has stopped itself: " + node.halted().join());
         System.exit(ExitCode.HALTED);
+    }
+
+    /** Starts the thread that competes for the lock. */
+    static void startWriter(Coordination cluster, String name) {
+        GuardedFile file = new GuardedFile(Path.of(System.getenv(FILE)));
+        Thread writer = new Thread(() -> compete(cluster, file, name), "writer");
+        writer.setDaemon(true);
+        writer.start();
     }
 
     private static void compete(Coordination cluster, GuardedFile file, String name) {

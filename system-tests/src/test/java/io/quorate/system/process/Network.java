@@ -87,7 +87,7 @@ final class Network {
         apply();
     }
 
-    /** Loses random packets between all hosts, but not those of clients. */
+    /** Loses random packets between all hosts, but not those of Redis clients. */
     void lose(int percent) {
         rules.add("numgen random mod 100 < " + percent + " drop");
         apply();
