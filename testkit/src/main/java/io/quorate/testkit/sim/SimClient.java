@@ -71,7 +71,7 @@ public final class SimClient<S> {
                 world.setup.limits().deadlineTicks(),
                 random,
                 this::callBack,
-                application::execute);
+                application);
         this.core = new ClientCore(RequestFormats.of(machine), setup, new Network());
         this.client = new RemoteClient<>(machine, core, this::close);
         core.start();
