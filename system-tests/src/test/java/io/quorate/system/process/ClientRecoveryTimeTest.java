@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Kills or pauses the process to which a remote client is connected, and prints the time until it is served again. */
 @Tag("process")
 @Tag("search")
-class ClientFailoverTest {
+class ClientRecoveryTimeTest {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
     private static final String SETTINGS = "quorate.clients.allow.anonymous = [KvCommand]";
     private static final KvCall COUNT = new KvCall(KvCall.Op.INCR, "count", "");
