@@ -54,7 +54,8 @@ public final class Clients {
      */
     public static Clients to(String... addresses) {
         List<String> seeds = Arrays.stream(addresses)
-                .flatMap(text -> Arrays.stream(text.split(",", -1)))
+                .flatMap(text ->
+                        Arrays.stream(Objects.requireNonNull(text, "address").split(",", -1)))
                 .map(address -> HostPort.parse(address.strip()).toString())
                 .distinct()
                 .toList();
@@ -72,7 +73,7 @@ public final class Clients {
      * @return settings with this certificate
      */
     public Clients tls(Path directory) {
-        return new Clients(seeds, Optional.of(directory), deadline, dialer);
+        return new Clients(seeds, Optional.of(Objects.requireNonNull(directory, "directory")), deadline, dialer);
     }
 
     /**

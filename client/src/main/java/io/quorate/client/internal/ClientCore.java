@@ -204,7 +204,9 @@ public final class ClientCore {
         if (closed.isPresent()) {
             return new Health(Health.State.CLOSED, "closed");
         }
-        return contact.serving() != null ? Health.SERVING : new Health(Health.State.NO_QUORUM, contact.describe());
+        return contact.serving() != null
+                ? new Health(Health.State.SERVING, waits.risk())
+                : new Health(Health.State.NO_QUORUM, contact.describe());
     }
 
     // For the parts

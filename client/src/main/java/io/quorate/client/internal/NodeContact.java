@@ -100,7 +100,7 @@ final class NodeContact {
             admission.completeExceptionally(refusal.orElseGet(() -> new StartException(
                     Subject.ADDRESS,
                     "no node has admitted the client within " + core.deadline() + ": " + problem
-                            + ". Check the address, and that the node runs")));
+                            + ". Check the address, that the node runs, and that both or neither use TLS")));
         }
         if (link == null) {
             dialIfDue();
@@ -172,8 +172,9 @@ final class NodeContact {
         } else if (conflict.isPresent()) {
             refused(
                     Subject.TYPES,
-                    "has other types than this client, so each would misread the other. Use the state machine of the"
-                            + " nodes, with the same numbers for its parts. Compared with theirs: " + conflict.get());
+                    "of cluster " + ForeignText.cut(admitted.cluster()) + " has other types than this client. Check the"
+                            + " address, and use the state machine of the nodes, with the same numbers for its parts."
+                            + " The first differences: " + conflict.get());
         } else {
             isWelcome = true;
             isDoubted = false;
@@ -190,7 +191,7 @@ final class NodeContact {
                 .filter(text -> !text.isEmpty())
                 .map(text -> ShapeEdits.conflicts(Shape.parse(text), types))
                 .filter(edits -> !edits.isEmpty() && !edits.areAcceptedByWriter())
-                .map(edits -> ForeignText.line(edits.line()));
+                .map(edits -> ForeignText.cut(edits.line()));
     }
 
     private void stands(Standing standing) {

@@ -82,7 +82,8 @@ public final class RemoteClient<S> implements Client<S> {
     }
 
     static byte[] encode(RequestFormats formats, Command<?, ?> command) {
-        byte[] bytes = formats.commands().encode(command, RemoteLimits.CONTENT_BYTES);
+        byte[] bytes =
+                formats.commands().encode(Objects.requireNonNull(command, "command"), RemoteLimits.CONTENT_BYTES);
         var unused = formats.commands().version(command); // Throws for a version of a part that is not in use.
         return bytes;
     }
@@ -170,7 +171,8 @@ public final class RemoteClient<S> implements Client<S> {
     /** Returns nothing if the query is too large. */
     private Optional<byte[]> encode(Query<?, ?> query) {
         try {
-            return Optional.of(core.formats.queries().encode(query, RemoteLimits.CONTENT_BYTES));
+            return Optional.of(
+                    core.formats.queries().encode(Objects.requireNonNull(query, "query"), RemoteLimits.CONTENT_BYTES));
         } catch (TooLargeException e) {
             return Optional.empty();
         }

@@ -24,6 +24,8 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
     private volatile boolean isClosed;
     /** True if the indexes of the subscriber belong to a history that the cluster has lost. */
     private boolean isOutdated;
+    /** Describes the last refusal; empty after any other answer. */
+    private String refusal = "";
 
     RemoteSubscription(ClientCore core, long after, boolean withResults, ResultSubscriber subscriber) {
         super(core);
@@ -44,7 +46,14 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
     }
 
     @Override
+    String risk() {
+        return refusal;
+    }
+
+    @Override
     void judge(RemoteAnswer answer) {
+        String before = refusal;
+        refusal = "";
         if (isOutdated) {
             run(() -> endBehind(0));
         } else if (answer instanceof RemoteAnswer.Commands block) {
@@ -52,10 +61,10 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
         } else if (answer instanceof RemoteAnswer.Behind behind) {
             run(() -> endBehind(behind.index()));
         } else if (answer instanceof RemoteAnswer.Failure failure) {
-            if (!obstacle.equals(failure.reason())) {
-                LOG.warn("a subscription waits, because {}", failure.reason());
+            refusal = "a subscription waits, because " + failure.reason();
+            if (!refusal.equals(before)) {
+                LOG.warn("{}", refusal);
             }
-            obstacle = failure.reason();
             repeat(PAUSE_TICKS);
         } else {
             repeat(ClientCore.RETRY_TICKS);

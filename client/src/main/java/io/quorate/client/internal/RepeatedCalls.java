@@ -38,6 +38,11 @@ final class RepeatedCalls implements CallSource {
         /** Notes that indexes have another meaning from now on. */
         void lineageChanged() {}
 
+        /** Returns the reason why this call waits until an operator acts; empty if it does not. */
+        String risk() {
+            return "";
+        }
+
         /** Called once when the call is finished. */
         void finished() {}
 
@@ -130,6 +135,15 @@ final class RepeatedCalls implements CallSource {
 
     int size() {
         return open.size();
+    }
+
+    /** Returns the first risk of an open call; empty if there is none. */
+    String risk() {
+        return open.stream()
+                .map(Repeated::risk)
+                .filter(text -> !text.isEmpty())
+                .findFirst()
+                .orElse("");
     }
 
     void add(Repeated call) {

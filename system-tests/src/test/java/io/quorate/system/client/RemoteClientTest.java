@@ -2,6 +2,7 @@ package io.quorate.system.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
@@ -13,6 +14,7 @@ import io.quorate.api.Consistency;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.api.ResultSubscriber;
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
 import io.quorate.api.StateMachine;
@@ -168,6 +170,22 @@ class RemoteClientTest {
                     .containsExactlyElementsOf(
                             IntStream.rangeClosed(1, 5_000).boxed().toList());
             assertThat(all.join()).isEqualTo(5_000);
+        }
+    }
+
+    @Test
+    void theHealthNamesASubscriptionThatTheNodeRefuses() {
+        try (var members = new Members<>(
+                        directory, 1, StateMachine.of(Bank::new), "clients.allow.anonymous = [subscribe]");
+                var client = to(members).connect(Bank.MACHINE)) {
+            client.subscribeWithResults(0, new ResultSubscriber() {
+                @Override
+                public void applied(long index, Command<?, ?> command, Object result) {}
+
+                @Override
+                public void behind(long index) {}
+            });
+            await().until(() -> client.health().detail().contains("n1 keeps no results"));
         }
     }
 
