@@ -268,9 +268,9 @@ public final class CommandFormat {
         return part;
     }
 
-    /** True if some commands need a newer version of the application than others. */
-    public boolean hasVersions() {
-        return hasVersions;
+    /** True if the components of a command can decide which version of the application it needs. */
+    public boolean hasVersionedComponents(Command<?, ?> command) {
+        return hasVersions && kind(command).codec instanceof Generated;
     }
 
     /** Reads a number as {@link WireInput#number} does, but creates no objects: each replica decodes each command. */

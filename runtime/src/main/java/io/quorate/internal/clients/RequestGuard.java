@@ -49,7 +49,7 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
         // The bytes may spell out the default of a new component. It needs no new version, but an older replica could
         // not
         // read them.
-        byte[] bytes = commands.hasVersions()
+        byte[] bytes = commands.hasVersionedComponents(command)
                 ? commands.encode(command, mostBytes)
                 : request.command().array();
         byte[] payload = SessionEntry.command(request.session(), request.sequence(), request.settled(), bytes);
