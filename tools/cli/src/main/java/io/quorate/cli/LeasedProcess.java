@@ -40,7 +40,7 @@ record LeasedProcess(Lease lease, Duration duration, Consumer<String> complaints
             return supervise(builder.start());
         } catch (IOException e) {
             lease.close();
-            complaints.accept(e.getMessage() + "; give a program and its arguments, or sh -c 'SCRIPT'");
+            complaints.accept(e.getMessage() + "; give an executable program and its arguments, or sh -c 'SCRIPT'");
             return NOT_STARTED;
         }
     }
