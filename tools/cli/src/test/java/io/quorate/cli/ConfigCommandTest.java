@@ -146,8 +146,8 @@ class ConfigCommandTest {
     }
 
     @Test
-    void everyCommandAcceptsJson() {
-        assertThat(withoutJson(Main.commandLine())).containsExactlyInAnyOrder("help", "completion");
+    void everyCommandThatPrintsDataAcceptsJson() {
+        assertThat(withoutJson(Main.commandLine())).containsExactlyInAnyOrder("help", "completion", "lock", "serve");
     }
 
     private static Stream<String> withoutJson(CommandLine command) {
