@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * set of keys either.
  */
 public final class Etcd implements Candidate {
-    private static final String VARIABLE = "QUORATE_ETCD";
     private static final ByteSequence KEY = ByteSequence.from("bench", StandardCharsets.UTF_8);
 
     @Override
@@ -31,22 +30,18 @@ public final class Etcd implements Candidate {
     }
 
     private static Optional<Path> program() {
-        String chosen = System.getenv(VARIABLE);
-        Stream<Path> places = chosen != null
-                ? Stream.of(Path.of(chosen))
-                : Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
-                        .map(directory -> Path.of(directory, "etcd"));
-        return places.filter(Files::isRegularFile).filter(Files::isExecutable).findFirst();
+        return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(directory -> Path.of(directory, "etcd"))
+                .filter(Files::isRegularFile)
+                .filter(Files::isExecutable)
+                .findFirst();
     }
 
     @Override
     public Optional<String> obstacle() {
-        String chosen = System.getenv(VARIABLE);
-        String problem = chosen == null ? "etcd is not on the PATH" : VARIABLE + "=" + chosen + " is not a program";
         return program().isPresent()
                 ? Optional.empty()
-                : Optional.of(problem + "; install etcd-server from Debian or etcd from conda-forge, and put it on the"
-                        + " PATH or set " + VARIABLE + " to its file");
+                : Optional.of("etcd is not on the PATH; install etcd-server from Debian or etcd from conda-forge");
     }
 
     @Override
