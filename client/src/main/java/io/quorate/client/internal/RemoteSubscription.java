@@ -24,8 +24,10 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
     private volatile boolean isClosed;
     /** True if the indexes of the subscriber belong to a history that the cluster has lost. */
     private boolean isOutdated;
-    /** Describes the last refusal; empty after any other answer. */
+    /** Describes the last refusal; empty after a final answer of another kind. */
     private String refusal = "";
+    /** The link that brought the refusal. Another one may hold the request without an answer, having accepted it. */
+    private NodeLink refusedOn;
 
     RemoteSubscription(ClientCore core, long after, boolean withResults, ResultSubscriber subscriber) {
         super(core);
@@ -47,7 +49,7 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
 
     @Override
     String risk() {
-        return refusal;
+        return refusedOn == core.contact.serving() ? refusal : "";
     }
 
     @Override
@@ -62,6 +64,7 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
             run(() -> endBehind(behind.index()));
         } else if (answer instanceof RemoteAnswer.Failure failure) {
             refusal = "a subscription waits, because " + failure.reason();
+            refusedOn = core.contact.open();
             if (!refusal.equals(before)) {
                 LOG.warn("{}", refusal);
             }

@@ -8,6 +8,7 @@ import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
@@ -316,6 +317,29 @@ class ClientFailoverTest {
         cluster.runFor(2_000);
 
         assertThat(await(client.propose(new Repeat())).orThrow()).isEqualTo("abbbabbb");
+    }
+
+    @Test
+    void theRefusalOfASubscriptionEndsWithItsConnection() {
+        start(Protocols.RAFT);
+        String node = follower();
+        process = new SimClient<>(cluster, FIRST.keepingResults(), List.of(node));
+        client = process.client();
+        client.subscribeWithResults(1_000, new ResultSubscriber() {
+            @Override
+            public void applied(long index, Command<?, ?> command, Object result) {}
+
+            @Override
+            public void behind(long index) {}
+        });
+        until(() -> client.health().detail().contains("keeps no results"));
+        assertThat(process.node()).contains(node);
+
+        // The node holds the accepted request without an answer, because it has nothing to deliver.
+        cluster.crash(node);
+        cluster.restart(node, FIRST.keepingResults());
+
+        until(() -> client.health().equals(ReplicaStatus.Health.SERVING));
     }
 
     @ParameterizedTest

@@ -153,7 +153,7 @@ public final class SimClient<S> {
      * @return its name; empty while no node serves the client
      */
     public Optional<String> node() {
-        return client.health().equals(Health.SERVING) ? Optional.of(visit.node.text()) : Optional.empty();
+        return client.health().state() == Health.State.SERVING ? Optional.of(visit.node.text()) : Optional.empty();
     }
 
     /** Kills the process. Its futures never complete, and its last requests may still arrive. */
