@@ -46,9 +46,8 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
                     + " are allowed (limits.command-bytes)");
         }
         Command<?, ?> command = withoutNull(commands.decode(request.command().asReadOnlyBuffer()));
-        // The bytes may spell out the default of a new component. It needs no new version, but an older replica could
-        // not
-        // read them.
+        // The bytes may spell out the default of a new component. It needs no new version, but an older replica
+        // could not read them.
         byte[] bytes = commands.hasVersionedComponents(command)
                 ? commands.encode(command, mostBytes)
                 : request.command().array();

@@ -2,6 +2,7 @@ package io.quorate.internal.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Codec;
 import io.quorate.api.Command;
 import io.quorate.api.Consistency;
 import io.quorate.api.Context;
@@ -68,6 +69,27 @@ class ClientServerTest extends ConfCase {
         }
     }
 
+    /** Its codec writes other bytes than it reads. */
+    record Stamp() implements Command<Notes, Void> {
+        static final Codec<Stamp> CODEC = new Codec<>() {
+            @Override
+            public byte[] encode(Stamp stamp) {
+                return new byte[0];
+            }
+
+            @Override
+            public Stamp decode(ByteBuffer bytes) {
+                bytes.get();
+                return new Stamp();
+            }
+        };
+
+        @Override
+        public Void apply(Notes notes, Context context) {
+            return null;
+        }
+    }
+
     record Blank(short kibibytes) implements Query<Notes, byte[]> {
         @Override
         public byte[] ask(Notes notes) {
@@ -87,6 +109,7 @@ class ClientServerTest extends ConfCase {
             .command(2, Forbidden.class)
             .query(3, Blank.class)
             .query(4, Longer.class)
+            .command(5, Stamp.class, Stamp.CODEC)
             .version(2);
     private static final RequestFormats FORMATS = RequestFormats.of(MACHINE);
     private static final Note NOTE = new Note("text", Map.of("a", List.of("b", "c")), null);
@@ -101,7 +124,8 @@ class ClientServerTest extends ConfCase {
                 node = reception;
             }
         }));
-        String rights = "clients.allow { writer = [Note, Blank, Longer, subscribe], reader = [Blank], anonymous = [] }";
+        String rights = "clients.allow { writer = [Note, Stamp, Blank, Longer, subscribe], reader = [Blank],"
+                + " anonymous = [] }";
         replica = builder().start(file(withLines(rights, String.join("\n", lines))), MACHINE);
         while (!replica.status().canServe()) {
             settle();
@@ -220,6 +244,16 @@ class ClientServerTest extends ConfCase {
         settle();
         ByteBuffer logged = replica.decided(index, 1).join().get(0).payload();
         assertThat(logged).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2, 2, 'x'}));
+    }
+
+    @Test
+    void aCommandWithACodecEntersTheLogUnchanged() {
+        serve();
+        FakeClient client = admitted("writer");
+        ByteBuffer sent = ByteBuffer.wrap(new byte[] {5, 7});
+        long index = ((Value) client.ask(new Propose(2, session(client), 1, 0, sent.duplicate()))).index();
+        settle();
+        assertThat(replica.decided(index, 1).join().get(0).payload()).isEqualTo(sent);
     }
 
     @Test
