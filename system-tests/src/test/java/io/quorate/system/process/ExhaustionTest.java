@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.testkit.FreePorts;
+import java.io.File;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -30,8 +32,9 @@ import redis.clients.jedis.exceptions.JedisException;
 @Tag("search")
 class ExhaustionTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
-    /** An idle node uses about 70 descriptors. */
-    private static final int DESCRIPTORS = 120;
+    /** An idle node uses a descriptor for each jar, and about 30 others. */
+    private static final int DESCRIPTORS =
+            70 + Pattern.compile(File.pathSeparator).split(System.getProperty("java.class.path")).length;
 
     private static final int CLIENTS = 12;
     private static final int VALUES = 50;

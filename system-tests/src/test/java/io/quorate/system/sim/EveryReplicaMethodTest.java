@@ -11,8 +11,10 @@ import io.quorate.api.Context;
 import io.quorate.api.Metric;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.api.Query;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
@@ -47,15 +49,27 @@ class EveryReplicaMethodTest {
                 return sum.value;
             }
         }
+
+        record Total() implements Query<Sum, Optional<Long>> {
+            @Override
+            public Optional<Long> ask(Sum sum) {
+                return Optional.of(sum.value);
+            }
+        }
     }
 
     static final class Empty {}
 
     private static final StateMachine<Empty> INNER = StateMachine.of(Empty::new);
-    private static final StateMachine<Sum> SUM =
-            StateMachine.of(Sum::new).command(1, Sum.Add.class).with(2, INNER);
-    private static final StateMachine<Empty> OUTER = StateMachine.of(Empty::new).with(1, SUM);
+    private static final StateMachine<Sum> SUM = StateMachine.of(Sum::new)
+            .command(1, Sum.Add.class)
+            .with(2, INNER)
+            .query(3, Sum.Total.class)
+            .keepingResults();
+    private static final StateMachine<Empty> OUTER =
+            StateMachine.of(Empty::new).with(1, SUM).keepingResults();
     private static final Sum.Add ONE = new Sum.Add(1);
+    private static final Sum.Total TOTAL = new Sum.Total();
     private static final NodeId N1 = NodeId.of("n1");
     private static final NodeId N3 = NodeId.of("n3");
 
@@ -74,6 +88,20 @@ class EveryReplicaMethodTest {
             entry("read(Function, Consistency)", it -> isOne(it.replica.read(sum -> sum.value, Consistency.LOCAL))),
             entry("await(Function)", EveryReplicaMethodTest::awaits),
             entry("subscribe(long, Subscriber)", EveryReplicaMethodTest::subscribes),
+            entry("subscribeWithResults(long, ResultSubscriber)", EveryReplicaMethodTest::subscribesWithResults),
+            entry(
+                    "query(Query)",
+                    it -> assertThat(done(it.replica.query(TOTAL)).orThrow()).contains(1L)),
+            entry(
+                    "query(Query, long)",
+                    it -> assertThat(done(it.replica.query(TOTAL, 1)).orThrow()).contains(1L)),
+            entry(
+                    "watch(Query)",
+                    it -> assertThat(done(it.replica.watch(TOTAL))).isOne()),
+            entry(
+                    "health()",
+                    it -> assertThat(it.replica.health())
+                            .isEqualTo(it.replica.status().health())),
             entry("part(StateMachine)", it -> isOne(it.replica.part(INNER).read(empty -> 1L))),
             entry(
                     "decided(long, int)",
@@ -95,7 +123,7 @@ class EveryReplicaMethodTest {
     @Test
     void everyMethodHasACase() {
         assertThat(Arrays.stream(Replica.class.getMethods())
-                        .filter(method -> !Modifier.isStatic(method.getModifiers()))
+                        .filter(method -> !Modifier.isStatic(method.getModifiers()) && !method.isBridge())
                         .map(EveryReplicaMethodTest::signature))
                 .containsExactlyInAnyOrderElementsOf(CASES.keySet());
     }
@@ -197,6 +225,23 @@ class EveryReplicaMethodTest {
         });
         it.cluster.advance(Duration.ofSeconds(20));
         assertThat(commands).containsExactly(ONE);
+    }
+
+    private static void subscribesWithResults(Subject it) {
+        List<Object> results = new ArrayList<>();
+        it.replica.subscribeWithResults(0, new ResultSubscriber() {
+            @Override
+            public void applied(long index, Command<?, ?> command, Object result) {
+                results.add(result);
+            }
+
+            @Override
+            public void behind(long index) {
+                results.clear();
+            }
+        });
+        it.cluster.advance(Duration.ofSeconds(20));
+        assertThat(results).containsExactly(1L);
     }
 
     private static void listens(Subject it) {
