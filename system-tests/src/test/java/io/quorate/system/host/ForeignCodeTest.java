@@ -62,6 +62,7 @@ class ForeignCodeTest {
     @Test
     void everyMethodThatTakesCodeOrReturnsAFutureHasAPlace() {
         Stream<String> methods = Arrays.stream(Replica.class.getDeclaredMethods())
+                .filter(method -> !method.isSynthetic())
                 .filter(ForeignCodeTest::leadsToForeignCode)
                 .map(Method::getName);
         assertThat(Arrays.stream(Place.values()).flatMap(place -> place.methods().stream()))

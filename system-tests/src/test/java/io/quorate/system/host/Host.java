@@ -8,6 +8,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Metric;
 import io.quorate.api.NodeId;
+import io.quorate.api.Query;
 import io.quorate.api.Replica;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
@@ -42,6 +43,13 @@ final class Host {
         }
     }
 
+    record Value() implements Query<Count, Optional<Long>> {
+        @Override
+        public Optional<Long> ask(Count state) {
+            return Optional.of(state.value);
+        }
+    }
+
     final NodeId node;
     private final Config config;
     private volatile Optional<Trap> trap = Optional.empty();
@@ -70,7 +78,9 @@ final class Host {
                 config,
                 StateMachine.of(() -> new Count(this, 0))
                         .command(1, Add.class, new AddCodec())
-                        .snapshots(new CountFormat()));
+                        .query(2, Value.class)
+                        .snapshots(new CountFormat())
+                        .keepingResults());
         replica.onChange(status -> reach(Place.STATUS_LISTENER));
         replica.metrics().histogram(Metric.COMMIT_DURATION).listen(nanos -> reach(Place.METRICS_LISTENER));
     }

@@ -5,6 +5,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Consistency;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Role;
 import io.quorate.api.Session;
 import io.quorate.api.Subscriber;
@@ -18,6 +19,8 @@ enum Place {
     RESULT_OF_COMMAND("propose"),
     RESULT_OF_READ("read"),
     RESULT_OF_AWAIT("await"),
+    RESULT_OF_QUERY("query"),
+    RESULT_OF_WATCH("watch"),
     OPENED_SESSION("session"),
     ANSWER_OF_SESSION("session"),
     DECIDED_ENTRIES("decided"),
@@ -26,6 +29,7 @@ enum Place {
     PROGRESS_LISTENER,
     STATUS_LISTENER("onChange"),
     SUBSCRIBER("subscribe"),
+    RESULT_SUBSCRIBER("subscribeWithResults"),
     LOGGER,
     // The places from here on use the state or its thread, so the replica has to wait for them.
     FROZEN_VIEW,
@@ -69,6 +73,7 @@ enum Place {
     private CompletionStage<?> callBack(Host host, NodeId other) {
         return switch (this) {
             case SUBSCRIBER -> subscribe(host);
+            case RESULT_SUBSCRIBER -> subscribeWithResults(host);
             case PROGRESS_LISTENER -> {
                 Change change = changeLeader(host, other);
                 change.onProgress(progress -> reached(host));
@@ -85,6 +90,8 @@ enum Place {
             case RESULT_OF_COMMAND -> replica.propose(new Host.Add());
             case RESULT_OF_READ -> replica.read(state -> state.value, Consistency.LINEARIZABLE);
             case RESULT_OF_AWAIT -> replica.await(state -> Optional.of(state.value));
+            case RESULT_OF_QUERY -> replica.query(new Host.Value(), 1);
+            case RESULT_OF_WATCH -> replica.watch(new Host.Value());
             case OPENED_SESSION -> replica.session();
             case ANSWER_OF_SESSION -> {
                 Session<Host.Count> session = replica.session().join();
@@ -105,6 +112,21 @@ enum Place {
         host.replica().subscribe(host.replica().status().applied(), new Subscriber() {
             @Override
             public void applied(long index, Command<?, ?> command) {
+                reached(host);
+            }
+
+            @Override
+            public void behind(long index) {
+                reached(host);
+            }
+        });
+        return host.replica().propose(new Host.Add());
+    }
+
+    private CompletableFuture<?> subscribeWithResults(Host host) {
+        host.replica().subscribeWithResults(host.replica().status().applied(), new ResultSubscriber() {
+            @Override
+            public void applied(long index, Command<?, ?> command, Object result) {
                 reached(host);
             }
 
