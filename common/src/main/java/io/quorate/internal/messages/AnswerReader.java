@@ -9,6 +9,8 @@ import java.util.List;
 /** Joins the frames of a node to its answers. */
 public final class AnswerReader {
     private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+    private final WireInput in = new WireInput(new byte[0]);
+
     /** The answer that is not complete yet; null while its length is not. */
     private ByteBuffer body;
 
@@ -22,7 +24,7 @@ public final class AnswerReader {
         List<RemoteAnswer> answers = new ArrayList<>();
         while (bytes.hasRemaining()) {
             if (body == null) {
-                readLength(bytes);
+                begin(bytes, answers);
             } else if (fill(body, bytes)) {
                 answers.add(new WireInput(body.flip()).whole(RemoteCodec.ANSWERS::read));
                 body = null;
@@ -31,14 +33,20 @@ public final class AnswerReader {
         return answers;
     }
 
-    private void readLength(ByteBuffer bytes) {
+    /** Reads the length of an answer, and the answer itself if the frame contains all of it. */
+    private void begin(ByteBuffer bytes, List<RemoteAnswer> answers) {
         if (fill(length, bytes)) {
             int size = length.getInt(0);
             if (size < 1 || size > RemoteLimits.ANSWER_BYTES) {
                 throw new MalformedException("an answer of " + size + " bytes");
             }
             length.clear();
-            body = ByteBuffer.allocate(size);
+            if (size > bytes.remaining()) {
+                body = ByteBuffer.allocate(size);
+            } else {
+                in.resetTo(bytes, size);
+                answers.add(in.whole(RemoteCodec.ANSWERS::read));
+            }
         }
     }
 

@@ -11,12 +11,12 @@ final class CommandChecksum {
     private final CRC32C sum = new CRC32C();
     private final byte[] chunk = new byte[1024];
 
-    /** Reads the remaining bytes, and returns their checksum. */
+    /** Returns the checksum of the remaining bytes, and leaves the buffer as it is. */
     int of(ByteBuffer command) {
         sum.reset();
-        while (command.hasRemaining()) {
-            int count = Math.min(command.remaining(), chunk.length);
-            command.get(chunk, 0, count);
+        for (int at = command.position(); at < command.limit(); at += chunk.length) {
+            int count = Math.min(command.limit() - at, chunk.length);
+            command.get(at, chunk, 0, count);
             sum.update(chunk, 0, count);
         }
         return (int) sum.getValue();

@@ -45,7 +45,11 @@ public sealed interface SessionEntry {
         /** Returns a buffer with its own position, so that readers do not affect each other. */
         @Override
         public ByteBuffer command() {
-            return command.duplicate();
+            return command.slice();
+        }
+
+        int checksum(CommandChecksum sum) {
+            return sum.of(command);
         }
     }
 
@@ -97,7 +101,7 @@ public sealed interface SessionEntry {
             return opening(rest);
         }
         if (type == COMMAND && rest.remaining() >= HEAD - 1) {
-            Command command = new Command(rest.getLong(), rest.getLong(), rest.getLong(), rest.slice());
+            Command command = new Command(rest.getLong(), rest.getLong(), rest.getLong(), rest);
             if (command.settled >= 0 && command.settled < command.sequence) {
                 return command;
             }

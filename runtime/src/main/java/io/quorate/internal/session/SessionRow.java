@@ -114,7 +114,7 @@ final class SessionRow {
         }
         Result kept = results.get(first + (int) (command.sequence() - settled - 1));
         return Optional.of(
-                kept.checksum == checksum.of(command.command())
+                kept.checksum == command.checksum(checksum)
                         ? new SessionVerdict.Answered(kept.index, kept.result)
                         : SessionVerdict.Refusal.ANOTHER);
     }

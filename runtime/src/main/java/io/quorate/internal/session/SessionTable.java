@@ -28,6 +28,9 @@ public final class SessionTable {
     /** The sessions without an applied command, in the same order. */
     private final LinkedHashMap<Long, SessionRow> unused = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** The last row of {@link #rows}; null if it is not known. Consecutive commands mostly have the same session. */
+    private SessionRow newest;
+
     private final CommandChecksum checksum = new CommandChecksum();
     private SessionBounds bounds = SessionBounds.DEFAULT;
     private long bytes;
@@ -83,6 +86,7 @@ public final class SessionTable {
 
     private void add(SessionRow row) {
         rows.put(row.session(), row);
+        newest = row;
         if (row.last() == 0) {
             unused.put(row.session(), row);
         }
@@ -96,18 +100,27 @@ public final class SessionTable {
      * @return empty if it must be applied; then the caller must call {@link #keep}. Otherwise the verdict
      */
     public Optional<SessionVerdict> judge(Command command) {
-        SessionRow row = rows.get(command.session());
+        SessionRow row = use(command.session());
         if (row == null) {
             return Optional.of(SessionVerdict.Refusal.UNKNOWN);
         }
+        boolean wasUnused = row.last() == 0;
         bytes -= row.bytes();
         row.settle(command.settled());
         bytes += row.bytes();
-        unused.get(row.session()); // Keeps the same order as the other map.
-        if (row.last() > 0) {
+        if (wasUnused && row.last() > 0) {
             unused.remove(row.session());
         }
         return row.judge(command, checksum);
+    }
+
+    /** Makes a session the most recently used one. Returns null if it does not exist. */
+    private SessionRow use(long session) {
+        if (newest == null || newest.session() != session) {
+            newest = rows.get(session);
+            unused.get(session); // Keeps the same order as the other map.
+        }
+        return newest;
     }
 
     /**
@@ -119,14 +132,16 @@ public final class SessionTable {
      * @return the answer
      */
     public SessionVerdict keep(Command command, long index, Optional<byte[]> result) {
-        SessionRow row = rows.get(command.session());
+        SessionRow row = use(command.session());
         Invariant.check(
                 row != null, () -> "session " + command.session() + " was removed before its command had a result");
+        if (row.last() == 0) {
+            unused.remove(row.session());
+        }
         row.usedAt = now;
         bytes -= row.bytes();
-        row.keep(new Result(command.sequence(), index, checksum.of(command.command()), result));
+        row.keep(new Result(command.sequence(), index, command.checksum(checksum), result));
         bytes += row.bytes();
-        unused.remove(row.session());
         if (row.bytes() > bounds.bytes()) {
             remove(row); // Otherwise, all other sessions would be removed before it.
         }
@@ -147,6 +162,7 @@ public final class SessionTable {
     }
 
     private void remove(SessionRow row) {
+        newest = null;
         rows.remove(row.session());
         unused.remove(row.session());
         bytes -= row.bytes();
@@ -168,6 +184,7 @@ public final class SessionTable {
      * @param kept the sessions of the snapshot
      */
     public void become(SessionSnapshot kept) {
+        newest = null;
         rows.clear();
         unused.clear();
         bytes = 0;

@@ -182,7 +182,7 @@ public final class Applier {
             return;
         }
         if (block.isOfSession(position)) {
-            applyOfSession(block.payload(position), sequence);
+            applyOfSession(block.payload(position, payloads), sequence);
             return;
         }
         Object result = execute(command(block.payload(position, payloads)));
@@ -335,8 +335,9 @@ public final class Applier {
      */
     private Optional<byte[]> encoded(Command<?, ?> command, Object result) {
         try {
-            return Optional.ofNullable(result)
-                    .map(value -> application.commands().encodeResult(command, value));
+            return result == null
+                    ? Optional.empty()
+                    : Optional.of(application.commands().encodeResult(command, result));
         } catch (Throwable e) {
             throw failed(e);
         }
