@@ -45,8 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientCrowdTest {
     /** The default of {@code quorate.clients.max}. */
     private static final int MOST = 1_024;
-    /** Handshakes take long, so the usual run with TLS has a lower limit. A multiple of {@link #GROUP}. */
-    private static final int MOST_WITH_TLS = Integer.getInteger("crowd.tls", 256);
+    
     /** The clients that connect together while the crowd is built up. */
     private static final int GROUP = 32;
 
@@ -59,7 +58,6 @@ class ClientCrowdTest {
     private final List<String> monitoringAddresses = new ArrayList<>();
     private final List<Client<KvStore>> clients = new ArrayList<>();
     private final List<WatchedDialer> dialers = new ArrayList<>();
-    private int most;
     private long count;
 
     @AfterEach
@@ -71,7 +69,6 @@ class ClientCrowdTest {
     @CsvSource({"omnipaxos, false", "raft, true"})
     void aFullNodeKeepsLeadingWhileAllClientsReconnectAndRefusesOneMore(String protocol, boolean tls)
             throws IOException {
-        most = tls ? MOST_WITH_TLS : MOST;
         try (KvCluster cluster = new KvCluster(directory, protocol)) {
             Certificates certificates = new Certificates(directory, "kv");
             for (String node : cluster.names()) {
@@ -95,7 +92,7 @@ class ClientCrowdTest {
                             StartException.class,
                             e -> assertThat(e.subject()).isEqualTo(StartException.Subject.REFUSED))
                     .hasMessage(
-                            address + " refuses this client: it has " + most + " clients already, which is the limit"
+                            address + " refuses this client: it has " + MOST + " clients already, which is the limit"
                                     + " quorate.clients.max: use another node, close clients, or raise the limit");
         }
     }
@@ -103,8 +100,7 @@ class ClientCrowdTest {
     private void start(KvCluster cluster, String node, String certificate) {
         String monitoring = FreePorts.address();
         monitoringAddresses.add(monitoring);
-        String limit = most == MOST ? "" : "quorate.clients.max = " + most + "\n";
-        cluster.start(node, limit + String.format(Locale.ROOT, """
+        cluster.start(node, String.format(Locale.ROOT, """
             quorate.clients.allow { anonymous = [KvCommand], worker = [KvCommand] }
             quorate.transport-tcp.tls.directory = "%s"
             kv.monitoring = "%s"
@@ -118,7 +114,7 @@ class ClientCrowdTest {
     /** Real clients would spread over all members. These come back to the same node, which is the worst case. */
     private void connectAll(String address, Optional<Path> certificate) throws IOException {
         Clients settings = Clients.to(address).deadline(PATIENCE);
-        while (clients.size() < most) {
+        while (clients.size() < MOST) {
             for (int i = 0; i < GROUP; i++) {
                 WatchedDialer dialer = new WatchedDialer(dialer(certificate), chosen -> address);
                 dialers.add(dialer);
@@ -135,12 +131,12 @@ class ClientCrowdTest {
         assertEachIsServedOnce(clients);
         long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
         int attempts = attempts() - before;
-        assertThat(attempts).isGreaterThanOrEqualTo(most);
+        assertThat(attempts).isGreaterThanOrEqualTo(MOST);
         System.out.printf(
                 Locale.ROOT,
                 "%s: %d clients are served again after %d ms and %d attempts to connect%n",
                 description,
-                most,
+                MOST,
                 millis,
                 attempts);
     }
