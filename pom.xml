@@ -35,6 +35,8 @@
     <module>extensions/coordination</module>
     <module>packaging/coordination-client</module>
     <module>extensions/metrics-micrometer</module>
+    <module>extensions/store-sqlite</module>
+    <module>extensions/store-rocksdb</module>
     <module>extensions/spring-boot-starter</module>
     <module>tools/cli</module>
     <module>tools/browser</module>
@@ -89,6 +91,8 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <micrometer.version>1.17.2</micrometer.version>
+    <sqlite.version>3.54.1.0</sqlite.version>
+    <rocksdb.version>11.8.1</rocksdb.version>
     <jedis.version>8.0.2</jedis.version>
     <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <shedlock.version>7.10.1</shedlock.version>
@@ -117,6 +121,8 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-core</artifactId><version>${micrometer.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>
+      <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId><version>${sqlite.version}</version></dependency>
+      <dependency><groupId>org.rocksdb</groupId><artifactId>rocksdbjni</artifactId><version>${rocksdb.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
       <dependency>
         <groupId>io.lettuce</groupId><artifactId>lettuce-core</artifactId><version>${lettuce.version}</version>

@@ -29,6 +29,8 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination-client</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-metrics-micrometer</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-store-sqlite</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-store-rocksdb</artifactId><scope>test</scope></dependency>
     <dependency>
       <groupId>io.quorate</groupId><artifactId>quorate-spring-boot-starter</artifactId><scope>test</scope>
       <!-- Spring's own choice of Micrometer is older than that of this build. -->

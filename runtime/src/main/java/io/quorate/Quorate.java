@@ -9,8 +9,10 @@ import io.quorate.internal.config.ConfigurationFiles;
 import io.quorate.internal.config.ReplicaBuilder;
 import io.quorate.spi.plugin.Plugin;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * The entry point of the library: starts a replica from a configuration.
@@ -71,7 +73,7 @@ public final class Quorate {
      *
      * @param node the name of this node
      * @param members the address of each node, {@code host:port}; equal on all nodes
-     * @param directory the data of this node
+     * @param directory the data of this node; a stored state is in its subdirectory {@code state}
      * @param machine describes the application
      * @param <S> the type of its state
      * @return the running replica; the caller closes it
@@ -82,21 +84,15 @@ public final class Quorate {
      */
     public static <S> Replica<S> start(
             String node, Map<String, String> members, Path directory, StateMachine<S> machine) {
-        return start(
-                ConfigFactory.parseMap(
-                        Map.of(
-                                "quorate.cluster",
-                                "quorate",
-                                "quorate.node",
-                                node,
-                                "quorate.protocol",
-                                "omnipaxos",
-                                "quorate.members",
-                                members,
-                                "quorate.storage-file.directory",
-                                directory.toAbsolutePath().toString()),
-                        "Quorate.start"),
-                machine);
+        Path data = directory.toAbsolutePath();
+        Map<String, Object> settings = new HashMap<>(Map.of("quorate.cluster", "quorate", "quorate.node", node));
+        settings.put("quorate.protocol", "omnipaxos");
+        settings.put("quorate.members", Objects.requireNonNull(members, "members"));
+        settings.put("quorate.storage-file.directory", data.toString());
+        if (machine.store().isPresent()) {
+            settings.put("quorate.state.directory", data.resolve("state").toString());
+        }
+        return start(ConfigFactory.parseMap(settings, "Quorate.start"), machine);
     }
 
     /**

@@ -99,7 +99,23 @@ public enum Metric {
     EVICTED_SESSION_AGE(
             Kind.GAUGE,
             "quorate_evicted_session_age_seconds",
-            "Time for which the last forgotten session with a command had been unused. Missing until there is one");
+            "Time for which the last forgotten session with a command had been unused. Missing until there is one"),
+    STATE_COMMITTED(
+            Kind.GAUGE,
+            "quorate_state_committed_index",
+            "Index up to which the database is durable. Missing if the state is in memory, like the next three"),
+    STATE_EXPORTED(
+            Kind.GAUGE,
+            "quorate_state_exported_bytes",
+            "Bytes that this node has read from its database for the present snapshot or check; 0 without one"),
+    STATE_IMPORTED(
+            Kind.GAUGE,
+            "quorate_state_imported_bytes",
+            "Bytes of a snapshot that this node has loaded into its database; 0 without an import"),
+    STATE_IMPORT_SIZE(
+            Kind.GAUGE,
+            "quorate_state_import_size_bytes",
+            "Size of the snapshot that this node loads into its database; 0 without an import");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

@@ -19,7 +19,9 @@ public final class StartException extends RuntimeException {
         /** The other members have refused this storage permanently, because it is a copy or outdated. */
         REFUSED,
         /** This release of the application would misread the stored commands or state, because a type has changed. */
-        TYPES
+        TYPES,
+        /** The database with the state cannot be opened, or does not fit the log. */
+        STATE
     }
 
     private final Subject subject;

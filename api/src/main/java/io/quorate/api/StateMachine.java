@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -21,7 +22,7 @@ import java.util.function.Supplier;
  * </pre>
  *
  * <p>Every replica applies the same commands in the same order, and must therefore reach the same state. The state is in
- * memory. One thread of the replica, the applier, calls all code that uses it. This code may take long: elections and
+ * memory, or in an {@linkplain #stored embedded database}. One thread of the replica, the applier, calls all code that uses it. This code may take long: elections and
  * replication continue, but results and reads of this replica wait.
  *
  * <p>The framework generates the formats of commands, results and snapshots. These types consist of primitive types, text,
@@ -33,7 +34,7 @@ import java.util.function.Supplier;
  * @param <S> the type of the state
  */
 public final class StateMachine<S> {
-    private final Supplier<S> empty;
+    private final Home<S> home;
     private final SortedMap<Integer, Type> types;
     private final Options<S> options;
     private final int version;
@@ -91,6 +92,25 @@ public final class StateMachine<S> {
         }
     }
 
+    /**
+     * Copies a state in memory into a store.
+     *
+     * @param machine describes the state in memory
+     * @param copy writes its content into an empty store
+     * @param <M> the type of the state in memory
+     * @param <S> the type of the stored state
+     */
+    public record Conversion<M, S>(StateMachine<M> machine, BiConsumer<? super M, ? super S> copy) {
+        /** Rejects nulls. */
+        public Conversion {
+            Objects.requireNonNull(machine, "machine");
+            Objects.requireNonNull(copy, "copy");
+        }
+    }
+
+    /** The place of the state: the heap, or a store. */
+    private record Home<S>(Supplier<S> empty, Optional<Store.Opener<S>> store, Optional<Conversion<?, S>> conversion) {}
+
     /** The choices that most applications do not need. */
     private record Options<S>(
             Optional<SnapshotFormat<S>> format,
@@ -100,12 +120,12 @@ public final class StateMachine<S> {
             boolean keepsResults) {}
 
     private StateMachine(
-            Supplier<S> empty,
+            Home<S> home,
             SortedMap<Integer, Type> types,
             Options<S> options,
             int version,
             SortedMap<Integer, Part> parts) {
-        this.empty = Objects.requireNonNull(empty, "empty");
+        this.home = home;
         this.types = types;
         this.options = options;
         this.version = version;
@@ -126,8 +146,47 @@ public final class StateMachine<S> {
      * @return the description
      */
     public static <S> StateMachine<S> of(Supplier<S> empty) {
+        return in(new Home<>(Objects.requireNonNull(empty, "empty"), Optional.empty(), Optional.empty()));
+    }
+
+    /**
+     * Begins a description whose state is in an embedded database, so that it need not fit into the heap. Each replica
+     * opens its own store in {@code quorate.state.directory}. A restart applies only the commands that the store lacks.
+     * Sessions, timers and parts stay in memory, and are committed together with the store.
+     *
+     * @param opener opens the store, for instance {@code SqliteStore::open}. Clients never call it
+     * @param <S> the type through which commands use the database
+     * @return the description
+     */
+    public static <S> StateMachine<S> stored(Store.Opener<S> opener) {
+        Supplier<S> none = () -> {
+            throw new IllegalStateException("the state of this state machine exists only within its store");
+        };
+        return in(new Home<>(none, Optional.of(Objects.requireNonNull(opener, "opener")), Optional.empty()));
+    }
+
+    private static <S> StateMachine<S> in(Home<S> home) {
         Options<S> none = new Options<>(Optional.empty(), false, Map.of(), Set.of(), false);
-        return new StateMachine<>(empty, new TreeMap<>(), none, 1, new TreeMap<>());
+        return new StateMachine<>(home, new TreeMap<>(), none, 1, new TreeMap<>());
+    }
+
+    /**
+     * Lets a stored state continue from the snapshots and backups of earlier releases, whose state was in memory. The
+     * commands keep their numbers and components, and must have the same effects and results as before.
+     *
+     * @param memory the earlier state and its values; it needs no commands
+     * @param copy writes an earlier state into the empty store. It must be deterministic
+     * @param <M> the type of the earlier state
+     * @return a description with this conversion
+     * @throws IllegalArgumentException if this state is not stored, or if the earlier one is
+     */
+    public <M> StateMachine<S> convertingFrom(StateMachine<M> memory, BiConsumer<? super M, ? super S> copy) {
+        if (store().isEmpty() || memory.store().isPresent()) {
+            throw new IllegalArgumentException("a conversion leads from a state in memory (StateMachine.of) to one in a"
+                    + " database (StateMachine.stored)");
+        }
+        Home<S> converting = new Home<>(home.empty, home.store, Optional.of(new Conversion<M, S>(memory, copy)));
+        return new StateMachine<>(converting, types, options, version, parts);
     }
 
     /**
@@ -243,7 +302,7 @@ public final class StateMachine<S> {
     }
 
     private StateMachine<S> using(Options<S> other) {
-        return new StateMachine<>(empty, types, other, version, parts);
+        return new StateMachine<>(home, types, other, version, parts);
     }
 
     /**
@@ -251,8 +310,12 @@ public final class StateMachine<S> {
      *
      * @param other the format
      * @return a description with this format
+     * @throws IllegalArgumentException if the state is stored
      */
     public StateMachine<S> snapshots(SnapshotFormat<S> other) {
+        if (store().isPresent()) {
+            throw new IllegalArgumentException("a store writes its own snapshots: remove .snapshots(FORMAT)");
+        }
         return using(new Options<>(
                 Optional.of(other), options.replacesValues, options.mappings, options.accepted, options.keepsResults));
     }
@@ -290,7 +353,7 @@ public final class StateMachine<S> {
             throw new IllegalArgumentException("version " + next + " must follow version " + version
                     + ": add the commands of each release after those of the earlier ones");
         }
-        return new StateMachine<>(empty, types, options, next, parts);
+        return new StateMachine<>(home, types, options, next, parts);
     }
 
     /**
@@ -316,9 +379,14 @@ public final class StateMachine<S> {
      * @param part the other state machine
      * @param newest the newest version of the part whose commands may be used
      * @return a description with this version of the part
-     * @throws IllegalArgumentException if the number is used already, or if the part does not have this version
+     * @throws IllegalArgumentException if the number is used already, if the part does not have this version, or if its
+     *     state is stored
      */
     public StateMachine<S> with(int number, StateMachine<?> part, int newest) {
+        if (part.store().isPresent()) {
+            throw new IllegalArgumentException("part " + number + " has a store, but only the application itself may"
+                    + " have one: begin with the stored state machine, and add the other one to it");
+        }
         SortedMap<Integer, Integer> versions = new TreeMap<>();
         Part before = parts.get(number);
         if (before != null && before.machine == part) {
@@ -334,7 +402,7 @@ public final class StateMachine<S> {
         versions.put(newest, version);
         SortedMap<Integer, Part> all = new TreeMap<>(parts);
         all.put(number, new Part(part, versions));
-        return new StateMachine<>(empty, types, options, version, all);
+        return new StateMachine<>(home, types, options, version, all);
     }
 
     private void checkNumber(int number, String name) {
@@ -358,16 +426,35 @@ public final class StateMachine<S> {
         }
         SortedMap<Integer, Type> all = new TreeMap<>(types);
         all.put(added.number, added);
-        return new StateMachine<>(empty, all, options, version, parts);
+        return new StateMachine<>(home, all, options, version, parts);
     }
 
     /**
      * Creates an empty state.
      *
      * @return a new object
+     * @throws IllegalStateException if the state is stored
      */
     public S empty() {
-        return Objects.requireNonNull(empty.get(), "the empty state is null");
+        return Objects.requireNonNull(home.empty.get(), "the empty state is null");
+    }
+
+    /**
+     * Returns the opener of the store.
+     *
+     * @return empty if the state is in memory
+     */
+    public Optional<Store.Opener<S>> store() {
+        return home.store;
+    }
+
+    /**
+     * Returns the way from an earlier state in memory into the store.
+     *
+     * @return empty without {@link #convertingFrom}
+     */
+    public Optional<Conversion<?, S>> conversion() {
+        return home.conversion;
     }
 
     /**

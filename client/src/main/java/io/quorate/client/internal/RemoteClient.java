@@ -12,6 +12,7 @@ import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
+import io.quorate.internal.format.Application;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Callbacks;
@@ -244,7 +245,7 @@ public final class RemoteClient<S> implements Client<S> {
     public <P> Client<P> part(StateMachine<P> part) {
         if (!machine.equals(part) && machine.parts().values().stream().noneMatch(one -> part.equals(one.machine()))) {
             throw new IllegalArgumentException("this client does not contain the state machine of "
-                    + part.empty().getClass().getName() + ": add the same object with StateMachine.with(NUMBER, PART)");
+                    + Application.nameOfState(part) + ": add the same object with StateMachine.with(NUMBER, PART)");
         }
         return new RemoteClient<>(part, keepsResults, core, () -> {});
     }

@@ -7,6 +7,7 @@ import io.quorate.api.SnapshotFormat;
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.shape.Shape;
+import io.quorate.spi.MalformedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -26,14 +27,18 @@ import java.util.stream.Stream;
 public final class Application<S> {
     private final CommandFormat commands;
     private final QueryFormat queries;
-    private final SnapshotFormat<S> snapshots;
+
+    /** Exactly one of these two is present. */
+    private final Optional<SnapshotFormat<S>> snapshots;
+
+    private final Optional<StoredState<S>> stored;
     private final int version;
     private final LoadHooks hooks;
     private final ShapeBuilder shape;
     private final TypeProblems problems;
     private final StateMachine<S> machine;
     private final SortedMap<Integer, Application<?>> parts = new TreeMap<>();
-    /** Null from {@link #drop} until a snapshot is loaded. */
+    /** Null if it is stored, and from {@link #drop} until a snapshot is loaded. */
     private S state;
     /** Present if the state must be closed. */
     private Optional<HeldState> held = Optional.empty();
@@ -43,7 +48,7 @@ public final class Application<S> {
     private SortedMap<Integer, Integer> versions = new TreeMap<>();
 
     /**
-     * Creates an application with an empty state.
+     * Creates an application with an empty state, or with a store that is not open yet.
      *
      * @param machine describes the application
      * @throws IllegalArgumentException if types have no format; the message tells the developer what to do about each
@@ -54,22 +59,24 @@ public final class Application<S> {
         prepare();
     }
 
-    private Application(StateMachine<S> machine, TypeProblems problems) {
+    Application(StateMachine<S> machine, TypeProblems problems) {
         Formats formats = Formats.ofCommands(machine, problems);
         this.commands = new CommandFormat(formats, machine.types());
         // With their own formats, the types that only queries use stay out of the stored shape.
         this.queries = new QueryFormat(Formats.ofCommands(machine, problems), machine.types());
         this.shape = ShapeBuilder.ofStoredData(machine, formats);
-        this.snapshots = machine.snapshots().orElseGet(() -> {
-            StateFields fields = new StateFields(machine, problems);
-            shape.add(fields);
-            return new StateFormat<>(machine, fields);
-        });
         this.version = machine.version();
         this.machine = machine;
         this.problems = problems;
-        hold(machine.empty());
-        this.hooks = new LoadHooks(state.getClass(), problems);
+        this.stored = machine.store().map(opener -> new StoredState<>(machine, problems));
+        if (stored.isPresent()) {
+            this.snapshots = Optional.empty();
+            stored.get().former().ifPresent(former -> shape.convertsFrom(former.shape));
+        } else {
+            this.snapshots = Optional.of(machine.snapshots().orElseGet(this::generatedFormat));
+            hold(machine.empty());
+        }
+        this.hooks = new LoadHooks(stored.isPresent() ? Object.class : state.getClass(), problems);
         machine.parts().forEach((number, part) -> {
             Application<?> added = new Application<>(part.machine(), problems);
             shape.add(number, added.shape);
@@ -78,6 +85,24 @@ public final class Application<S> {
             parts.put(number, added);
             added.versions = part.versions();
         });
+    }
+
+    private SnapshotFormat<S> generatedFormat() {
+        StateFields fields = new StateFields(machine, problems);
+        shape.add(fields);
+        return new StateFormat<>(machine, fields);
+    }
+
+    /** Returns the store; empty if the state is in memory. */
+    public Optional<StoredState<S>> stored() {
+        return stored;
+    }
+
+    /** Returns the name of the class of a state, for messages. */
+    public static String nameOfState(StateMachine<?> machine) {
+        return machine.store().isPresent()
+                ? "a database"
+                : machine.empty().getClass().getName();
     }
 
     /** Calls the hooks of the first states, whose fields may have content from the beginning. */
@@ -110,7 +135,7 @@ public final class Application<S> {
                 .filter(part -> part.machine == wanted)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("this replica does not contain the state machine of "
-                        + wanted.empty().getClass().getName()
+                        + nameOfState(wanted)
                         + ": add the same object with StateMachine.with(NUMBER, PART)"));
     }
 
@@ -159,7 +184,8 @@ public final class Application<S> {
                 }
             }
         }
-        return ((Command<S, ?>) command).apply(state, context);
+        return ((Command<S, ?>) command)
+                .apply(stored.isPresent() ? stored.get().store().state() : state, context);
     }
 
     /**
@@ -170,7 +196,11 @@ public final class Application<S> {
      * @return the answer; may be null
      */
     public <A> A ask(Function<? super S, ? extends A> question) {
-        return question.apply(state);
+        return question.apply(readOnlyState());
+    }
+
+    private S readOnlyState() {
+        return stored.isPresent() ? stored.get().store().readOnlyState() : state;
     }
 
     /** Answers a query of this application or of one of its parts. The answer may be null. */
@@ -181,11 +211,11 @@ public final class Application<S> {
                 return part.answer(query);
             }
         }
-        return ((Query<S, ?>) query).ask(state);
+        return ((Query<S, ?>) query).ask(readOnlyState());
     }
 
     /**
-     * Writes the state.
+     * Writes all state that is in memory. So with a store, this is what a position needs.
      *
      * @param out the target
      * @throws IOException see {@link SnapshotFormat#save}
@@ -198,11 +228,12 @@ public final class Application<S> {
     private Frozen present() {
         SortedMap<Integer, Frozen> others = new TreeMap<>();
         usedParts().forEach((number, part) -> others.put(number, part.present()));
-        return new WholeState(others, out -> snapshots.save(state, out));
+        Frozen own = snapshots.isPresent() ? out -> snapshots.get().save(state, out) : out -> {};
+        return new WholeState(others, own, stored.isPresent());
     }
 
     /**
-     * Returns a view of the state that does not change.
+     * Returns a view of a state in memory that does not change.
      *
      * @return see {@link SnapshotFormat#freeze}; empty if the application or one of its parts offers none
      */
@@ -210,12 +241,13 @@ public final class Application<S> {
         SortedMap<Integer, Frozen> others = new TreeMap<>();
         SortedMap<Integer, Application<?>> used = usedParts();
         used.forEach((number, part) -> part.freeze().ifPresent(view -> others.put(number, view)));
-        Optional<Frozen> own = others.size() == used.size() ? snapshots.freeze(state) : Optional.empty();
+        Optional<Frozen> own =
+                others.size() == used.size() ? snapshots.orElseThrow().freeze(state) : Optional.empty();
         if (own.isEmpty()) {
             others.values().forEach(Frozen::close);
         }
         return own.map(
-                view -> new WholeState(others, held.isPresent() ? held.get().during(view) : view));
+                view -> new WholeState(others, held.isPresent() ? held.get().during(view) : view, false));
     }
 
     private SortedMap<Integer, Application<?>> usedParts() {
@@ -267,11 +299,29 @@ public final class Application<S> {
      * @throws IOException see {@link SnapshotFormat#load}
      */
     public void load(InputStream in) throws IOException {
-        drop();
-        WholeState.loadParts(in, parts);
-        parts.values().forEach(Application::complete); // An older snapshot may lack a part.
-        hold(Objects.requireNonNull(snapshots.load(in), "the snapshot format has returned no state"));
-        hooks.run(state);
+        boolean isOfStore = loadParts(in);
+        if (stored.isPresent()) {
+            stored.get().load(in, isOfStore);
+        } else if (isOfStore) {
+            throw new MalformedException("it contains a database, but this release has its state in memory");
+        } else {
+            loadOwn(in);
+        }
         isUsed = true;
+    }
+
+    /** Replaces the states of the parts, and leaves a store as it is. Returns true if the bytes of a store may follow. */
+    public boolean loadParts(InputStream in) throws IOException {
+        drop();
+        boolean isOfStore = WholeState.loadParts(in, parts);
+        parts.values().forEach(Application::complete); // An older snapshot may lack a part.
+        return isOfStore;
+    }
+
+    /** Reads the bytes that follow the parts, and returns the new state. */
+    S loadOwn(InputStream in) throws IOException {
+        hold(Objects.requireNonNull(snapshots.orElseThrow().load(in), "the snapshot format has returned no state"));
+        hooks.run(state);
+        return state;
     }
 }

@@ -33,6 +33,8 @@ final class ShapeBuilder {
     /** Empty if the application has its own format of snapshots. */
     private Optional<StateFields> state = Optional.empty();
 
+    private Optional<ShapeBuilder> former = Optional.empty();
+
     /** True if the shape has the queries instead of the state. */
     private final boolean isOfRequests;
 
@@ -78,8 +80,7 @@ final class ShapeBuilder {
         }
         String path = prefix + Element.STATE;
         if (!isOfRequests) {
-            all.add(new Element(
-                    Kind.STATE, path, Element.STATE, machine.version(), state.isPresent() ? "fields" : "format"));
+            all.add(new Element(Kind.STATE, path, Element.STATE, machine.version(), form()));
         }
         state.ifPresent(fields -> describe(path + ".", fields, all));
         parts.forEach((number, part) -> {
@@ -88,6 +89,26 @@ final class ShapeBuilder {
             all.add(new Element(Kind.PART, prefix + number, "part", since, "part"));
             part.describe(prefix + number + "/", all, accepted);
         });
+        former.ifPresent(earlier -> earlier.describeRest(all, accepted));
+    }
+
+    /** Adds the state in memory whose snapshots a store can read. The shape then still fits such data. */
+    void convertsFrom(ShapeBuilder memory) {
+        former = Optional.of(memory);
+    }
+
+    private void describeRest(List<Element> all, Set<String> accepted) {
+        Set<String> known = all.stream().map(Element::path).collect(Collectors.toSet());
+        List<Element> own = new ArrayList<>();
+        describe("", own, accepted);
+        own.stream().filter(one -> !known.contains(one.path())).forEach(all::add);
+    }
+
+    private String form() {
+        if (machine.store().isPresent()) {
+            return former.map(ShapeBuilder::form).orElse(Element.STORE);
+        }
+        return state.isPresent() ? "fields" : "format";
     }
 
     /** Describes a class. One that is not {@code isValue} is a command that only its own codec writes. */

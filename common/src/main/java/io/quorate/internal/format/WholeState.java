@@ -14,12 +14,16 @@ import java.util.SortedMap;
 
 /**
  * The states of an application and its parts. Each part has its number, blocks with their sizes, and an empty block. The
- * number 0 ends the parts. The state of the application comes last, because its format may read to the end of the stream.
+ * number 0 ends the parts, or -1 if the state is in a store. The state of the application comes last, because its format may read to the end of the stream.
  *
  * @param parts views of the parts, by number
  * @param own a view of the application's own state
+ * @param isOfStore true if a store has made that view
  */
-record WholeState(SortedMap<Integer, Frozen> parts, Frozen own) implements Frozen {
+record WholeState(SortedMap<Integer, Frozen> parts, Frozen own, boolean isOfStore) implements Frozen {
+    /** Releases without stores take this number for an unknown part, so they refuse the snapshot. */
+    private static final int STORE_FOLLOWS = -1;
+
     private static final int BLOCK_BYTES = 1 << 16;
 
     @Override
@@ -32,7 +36,7 @@ record WholeState(SortedMap<Integer, Frozen> parts, Frozen own) implements Froze
             blocks.flush();
             target.writeInt(0);
         }
-        target.writeInt(0);
+        target.writeInt(isOfStore ? STORE_FOLLOWS : 0);
         own.save(out);
     }
 
@@ -42,10 +46,11 @@ record WholeState(SortedMap<Integer, Frozen> parts, Frozen own) implements Froze
         own.close();
     }
 
-    /** Reads the parts, and leaves the application's own state in the stream. */
-    static void loadParts(InputStream in, Map<Integer, Application<?>> parts) throws IOException {
+    /** Reads the parts, and leaves the application's own state in the stream. Returns true if a store has written it. */
+    static boolean loadParts(InputStream in, Map<Integer, Application<?>> parts) throws IOException {
         DataInputStream source = new DataInputStream(in);
-        for (int number = source.readInt(); number != 0; number = source.readInt()) {
+        int number = source.readInt();
+        for (; number != 0 && number != STORE_FOLLOWS; number = source.readInt()) {
             Application<?> part = parts.get(number);
             if (part == null) {
                 throw new MalformedException("the snapshot contains part " + number
@@ -55,6 +60,7 @@ record WholeState(SortedMap<Integer, Frozen> parts, Frozen own) implements Froze
             part.load(blocks);
             blocks.transferTo(OutputStream.nullOutputStream());
         }
+        return number == STORE_FOLLOWS;
     }
 
     /** Writes each array as a block. */

@@ -19,6 +19,9 @@ public record Element(Kind kind, String path, String name, int since, String typ
     /** The path of the state. */
     public static final String STATE = "state";
 
+    /** The type of a state that is in a database. */
+    public static final String STORE = "store";
+
     /** The type of a field that a release has removed. */
     public static final String RETIRED = "retired";
 

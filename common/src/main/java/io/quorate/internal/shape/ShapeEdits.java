@@ -22,6 +22,8 @@ import java.util.stream.Collectors;
 public final class ShapeEdits {
     private static final String NEW_COMPONENT = "restore it, and add a new component at the end, with @Since";
 
+    private static final String CONVERT = "add .convertingFrom(...), so that the store can read the earlier snapshots";
+
     private final Shape stored;
     private final Shape release;
     /** The descriptions of the edits, by their subject. */
@@ -156,7 +158,8 @@ public final class ShapeEdits {
                 "its initial value has changed, and snapshots leave out a field that has this value: restore it, and let"
                         + " a new command set the new one. A value that differs between processes must be transient";
             case CLASS, PART -> "its encoding" + change + "restore it, and add a new class with a new number";
-            case STATE -> "the format of snapshots" + change + "restore it";
+            case STATE ->
+                "the format of snapshots" + change + (now.type().equals(Element.STORE) ? CONVERT : "restore it");
         };
     }
 

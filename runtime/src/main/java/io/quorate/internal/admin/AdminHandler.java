@@ -84,7 +84,8 @@ public final class AdminHandler {
     private NodeView look() {
         NodeView view = NodeDiagnostics.look(me, api.status(), peerReports, firstMembers(), changes.waitsFor())
                 .certified(transport.certifiedUntil(), Instant.now());
-        NodeView all = versions.waitsFor().map(view::with).orElse(view);
+        NodeView versioned = versions.waitsFor().map(view::with).orElse(view);
+        NodeView all = reports.export().map(versioned::with).orElse(versioned);
         long skipped = metrics.skipped.sum();
         return skipped == 0
                 ? all

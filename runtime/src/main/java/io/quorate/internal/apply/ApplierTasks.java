@@ -8,6 +8,8 @@ import io.quorate.internal.snapshot.SnapshotScheduler;
 import io.quorate.internal.snapshot.StoredStream;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
+import io.quorate.internal.state.Committer;
+import io.quorate.internal.state.Position;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Snapshot;
@@ -42,6 +44,11 @@ public final class ApplierTasks {
     private final ReplicaObserver observer;
     private final ReplicaControl control;
     private final Results results;
+
+    /** Both are present if the state is stored. */
+    private final Optional<Committer> committer;
+
+    private final Optional<Commits> commits;
     private Optional<ApplyFailure> failure = Optional.empty();
 
     /**
@@ -54,6 +61,7 @@ public final class ApplierTasks {
 
     public ApplierTasks(
             Applier applier,
+            Optional<Committer> committer,
             Lanes lanes,
             LongSupplier nanos,
             CurrentEpoch epoch,
@@ -73,6 +81,31 @@ public final class ApplierTasks {
         this.observer = observer;
         this.control = control;
         this.results = results;
+        this.committer = committer;
+        this.commits = committer.map(present -> new Commits(
+                present,
+                scheduler.stored().orElseThrow(),
+                scheduler.policy(),
+                lanes.applier(),
+                lanes.loop(),
+                this::degrade));
+    }
+
+    /** Returns the commits of the store; empty if the state is in memory. */
+    Optional<Commits> commits() {
+        return commits;
+    }
+
+    /** Lets a store continue from its position, or begin empty. This is the first task that uses the state. */
+    void resume(Optional<Position> position, long index) {
+        scheduler.jumped(index);
+        scheduler.stored().orElseThrow().committed(index);
+        subscriptions.jumped(index);
+        if (index > 0) {
+            run(() -> committer.orElseThrow().resume(position), false);
+        } else {
+            guarded(() -> committer.orElseThrow().resume(position));
+        }
     }
 
     /** Notes if the loop has work as soon as the current task is done. Otherwise it learns of that in its next turn. */
@@ -92,6 +125,9 @@ public final class ApplierTasks {
         run(() -> chunk.entries().forEach(applier::apply), true);
         // This comes second, because a due snapshot must follow the chunk on the lane of the applier.
         scheduler.handed(next - 1, size, chunk.due(), epoch.get().snapshotMarks);
+        if (commits.isPresent()) {
+            commits.get().handed(next - chunk.first(), size);
+        }
     }
 
     /** Returns the average time for an entry of the last chunk, including the callbacks of clients. */
@@ -103,6 +139,7 @@ public final class ApplierTasks {
     public void load(Snapshot snapshot) {
         scheduler.jumped(snapshot.mark().index());
         subscriptions.jumped(snapshot.mark().index());
+        commits.ifPresent(Commits::loading);
         run(
                 () -> {
                     read(snapshot);
@@ -115,9 +152,14 @@ public final class ApplierTasks {
     private void read(Snapshot snapshot) throws IOException {
         StoredStream in = new StoredStream(scheduler.catalog().store(), snapshot);
         try {
-            applier.load(snapshot.mark(), in);
+            scheduler
+                    .stored()
+                    .ifPresentOrElse(
+                            store -> store.traffic().load(snapshot, in), () -> applier.load(snapshot.mark(), in));
         } catch (ApplyFailure e) {
-            in.verify();
+            if (!applier.isStopped()) {
+                in.verify();
+            }
             throw e;
         }
     }
@@ -129,15 +171,21 @@ public final class ApplierTasks {
 
     /** Runs a task on the lane of the applier. The feeder continues at the end of the turn. */
     private void run(Work work, boolean isTimed) {
+        guarded(() -> {
+            long before = applier.applied();
+            long began = nanos.getAsLong();
+            work.run();
+            questions.askAll();
+            results.answered();
+            // The callbacks come first: their commands belong to the batch that the report lets the loop send.
+            lanes.afterCallbacks(() -> report(isTimed ? applier.applied() - before : 0, began));
+        });
+    }
+
+    private void guarded(Work work) {
         lanes.applier().execute(() -> {
             try {
-                long before = applier.applied();
-                long began = nanos.getAsLong();
                 work.run();
-                questions.askAll();
-                results.answered();
-                // The callbacks come first: their commands belong to the batch that the report lets the loop send.
-                lanes.afterCallbacks(() -> report(isTimed ? applier.applied() - before : 0, began));
             } catch (ApplyFailure e) {
                 lanes.loop().execute(() -> degrade(e));
             } catch (Throwable e) {
@@ -166,8 +214,10 @@ public final class ApplierTasks {
     }
 
     private void degrade(ApplyFailure e) {
-        failure = Optional.of(e);
-        control.degraded(e);
+        if (failure.isEmpty()) { // The tasks that waited behind the failed one report it again.
+            failure = Optional.of(e);
+            control.degraded(e);
+        }
     }
 
     /** Returns the reason why no more entries are applied. */

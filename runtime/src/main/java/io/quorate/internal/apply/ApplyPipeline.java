@@ -5,6 +5,7 @@ import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.snapshot.FetchedSnapshots;
 import io.quorate.internal.snapshot.SnapshotCatalog;
 import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.internal.state.Position;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
@@ -26,6 +27,10 @@ public final class ApplyPipeline {
     private final IdleStamps stamps;
     private final Subscriptions subscriptions;
     private final SnapshotCatalog catalog;
+    private final Optional<Commits> commits;
+
+    /** The end of the log that is decided and durable. */
+    private long held;
 
     public ApplyPipeline(
             Feeder feeder,
@@ -43,17 +48,33 @@ public final class ApplyPipeline {
         this.stamps = stamps;
         this.subscriptions = subscriptions;
         this.catalog = scheduler.catalog();
+        this.commits = tasks.commits();
     }
 
     /**
      * Begins the first epoch with a snapshot or an empty state, before any entry is applied. The snapshot is the first task
      * of the applier's lane that uses the state, so no client sees an older one.
+     *
+     * @param position the last commit of a store, from which it continues if there is no snapshot
      */
-    public void begin(RecoveredState recovered, Optional<Snapshot> from) {
+    public void begin(RecoveredState recovered, Optional<Snapshot> from, Optional<Position> position) {
         scheduler.base(recovered.recovery().base().index());
         catalog.begin(recovered.snapshots().all(), from);
         from.ifPresent(this::loadNext);
+        hold(recovered.snapshots().committed());
+        if (from.isEmpty() && position.isPresent()) {
+            feeder.resume(held);
+            tasks.resume(position, held);
+        }
         feeder.turn(0);
+    }
+
+    /** Notes the end of the log that is decided and durable. A store gets only entries up to it. */
+    public void hold(long index) {
+        if (commits.isPresent()) {
+            held = Math.max(held, index);
+            feeder.limit(held);
+        }
     }
 
     /**
@@ -89,6 +110,7 @@ public final class ApplyPipeline {
         timers.tick();
         stamps.tick(timers.awaitTime());
         subscriptions.tick();
+        commits.ifPresent(Commits::tick);
     }
 
     /**
@@ -97,9 +119,24 @@ public final class ApplyPipeline {
      */
     public void compact(EpochRun epoch, Status status, long keepAfter) {
         scheduler.keepAfter(keepAfter, subscriptions.keepAfter());
-        OptionalLong unneeded = scheduler.turn(status, feeder.settled(), epoch.snapshotMarks);
+        if (mayCommit()) {
+            commits.get().commitIfDue();
+        }
+        OptionalLong unneeded =
+                scheduler.turn(status, feeder.settled() && !feeder.isBeyondLimit(), epoch.snapshotMarks);
         if (unneeded.isPresent()) {
             epoch.compact(unneeded.getAsLong());
+        }
+    }
+
+    private boolean mayCommit() {
+        return commits.isPresent() && !feeder.isBeyondLimit() && tasks.failure().isEmpty();
+    }
+
+    /** Lets a store commit before the replica closes, so that the next start has nothing to repeat. */
+    public void commitAtEnd() {
+        if (mayCommit()) {
+            commits.get().commit();
         }
     }
 

@@ -41,6 +41,9 @@ public final class Feeder {
     private boolean fetching;
     private boolean stopped;
 
+    /** The last entry that may be handed out. */
+    private long limit = Long.MAX_VALUE;
+
     /**
      * Creates a feeder without decided entries.
      *
@@ -76,11 +79,30 @@ public final class Feeder {
         if (jumpEnd() > handed) {
             handed = jumpEnd();
             load.accept(jump.orElseThrow());
-        } else if (handed < decided) {
+        } else if (handed < Math.min(decided, limit)) {
             fetching = true;
             long due = nextDue.applyAsLong(handed);
-            entries.blocks(handed + 1, Math.min(due, decided), chunkBytes, chunk -> hand(chunk, due));
+            entries.blocks(handed + 1, Math.min(due, Math.min(decided, limit)), chunkBytes, chunk -> hand(chunk, due));
         }
+    }
+
+    /**
+     * Hands out no entries after an index. For a store, this is the end of the durable log, so that it can commit after
+     * any entry.
+     */
+    void limit(long index) {
+        limit = index;
+    }
+
+    /** True if the applier has got a snapshot that ends after the {@link #limit}. */
+    boolean isBeyondLimit() {
+        return handed > limit;
+    }
+
+    /** Notes that the applier's first task continues from an index. {@link #done} must follow. */
+    void resume(long index) {
+        handed = index;
+        decided = index;
     }
 
     /** True if another chunk or a snapshot waits for the end of the present task. */

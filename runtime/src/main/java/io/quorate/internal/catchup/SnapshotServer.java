@@ -78,7 +78,7 @@ final class SnapshotServer {
             return;
         }
         receiver.nextOffer = now + BETWEEN_OFFERS;
-        Optional<Snapshot> best = receiver.fetches.filter(this::have).or(transfers.catalog::newest);
+        Optional<Snapshot> best = receiver.fetches.filter(this::have).or(transfers.catalog::continued);
         best.ifPresentOrElse(snapshot -> transfers.tell(peer, new Offer(snapshot, true)), transfers.calls.wanted());
     }
 
@@ -204,6 +204,15 @@ final class SnapshotServer {
         CRC32C checksum = new CRC32C();
         checksum.update(bytes.flip().duplicate());
         return new Chunk(fetch.snapshot(), fetch.offset(), (int) checksum.getValue(), bytes);
+    }
+
+    /** Returns the size of the largest snapshot that a member downloads; 0 if there is none. */
+    long largestDownload() {
+        long largest = 0;
+        for (Receiver receiver : receivers.values()) {
+            largest = Math.max(largest, receiver.fetches.map(Snapshot::length).orElse(0L));
+        }
+        return largest;
     }
 
     /**

@@ -188,4 +188,9 @@ public final class SnapshotTransfers {
     public long keepAfter() {
         return server.keepAfter();
     }
+
+    /** Returns the size of the largest snapshot that another member downloads, from any node; 0 if there is none. */
+    public long largestDownload() {
+        return server.largestDownload();
+    }
 }

@@ -69,7 +69,7 @@ final class LearnerCatchUp {
 
     private void watch(Member learner, CatchUpProgress share) throws ChangeRefusedException {
         Gain best = gains.get(learner.id());
-        if (best == null || share.isMoreThan(best.share)) {
+        if (best == null || share.isMoreThan(best.share) || awaitsExport(share)) {
             gains.put(learner.id(), new Gain(share, now));
             return;
         }
@@ -80,6 +80,13 @@ final class LearnerCatchUp {
                             + patience * Ticks.MILLIS / 1000 + " s. It stays a learner; check that it runs and can be"
                             + " reached at " + learner.address() + ", and ask again");
         }
+    }
+
+    /** A donor needs minutes to export a large database, and the learner sees nothing of it meanwhile. */
+    private boolean awaitsExport(CatchUpProgress share) {
+        return share.isKnown()
+                && !share.isFetching()
+                && !replica.peerReports().exporters().isEmpty();
     }
 
     private String missing(CatchUpProgress progress) {
@@ -119,7 +126,10 @@ final class LearnerCatchUp {
     private String waitsFor(Member learner) {
         CatchUpProgress share = share(learner);
         if (share.isKnown()) {
-            return learner.id() + " " + share;
+            return learner.id() + " " + share
+                    + (awaitsExport(share)
+                            ? ", while " + replica.peerReports().exporters() + " export a snapshot"
+                            : "");
         }
         boolean wasThere =
                 gains.containsKey(learner.id()) && gains.get(learner.id()).share.isKnown();

@@ -19,7 +19,8 @@ import java.util.TreeMap;
  *
  * <ul>
  *   <li>{@code Transfer} is a command or a query of the application, and {@code coordination.Add} one of the part.
- *   <li>{@code bank} and {@code coordination} are all commands and queries of that state.
+ *   <li>{@code bank} and {@code coordination} are all commands and queries of that state. A stored state has the
+ *       name {@code database}.
  *   <li>{@code subscribe} shows all applied commands.
  * </ul>
  */
@@ -55,6 +56,9 @@ public final class RightNames {
     }
 
     private static String nameOf(StateMachine<?> machine) {
+        if (machine.store().isPresent()) {
+            return "database";
+        }
         String name = machine.empty().getClass().getSimpleName().replaceFirst("(?<=.)State$", "");
         return name.isEmpty() ? "state" : name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
     }

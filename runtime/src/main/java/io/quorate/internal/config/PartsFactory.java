@@ -93,6 +93,7 @@ final class PartsFactory {
     <S> ReplicaParts<S> create(StateMachine<S> machine, ReplicaObserver observer) {
         Draft draft = check();
         replica.checkRights(draft.settings.clients(), machine);
+        replica.checkState(machine);
         problems.throwIfAny(plugins.leftOut());
         doubts.forEach(doubt -> LOG.warn(
                 "{}: {}{}",
@@ -242,6 +243,7 @@ final class PartsFactory {
             case STORAGE, REFUSED, TYPES -> choice.section(Role.STORAGE, LogStorage.class);
             case ADDRESS -> replica.addressKey();
             case TRANSPORT -> choice.section(Role.TRANSPORT, Transport.class);
+            case STATE -> ReplicaSection.STATE;
             case NODE -> "node";
             case PROTOCOL -> "protocol";
         };

@@ -19,6 +19,7 @@ import io.quorate.spi.plugin.Plugin;
 import io.quorate.spi.plugin.SettingException;
 import io.quorate.spi.plugin.Settings;
 import io.quorate.spi.support.Ticks;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -41,6 +42,7 @@ import java.util.function.Supplier;
 record ReplicaSection(Config config, SectionReader reader, Problems problems) {
     private static final int MAX_CLUSTER_CHARACTERS = 64;
     private static final String ADDRESS = "address";
+    static final String STATE = "state.directory";
     private static final String ALLOWED = "clients.allow";
     private static final long MAX_MESSAGE_BYTES = 1 << 30;
     private static final long MAX_BYTES = 1L << 50;
@@ -73,6 +75,8 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
         Optional<SessionBounds> sessions = reader.read(ReplicaSection::sessions);
         Optional<Integer> maxVersion = reader.read(ReplicaSection::maxVersion);
         Optional<ClientSettings> clients = reader.read(this::clients);
+        Optional<Path> state =
+                config.hasPath(STATE) ? reader.read(settings -> settings.directory(STATE)) : Optional.empty();
         return () -> new ReplicaSettings(
                 node.orElseThrow(),
                 address.orElseThrow(),
@@ -83,7 +87,8 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
                 config.getBoolean("admin.insecure"),
                 sessions.orElseThrow(),
                 maxVersion.orElseThrow(),
-                clients.orElseThrow());
+                clients.orElseThrow(),
+                state);
     }
 
     /**
@@ -259,6 +264,21 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
             new TreeMap<>(clients.allowed())
                     .forEach((client, rights) -> rights.forEach(
                             right -> names.problem(right).ifPresent(text -> problem(allowedKey(client), text))));
+        }
+    }
+
+    /** Checks that the application has a store exactly if the settings name a directory for one. */
+    void checkState(StateMachine<?> machine) {
+        if (machine.store().isPresent() && !config.hasPath(STATE)) {
+            problem(
+                    STATE,
+                    "the state of this application is in a database, which needs a directory of its own; write for"
+                            + " instance " + STATE + " = /var/lib/orders/state");
+        } else if (machine.store().isEmpty() && config.hasPath(STATE)) {
+            problem(
+                    STATE,
+                    "the state of this application is in memory; remove this setting, or start the release that"
+                            + " has StateMachine.stored");
         }
     }
 

@@ -62,15 +62,13 @@ public record EpochFactory(ReplicaParts<?> parts, Hello me, LocalLog log, Outbox
             Recovery recovery = recovered.recovery();
             boolean compacted = recovery.base().index() > epoch.stopSignIndex();
             Mark base = compacted ? recovery.base() : epoch.beginning();
-            long snapshot =
-                    recovered.snapshots().own().map(own -> own.mark().index()).orElse(0L);
             return new Start(
                     epoch,
                     base,
                     recovery.log().from(base.index() + 1),
                     recovered.changes().tailMap(base.index() + 1),
                     recovery.cell(Cell.PROTOCOL),
-                    Math.max(base.index(), snapshot),
+                    Math.max(base.index(), recovered.snapshots().decided()),
                     Way.FOUND);
         }
 

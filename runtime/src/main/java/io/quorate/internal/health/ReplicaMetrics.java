@@ -13,6 +13,7 @@ import io.quorate.internal.request.ByteBudget;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.CommandCounters;
 import io.quorate.internal.setup.ReplicaParts;
+import io.quorate.internal.snapshot.StoreSnapshots;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.spi.support.Ticks;
 import java.time.Duration;
@@ -20,6 +21,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -92,6 +94,18 @@ public final class ReplicaMetrics implements Metrics {
             long millis = evictedMillis.getAsLong();
             return millis < 0 ? Collections.emptySortedMap() : one(millis / 1000.0);
         });
+    }
+
+    /** Adds the values of a store. They are missing if the state is in memory. */
+    public void ofStore(Optional<StoreSnapshots> store) {
+        Map<Metric, ToDoubleFunction<StoreSnapshots>> all = Map.of(
+                Metric.STATE_COMMITTED, present -> present.committed(),
+                Metric.STATE_EXPORTED, StoreSnapshots::exported,
+                Metric.STATE_IMPORTED, present -> present.traffic().imported(),
+                Metric.STATE_IMPORT_SIZE, present -> present.traffic().importSize());
+        all.forEach((metric, value) -> values.put(
+                metric,
+                () -> store.map(present -> one(value.applyAsDouble(present))).orElseGet(Collections::emptySortedMap)));
     }
 
     private void ofStatus() {

@@ -8,7 +8,9 @@ import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaControl;
 import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.internal.snapshot.StoreSnapshots;
 import io.quorate.internal.state.Applier;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
@@ -62,8 +64,11 @@ public final class StateReports {
     /** True if another member waits for a report, or if the last one names another leader. */
     private boolean soon;
 
-    /** A client that waits for the reports of all members, until a deadline. */
-    private record Check(long index, long deadline, CompletableFuture<SortedMap<NodeId, String>> result) {}
+    /** The last tick at which a node was exporting its database. */
+    private long lastExport;
+
+    /** A client that has waited for the reports of all members since a tick. */
+    private record Check(long index, long since, CompletableFuture<SortedMap<NodeId, String>> result) {}
 
     public StateReports(
             NodeId self,
@@ -100,6 +105,11 @@ public final class StateReports {
     public void tick(long applied, DownloadProgress fetched, PeerReports peers) {
         comparison.tick();
         watch.tick(applier.current());
+        boolean exports = scheduler.stored().filter(StoreSnapshots::isExporting).isPresent();
+        if (exports) {
+            peers.exports(self);
+        }
+        lastExport = peers.exporters().isEmpty() ? lastExport : now;
         epoch.running().ifPresent(current -> {
             checks.removeIf(check -> answer(check, current));
             soon |= !current.requests().leadership().leader().equals(leader);
@@ -112,6 +122,9 @@ public final class StateReports {
                 comparison.only(current.others());
                 current.tellOthers(new Standing(current.number, current.held(), applied, fetched, versions.offered()));
                 current.tellOthers(current.requests().clocks());
+                if (exports) {
+                    current.tellOthers(new RuntimeMessage.Exporting());
+                }
                 for (NodeId other : current.others()) {
                     boolean hears = current.configuration()
                             .member(other)
@@ -126,40 +139,40 @@ public final class StateReports {
                 if (busy().isEmpty()) {
                     comparison.differences().forEach(this::reportEarlier);
                 }
-                scheduler.catalog().newest().ifPresent(own -> comparison.has(self, own));
+                scheduler.comparable().ifPresent(own -> comparison.has(self, own));
             });
             digestLog();
         }
     }
 
     private Optional<Snapshot> newest() {
-        return checked.filter(
-                        state -> state.mark().index() >= scheduler.catalog().newestIndex())
-                .or(scheduler.catalog()::newest);
+        Optional<Snapshot> taken = scheduler.comparable();
+        long index = taken.map(snapshot -> snapshot.mark().index()).orElse(0L);
+        return checked.filter(state -> state.mark().index() >= index).or(() -> taken);
     }
 
     /** Computes a digest of the state, at the entry that requests it. Runs on the lane of the applier. */
     private void digestState() {
-        Optional<Snapshot> state = scheduler.digest();
-        loop.execute(() -> state.ifPresent(own -> {
-            checked = state;
+        scheduler.digest(own -> loop.execute(() -> {
+            checked = Optional.of(own);
             comparison.has(self, own);
         }));
     }
 
     /**
-     * Returns the digests of the members' states at an index, when all have reported them, or after 10 seconds. A member
-     * without a report has an empty text.
+     * Returns the digests of the members' states at an index, when all have reported them, or after 10 seconds in which
+     * no member has read its database. A member without a report has an empty text.
      */
     public CompletionStage<SortedMap<NodeId, String>> check(long index) {
         CompletableFuture<SortedMap<NodeId, String>> result = new CompletableFuture<>();
-        checks.add(new Check(index, now + CHECK_TICKS, result));
+        checks.add(new Check(index, now, result));
         return result;
     }
 
     private boolean answer(Check check, EpochRun current) {
         SortedMap<NodeId, String> found = comparison.at(check.index, current.configuration());
-        return (!found.containsValue("") || now >= check.deadline) && check.result.complete(found);
+        boolean isLate = now >= Math.max(check.since, lastExport) + CHECK_TICKS;
+        return (!found.containsValue("") || isLate) && check.result.complete(found);
     }
 
     /** Computes a digest of the log, unless the applier's lane has not computed the last one yet. */
@@ -255,6 +268,11 @@ public final class StateReports {
     /** Describes what the state machine does, if it has not returned for a long time. */
     public Optional<String> busy() {
         return watch.problem();
+    }
+
+    /** Describes the export of this replica's database, if one runs. */
+    public Optional<String> export() {
+        return scheduler.stored().flatMap(StoreSnapshots::exportNote).map(note -> self + " " + note);
     }
 
     /** Returns the differences between this replica and others, as text for the operator; empty if there are none. */

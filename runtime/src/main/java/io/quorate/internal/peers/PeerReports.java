@@ -48,6 +48,9 @@ public final class PeerReports {
     /** At most one waiting node for each name: the first one, until it becomes silent. */
     private final Map<NodeId, Waiting> waiting = new TreeMap<>();
 
+    /** The last tick at which each node has exported its database. */
+    private final Map<NodeId, Long> exports = new TreeMap<>();
+
     private long now;
 
     private record Heard(Hello hello, Standing standing, long at) {}
@@ -69,6 +72,9 @@ public final class PeerReports {
      */
     public boolean tick() {
         now++;
+        if (!exports.isEmpty()) {
+            exports.values().removeIf(at -> now - at > REACHABLE_TICKS);
+        }
         boolean isNamesakeSilent = !waiting.isEmpty()
                 && heard.values().stream()
                         .anyMatch(one -> now - one.at == REACHABLE_TICKS + 1 && waiting.containsKey(one.hello.node()));
@@ -222,6 +228,27 @@ public final class PeerReports {
             }
         }
         return held;
+    }
+
+    /** Returns the index up to which each reachable one of some members has the log. */
+    public Map<NodeId, Long> heldByEach(Set<NodeId> members) {
+        Map<NodeId, Long> held = new TreeMap<>();
+        for (Heard one : heard.values()) {
+            if (members.contains(one.hello.node()) && isFresh(one)) {
+                held.merge(one.hello.node(), one.standing.held(), Math::min);
+            }
+        }
+        return held;
+    }
+
+    /** Notes that a member, or this node, reads its whole database for a snapshot or a check. */
+    public void exports(NodeId node) {
+        exports.put(node, now);
+    }
+
+    /** Returns the nodes that have recently done so. */
+    public Set<NodeId> exporters() {
+        return exports.keySet();
     }
 
     private boolean hasBeenHeard(NodeId member) {

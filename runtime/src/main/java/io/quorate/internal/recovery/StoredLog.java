@@ -38,6 +38,7 @@ public final class StoredLog {
     private final LogStorage storage;
     private final Recovery recovery;
     private final Identity identity;
+    private final boolean isStored;
 
     /**
      * The result of a check.
@@ -47,7 +48,8 @@ public final class StoredLog {
      */
     public record Findings(List<Published> snapshots, Optional<String> problem) {}
 
-    private StoredLog(LogStorage storage, Recovery recovery, Identity identity) {
+    private StoredLog(LogStorage storage, Recovery recovery, Identity identity, boolean isStored) {
+        this.isStored = isStored;
         this.storage = storage;
         this.recovery = recovery;
         this.identity = identity;
@@ -70,7 +72,8 @@ public final class StoredLog {
             throw new IOException("it has data, but no identity of a node");
         }
         identity.ifPresent(found -> checkOwner(settings, found));
-        return identity.map(found -> new StoredLog(storage, recovery, found));
+        return identity.map(found -> new StoredLog(
+                storage, recovery, found, settings.stateDirectory().isPresent()));
     }
 
     private static void checkOwner(ReplicaSettings settings, Identity found) {
@@ -113,7 +116,7 @@ public final class StoredLog {
             }
             storage.readTypes();
             return new Findings(
-                    snapshots, StartSnapshot.of(recovery, storage.snapshots()).problem(recovery));
+                    snapshots, StartSnapshot.of(recovery, storage.snapshots()).problem(recovery, isStored));
         } catch (IOException e) {
             return new Findings(snapshots, Optional.of(FileErrors.explain(e)));
         } catch (MalformedException e) {

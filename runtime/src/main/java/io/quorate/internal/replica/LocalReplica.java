@@ -25,9 +25,11 @@ import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.clients.FrontDesk;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.format.StoredState;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.health.BufferPeaks;
 import io.quorate.internal.health.ReplicaMetrics;
+import io.quorate.internal.join.StoreCheck;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Loop;
@@ -89,14 +91,10 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
     private final Frame.Reader reader = new Frame.Reader();
 
     private LocalReplica(
-            ReplicaParts<S> parts,
-            Application<S> application,
-            RecoveredState recovered,
-            RememberedTypes types,
-            Hello me) {
+            ReplicaParts<S> parts, Application<S> application, StoreCheck found, RememberedTypes types, Hello me) {
         this.parts = parts;
         this.application = application;
-        this.replicaLoop = new ReplicaLoop(parts, application, recovered, types, me);
+        this.replicaLoop = new ReplicaLoop(parts, application, found, types, me);
         this.assembly = replicaLoop.assembly();
         this.loop = parts.lanes().loop();
         this.closed = new AtomicBoolean();
@@ -123,13 +121,18 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
      *     this release would misread it
      */
     public static <S> LocalReplica<S> start(ReplicaParts<S> parts) {
+        Optional<StoredState<S>> stored = Optional.empty();
         try {
             Application<S> application = new Application<>(parts.machine());
+            stored = application.stored();
             RecoveredState recovered = RecoveredState.admitted(parts.settings(), parts.storage(), parts.random());
             Hello me = hello(parts, recovered);
             application.warnings().forEach(warning -> LOG.warn("{}: {}", me.node(), warning));
             RememberedTypes types = RememberedTypes.check(me.node(), parts.storage(), application.shape());
-            LocalReplica<S> replica = new LocalReplica<>(parts, application, recovered, types, me);
+            StoreCheck found = stored.map(state -> StoreCheck.open(
+                            state, parts.settings().stateDirectory().orElseThrow(), recovered))
+                    .orElseGet(() -> new StoreCheck(recovered, Optional.empty()));
+            LocalReplica<S> replica = new LocalReplica<>(parts, application, found, types, me);
             AdminHandler admin = replica.assembly.adminHandler(replica);
             AdminServer administration =
                     new AdminServer(admin::serve, parts.settings().insecureAdmin());
@@ -140,14 +143,14 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
             replica.loop.start(replica.replicaLoop::endTurn);
             return replica;
         } catch (IOException e) {
-            release(parts);
+            release(parts, stored, () -> {});
             refuseInterrupt(parts, e);
             throw new StartException(
                     e instanceof BindException ? StartException.Subject.ADDRESS : StartException.Subject.TRANSPORT,
                     e.getMessage(),
                     e);
         } catch (RuntimeException | Error e) {
-            release(parts);
+            release(parts, stored, () -> {});
             refuseInterrupt(parts, e);
             throw e;
         }
@@ -364,21 +367,23 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
 
     @Override
     public void close() {
-        close(this::waitForHeir);
+        close(true);
     }
 
     /**
      * Closes this replica as if its process were killed. The other replicas have to notice it themselves. Idempotent.
      */
     public void kill() {
-        close(() -> {});
+        close(false);
     }
 
-    private void close(Runnable farewell) {
+    private void close(boolean isOrderly) {
         if (closed.compareAndSet(false, true)) {
-            release(parts, () -> {
-                farewell.run();
-                loop.execute(replicaLoop::close);
+            release(parts, application.stored(), () -> {
+                if (isOrderly) {
+                    waitForHeir();
+                }
+                loop.execute(() -> replicaLoop.close(isOrderly));
             });
         }
     }
@@ -408,16 +413,13 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         }
     }
 
-    private static void release(ReplicaParts<?> parts) {
-        release(parts, () -> {});
-    }
-
     /** Closes the storage last, whenever that is: a thread that still runs could write into the files of the next start. */
-    private static void release(ReplicaParts<?> parts, Runnable first) {
+    private static void release(ReplicaParts<?> parts, Optional<? extends StoredState<?>> stored, Runnable first) {
         boolean isInTime = parts.lanes().close(() -> {
             first.run();
             Guard.run("closing the transport", parts.transport()::close);
             parts.lanes().end();
+            stored.ifPresent(LocalReplica::close);
             try {
                 parts.storage().close();
             } catch (IOException e) {
@@ -430,6 +432,19 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
                             + " returned. Its storage stays in use until the disk and the state machine have",
                     parts.settings().node());
         }
+    }
+
+    private static void close(StoredState<?> stored) {
+        try {
+            stored.close();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("the database could not be closed", e);
+        }
+    }
+
+    /** Closes only the store, without a commit. The simulator does this after it has killed the lanes. */
+    public void abandonStore() {
+        application.stored().ifPresent(LocalReplica::close);
     }
 
     /**

@@ -259,6 +259,8 @@ final class MessageRouter {
         } else if (message instanceof RuntimeMessage.StateReport report) {
             peerReports.reported(from, report);
             reports.reported(from.node(), report);
+        } else if (message instanceof RuntimeMessage.Exporting) {
+            peerReports.exports(from.node());
         } else if (message instanceof RuntimeMessage.Want want) {
             entryServer.want(from.node(), want);
         } else if (message instanceof RuntimeMessage.OfSnapshot ofSnapshot) {

@@ -59,13 +59,16 @@ import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.snapshot.FetchedSnapshots;
 import io.quorate.internal.snapshot.SnapshotCatalog;
 import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.internal.snapshot.StoreTraffic;
 import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.Committer;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeCodec;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
@@ -93,6 +96,7 @@ final class ReplicaAssembly {
     final ClientRequests<?> requests;
 
     final Applier applier;
+    final Optional<Committer> committer;
     final SnapshotScheduler scheduler;
     final FetchedSnapshots fetchedSnapshots;
     final SnapshotTransfers transfers;
@@ -147,10 +151,10 @@ final class ReplicaAssembly {
         requests = clientRequests();
 
         applier = applier(application);
-        SnapshotCatalog catalog = new SnapshotCatalog(parts.storage().snapshots(), lanes.snapshots());
-        scheduler = new SnapshotScheduler(settings.snapshots(), catalog, applier, lanes, loop);
-        fetchedSnapshots = new FetchedSnapshots(catalog, lanes.snapshots(), loop);
-        transfers = snapshotTransfers(catalog);
+        committer = application.stored().map(stored -> new Committer(applier, application));
+        scheduler = snapshotScheduler();
+        fetchedSnapshots = new FetchedSnapshots(scheduler.catalog(), lanes.snapshots(), loop);
+        transfers = snapshotTransfers(scheduler.catalog());
         entryServer = entryServer();
 
         subscriptions = subscriptions();
@@ -179,6 +183,7 @@ final class ReplicaAssembly {
         metrics = new ReplicaMetrics(
                 parts, publisher, requests, connected, writer.times(), scheduler::failures, transfers::failures);
         metrics.ofRemoteClients(clients::connected, clients::bytes, applier::evictedSessionMillis);
+        metrics.ofStore(scheduler.stored());
         pacing = pacing();
         router = messageRouter(replica);
     }
@@ -220,6 +225,17 @@ final class ReplicaAssembly {
                 requests.proposals().open());
     }
 
+    private SnapshotScheduler snapshotScheduler() {
+        return new SnapshotScheduler(
+                settings.snapshots(),
+                new SnapshotCatalog(parts.storage().snapshots(), lanes.snapshots()),
+                applier,
+                lanes,
+                loop,
+                committer.map(present -> new StoreTraffic(applier, present)),
+                settings.transfers().pinTicks());
+    }
+
     private SnapshotTransfers snapshotTransfers(SnapshotCatalog catalog) {
         return new SnapshotTransfers(
                 new SnapshotStoreTasks(catalog.store(), lanes.snapshots(), loop),
@@ -242,6 +258,7 @@ final class ReplicaAssembly {
     private ApplierTasks applierTasks(ReplicaLoop replica) {
         return new ApplierTasks(
                 applier,
+                committer,
                 lanes,
                 parts.clocks()::nanos,
                 epoch,

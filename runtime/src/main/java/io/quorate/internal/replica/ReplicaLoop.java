@@ -30,6 +30,7 @@ import io.quorate.internal.health.StatusPublisher;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
 import io.quorate.internal.join.Lineage;
+import io.quorate.internal.join.StoreCheck;
 import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.log.LogWriter;
@@ -43,8 +44,10 @@ import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.snapshot.FetchedSnapshots;
 import io.quorate.internal.snapshot.SnapshotScheduler;
 import io.quorate.internal.snapshot.StartSnapshot;
+import io.quorate.internal.snapshot.StoreSnapshots;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
+import io.quorate.internal.state.Position;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Ready;
@@ -67,6 +70,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private final ReplicaAssembly assembly;
     private final ReplicaParts<?> parts;
     private final RecoveredState recovered;
+    private final Optional<Position> position;
     private final Hello me;
     private final CurrentEpoch epoch;
     private final StatusPublisher publisher;
@@ -110,13 +114,10 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private boolean silent;
 
     ReplicaLoop(
-            ReplicaParts<?> parts,
-            Application<?> application,
-            RecoveredState recovered,
-            RememberedTypes remembered,
-            Hello me) {
+            ReplicaParts<?> parts, Application<?> application, StoreCheck found, RememberedTypes remembered, Hello me) {
         this.parts = parts;
-        this.recovered = recovered;
+        this.recovered = found.recovered();
+        this.position = found.position();
         this.me = me;
         this.assembly = new ReplicaAssembly(parts, application, recovered, remembered, me, this);
         this.epoch = assembly.epoch;
@@ -200,7 +201,8 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         applier.begin(Lineage.first(genesis));
         applier.recoveredAt(Lineage.stopSigns(genesis));
         applier.datedFrom(Lineage.datedFrom(genesis));
-        pipeline.begin(recovered, startSnapshot(begun));
+        assembly.committer.ifPresent(committer -> committer.begin(Lineage.fingerprint(me.cluster(), genesis)));
+        pipeline.begin(recovered, startSnapshot(begun), position);
         takePart(begun);
         changes.begin();
         directories.end();
@@ -238,10 +240,14 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     /**
      * Returns the snapshot with which the state machine begins. A fetched snapshot comes first, even if the last
      * process ended before it was installed. If the core has already decided all entries of the snapshot, the core does
-     * not need it. The state machine can still use it.
+     * not need it. The state machine can still use it, but a store that fits the log loads no snapshot without need.
      */
     private Optional<Snapshot> startSnapshot(EpochRun begun) {
         StartSnapshot found = recovered.snapshots();
+        if (found.committed() > 0) {
+            return found.choose(begun::continueFrom)
+                    .filter(chosen -> !found.own().equals(Optional.of(chosen)));
+        }
         Optional<Snapshot> chosen = found.choose((mark, there) -> begun.continueFrom(mark, there)
                 || mark.index() <= begun.status().decided());
         Invariant.check(
@@ -282,9 +288,16 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         changes.leave(released);
     }
 
-    /** Closes the replica. This is the last task of the loop. */
-    void close() {
+    /**
+     * Closes the replica. This is the last task of the loop.
+     *
+     * @param commits false if a store drops its open transaction, as in a crash
+     */
+    void close(boolean commits) {
         if (ended.isEmpty()) {
+            if (commits && epoch.running().isPresent()) {
+                pipeline.commitAtEnd();
+            }
             end(new Health(Health.State.CLOSED, "closed"), "the replica was closed");
         }
         applier.stop();
@@ -334,6 +347,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
             scheduler.tick(epoch.running()
                     .map(now -> peerReports.heldByAll(now.others()))
                     .orElse(0L));
+            scheduler.stored().ifPresent(this::tick);
             reports.tick(feeder.applied(), transfers.fetched(), peerReports);
             pacing.tick();
             pipeline.tick();
@@ -354,6 +368,12 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
                         next -> now.isSettled() && now.requests().switchTo(next));
             });
         }
+    }
+
+    private void tick(StoreSnapshots store) {
+        epoch.running()
+                .ifPresent(now ->
+                        store.tick(now.others(), peerReports.heldByEach(now.others()), transfers.largestDownload()));
     }
 
     private void carryOut() {
@@ -422,6 +442,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
             ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
         }
         pacing.gatherCommands(status);
+        pipeline.hold(EpochRun.held(status));
         pacing.feedApplier(status);
         pipeline.compact(now, status, transfers.keepAfter());
         entryServer.turn(
@@ -436,15 +457,17 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
 
     private void publish(EpochRun now, Status status, Optional<String> removed) {
         long applied = feeder.applied();
+        Optional<String> imports =
+                scheduler.stored().flatMap(store -> store.traffic().importNote());
         progress.health = monitor.judge(
                 now,
                 new HealthMonitor.Facts(
                         status.leader().isPresent(),
                         applied,
                         removed,
-                        transfers.note(),
+                        imports.isPresent() ? imports.get() : transfers.note(),
                         tasks.failure(),
-                        reports.busy(),
+                        imports.isPresent() ? Optional.empty() : reports.busy(),
                         scheduler.note(types.note(reports.alarm()))));
         progress.waiting = peerReports.waiting();
         progress.applied = applied;

@@ -55,6 +55,11 @@ public record RecoveredState(
                 .orElse(0L);
     }
 
+    /** Returns this state with a store that can continue from an index. */
+    public RecoveredState withStoreAt(long index) {
+        return new RecoveredState(identity, epoch, recovery, changes, snapshots.withStoreAt(index));
+    }
+
     /** Returns the starts of other nodes that counted when this node ended. */
     public List<KnownStart> knownStarts() {
         return recovery.cell(Cell.PEERS)
@@ -122,7 +127,7 @@ public record RecoveredState(
             SortedMap<Long, Configuration> changes = changes(recovery, storage);
             epoch.ifPresent(running -> checkProtocol(settings, running, earlier(found, running, changes)));
             StartSnapshot snapshots = StartSnapshot.of(recovery, storage.snapshots());
-            snapshots.problem(recovery).ifPresent(problem -> {
+            snapshots.problem(recovery, settings.stateDirectory().isPresent()).ifPresent(problem -> {
                 throw new StartException(Subject.STORAGE, problem);
             });
             long start = random.getAsLong();

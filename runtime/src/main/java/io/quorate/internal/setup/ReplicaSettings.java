@@ -6,6 +6,8 @@ import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.state.SnapshotPolicy;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The settings of one replica.
@@ -20,6 +22,7 @@ import io.quorate.internal.state.SnapshotPolicy;
  * @param sessions the limits for client sessions that are opened on this replica
  * @param maxVersion the newest version of the application that this node announces to the others
  * @param clients the rules for clients in other processes
+ * @param stateDirectory the directory of the store; empty if the state is in memory
  */
 public record ReplicaSettings(
         NodeId node,
@@ -31,7 +34,8 @@ public record ReplicaSettings(
         boolean insecureAdmin,
         SessionBounds sessions,
         int maxVersion,
-        ClientSettings clients) {
+        ClientSettings clients,
+        Optional<Path> stateDirectory) {
     /** Limits the parts of a transfer to the size of a message. */
     public ReplicaSettings {
         transfers = transfers.within(limits.messageBytes());

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Executor;
 
 /**
- * The published snapshots of this replica. The newest one stays. An older one is deleted as soon as it is not being
+ * The published snapshots of this replica. The newest one stays, unless the state is stored. An older one is deleted as soon as it is not being
  * read. Owned by the loop, except for the {@link #store}.
  */
 public final class SnapshotCatalog {
@@ -28,6 +28,8 @@ public final class SnapshotCatalog {
     private Optional<Snapshot> aside = Optional.empty();
     /** True while a snapshot is being written or downloaded. */
     private boolean draftIsReserved;
+
+    private long base;
 
     /**
      * Creates an empty catalog.
@@ -185,6 +187,25 @@ public final class SnapshotCatalog {
     public void unpin(Mark mark) {
         pins.computeIfPresent(mark.index(), (index, count) -> count == 1 ? null : count - 1);
         sweep();
+    }
+
+    /** Notes the entry before the log. A snapshot that ends before it is of no use to another replica. */
+    void logBeginsAfter(long index) {
+        base = index;
+    }
+
+    /** Returns the newest snapshot, if the log continues after it. */
+    public Optional<Snapshot> continued() {
+        return newest().filter(snapshot -> snapshot.mark().index() >= base);
+    }
+
+    boolean isNewestPinned() {
+        return pins.containsKey(newestIndex());
+    }
+
+    /** Deletes the newest snapshot, because a store contains all of it. */
+    void dropNewest() {
+        delete(usable.pollLastEntry().getValue().mark());
     }
 
     private boolean holds(Mark mark) {

@@ -17,13 +17,15 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
  * Decides when this replica takes a snapshot of its state, and which part of the log it can then remove. Owned by the
  * loop.
  *
- * <p>A due snapshot stays due while another one is being written, and after a failure.
+ * <p>A due snapshot stays due while another one is being written, and after a failure. With a stored state, none is ever
+ * due: see {@link StoreSnapshots}.
  */
 public final class SnapshotScheduler {
     private static final GuardedLogger LOG = new GuardedLogger(SnapshotScheduler.class);
@@ -38,6 +40,7 @@ public final class SnapshotScheduler {
     private final SnapshotCatalog catalog;
     private final SnapshotWriter writer;
     private final LogSizeIndex size;
+    private final Optional<StoreSnapshots> stored;
     /** The clients that wait for a snapshot, by the index that it must cover. */
     private final TreeMap<Long, List<CompletableFuture<Long>>> asked = new TreeMap<>();
 
@@ -71,11 +74,47 @@ public final class SnapshotScheduler {
      */
     public SnapshotScheduler(
             SnapshotPolicy policy, SnapshotCatalog catalog, Applier applier, Lanes lanes, Executor loop) {
+        this(policy, catalog, applier, lanes, loop, Optional.empty(), 0);
+    }
+
+    /**
+     * Creates a scheduler without snapshots, for a state in memory or in a store.
+     *
+     * @param unusedTicks the time after which the unused snapshot of a store is deleted
+     */
+    public SnapshotScheduler(
+            SnapshotPolicy policy,
+            SnapshotCatalog catalog,
+            Applier applier,
+            Lanes lanes,
+            Executor loop,
+            Optional<StoreTraffic> traffic,
+            int unusedTicks) {
         this.policy = policy;
         this.duePoints = new DuePoints(policy);
         this.catalog = catalog;
         this.writer = new SnapshotWriter(applier, catalog.store(), lanes, loop, this);
         this.size = new LogSizeIndex(grain(policy));
+        this.stored = traffic.map(present -> new StoreSnapshots(
+                present,
+                new StoreDigests(applier, present, lanes.snapshots()),
+                catalog,
+                new LogRetention(policy, size),
+                unusedTicks));
+    }
+
+    public SnapshotPolicy policy() {
+        return policy;
+    }
+
+    /** Returns the rules for a stored state; empty if the state is in memory. */
+    public Optional<StoreSnapshots> stored() {
+        return stored;
+    }
+
+    private void endDraft() {
+        catalog.releaseDraft();
+        stored.ifPresent(store -> store.exporting(OptionalLong.empty()));
     }
 
     /**
@@ -90,13 +129,15 @@ public final class SnapshotScheduler {
     /** Notes that a snapshot of this replica is published. */
     void published(Snapshot snapshot) {
         LOG.info(
-                "a snapshot of {} bytes replaces the log up to index {}",
+                stored.isPresent()
+                        ? "has exported {} bytes of its database, up to index {}"
+                        : "a snapshot of {} bytes replaces the log up to index {}",
                 snapshot.length(),
                 snapshot.mark().index());
         pause = SHORTEST_PAUSE;
         notBefore = 0;
         trouble = "";
-        catalog.releaseDraft();
+        endDraft();
         catalog.add(snapshot);
         settle(snapshot.mark().index(), Optional.empty());
     }
@@ -109,18 +150,18 @@ public final class SnapshotScheduler {
                 pause / Ticks.ofMillis(1_000),
                 cause);
         failures.incrementAndGet();
-        trouble = "cannot take snapshots, so the log grows: the one at index " + mark.index() + " failed: "
-                + Guard.reason(cause);
+        trouble = "cannot take snapshots, so " + (stored.isPresent() ? "members and backups get none" : "the log grows")
+                + ": the one at index " + mark.index() + " failed: " + Guard.reason(cause);
         notBefore = now + pause;
         pause = Math.min(2 * pause, LONGEST_PAUSE);
-        catalog.releaseDraft();
+        endDraft();
         settle(mark.index(), Optional.of(cause));
     }
 
     /** Notes that a snapshot must be taken again. It stays due without a pause, and its clients wait for the next one. */
     void repeat(String reason) {
         LOG.warn(reason);
-        catalog.releaseDraft();
+        endDraft();
     }
 
     /** Answers the clients that wait for a snapshot up to this index. */
@@ -173,7 +214,7 @@ public final class SnapshotScheduler {
      * @return an index above it
      */
     public long nextDue(long index) {
-        if (ended.isPresent() || catalog.isDraftReserved() || now < notBefore) {
+        if (stored.isPresent() || ended.isPresent() || catalog.isDraftReserved() || now < notBefore) {
             return Long.MAX_VALUE;
         }
         long newest = catalog.newestIndex();
@@ -209,7 +250,9 @@ public final class SnapshotScheduler {
      */
     public void jumped(long index) {
         handed = index;
-        settle(index, Optional.empty());
+        if (catalog.newestIndex() >= index) { // The position of a store is no snapshot.
+            settle(index, Optional.empty());
+        }
     }
 
     private void take(LongFunction<Optional<Mark>> marks) {
@@ -221,6 +264,7 @@ public final class SnapshotScheduler {
         if (mark.isPresent()) {
             catalog.reserveDraft();
             size.point(handed);
+            stored.ifPresent(store -> store.exporting(OptionalLong.of(handed)));
             writer.save(mark.get());
         }
     }
@@ -235,6 +279,7 @@ public final class SnapshotScheduler {
         if (ended.isPresent()) {
             future.completeExceptionally(new IllegalStateException(ended.get()));
         } else if (catalog.newestIndex() >= handed) {
+            stored.ifPresent(StoreSnapshots::used);
             future.complete(catalog.newestIndex());
         } else {
             asked.computeIfAbsent(handed, index -> new ArrayList<>()).add(future);
@@ -244,10 +289,17 @@ public final class SnapshotScheduler {
     /**
      * Computes a digest of the current state. Call it on the lane of the applier.
      *
-     * @return a snapshot without content; empty while a real one is being written
+     * @param done gets a snapshot without content, on any lane. It is not called after a failure, or while a snapshot of
+     *     a state in memory is being written
      */
-    public Optional<Snapshot> digest() {
-        return writer.digest();
+    public void digest(Consumer<Snapshot> done) {
+        stored.ifPresentOrElse(
+                store -> store.digests.begin(done), () -> writer.digest().ifPresent(done));
+    }
+
+    /** Returns the snapshot that other replicas may have, too. Those of stores end at any index, so they do not count. */
+    public Optional<Snapshot> comparable() {
+        return stored.isPresent() ? Optional.empty() : catalog.newest();
     }
 
     /** Takes a snapshot for another replica, if none is requested yet. */
@@ -274,7 +326,7 @@ public final class SnapshotScheduler {
 
     /** Repeats a failed snapshot that no new entries have made due. Otherwise its note would outlast its cause. */
     private void retry() {
-        if (catalog.newestIndex() >= handed) {
+        if (catalog.newestIndex() >= handed || stored.isPresent()) { // A member that still needs an export asks again.
             trouble = "";
         } else {
             wanted();
@@ -323,21 +375,26 @@ public final class SnapshotScheduler {
     }
 
     private OptionalLong unneeded(Status status) {
-        long covered = Math.min(catalog.newestIndex(), handed);
+        long covered = Math.min(stored.isPresent() ? stored.get().committed() : catalog.newestIndex(), handed);
         long newest = Math.min(covered, Math.min(status.durable(), status.decided()));
         if (newest <= base) {
             return OptionalLong.empty();
         }
-        boolean tooLong = status.last() - base > policy.maxEntries() || size.after(base) > policy.maxBytes();
-        long spared = Math.min(heldByOthers, Math.min(marginBefore(newest), kept));
-        long until = Math.min(tooLong ? newest : spared, notSubscribed(status.last()));
+        long until = Math.min(notNeededByOthers(newest, status.last()), notSubscribed(status.last()));
         if (until <= base) {
             return OptionalLong.empty();
         }
         LOG.debug("the log now begins after index {}", until);
-        base = until;
-        size.forget(base);
+        base(until);
         return OptionalLong.of(until);
+    }
+
+    private long notNeededByOthers(long newest, long last) {
+        if (stored.isPresent()) {
+            return Math.min(marginBefore(newest), stored.get().unclaimed(base, last, kept));
+        }
+        boolean tooLong = last - base > policy.maxEntries() || size.after(base) > policy.maxBytes();
+        return tooLong ? newest : Math.min(heldByOthers, Math.min(marginBefore(newest), kept));
     }
 
     /** Returns the beginning of the margin for slightly lagging replicas. */
@@ -357,6 +414,8 @@ public final class SnapshotScheduler {
     public void base(long index) {
         base = Math.max(base, index);
         size.forget(base);
+        catalog.logBeginsAfter(base);
+        stored.ifPresent(store -> store.retention.logIs(base, base));
     }
 
     // End

@@ -63,7 +63,9 @@ final class SnapshotWriter {
     private void view(Mark mark) {
         try {
             SnapshotPreface preface = applier.preface(mark);
-            Optional<Frozen> frozen = applier.freeze();
+            Optional<StoreSnapshots> stored = scheduler.stored();
+            Optional<Frozen> frozen =
+                    stored.isPresent() ? Optional.of(stored.get().traffic.export()) : applier.freeze();
             if (frozen.isPresent()) {
                 viewIsOpen = true;
                 lanes.snapshots().execute(() -> thaw(preface, frozen.get()));

@@ -23,8 +23,9 @@ import java.util.function.BiPredicate;
  * @param own the newest one that fits the log; this replica took it or has installed it
  * @param fetched newer ones of other replicas that are not installed yet, newest first. The core may refuse the newest
  *     one, because it belongs to an epoch that this replica does not know. The log may then need an older one
+ * @param committed the position of a store that fits the log; 0 if there is none
  */
-public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fetched> fetched) {
+public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fetched> fetched, long committed) {
     private static final GuardedLogger LOG = new GuardedLogger(StartSnapshot.class);
     private static final String REPLACE = "The other members have them. Restore the original directory, or replace"
             + " this node by a new one with an empty directory and another name";
@@ -69,7 +70,7 @@ public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fet
                 fetched(store, one.snapshot()).ifPresent(fetched::add);
             }
         }
-        return new StartSnapshot(published.stream().map(Published::snapshot).toList(), own, fetched);
+        return new StartSnapshot(published.stream().map(Published::snapshot).toList(), own, fetched, 0);
     }
 
     /** Reads the configuration of a fetched snapshot. Returns empty if this release cannot read it. */
@@ -88,6 +89,19 @@ public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fet
 
     private static long index(Published one) {
         return one.snapshot().mark().index();
+    }
+
+    /** Returns the choice for a store that can continue from an index. It needs only snapshots that end later. */
+    public StartSnapshot withStoreAt(long index) {
+        List<Fetched> later = fetched.stream()
+                .filter(one -> one.snapshot.mark().index() > index)
+                .toList();
+        return new StartSnapshot(all, own, later, index);
+    }
+
+    /** Returns the index up to which the log is decided, because the state of this replica contains it. */
+    public long decided() {
+        return Math.max(committed, own.map(snapshot -> snapshot.mark().index()).orElse(0L));
     }
 
     /**
@@ -109,12 +123,13 @@ public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fet
      * Describes the problem that keeps the replica from starting.
      *
      * @param recovery the recovered log
+     * @param isStored true if a database may contain the entries before the log
      * @return a message with the numbers and the next step; empty if there is no problem
      */
-    public Optional<String> problem(Recovery recovery) {
+    public Optional<String> problem(Recovery recovery, boolean isStored) {
         long base = recovery.base().index();
         long last = Math.max(base, recovery.log().last());
-        if (base > 0 && own.isEmpty() && fetched.isEmpty()) {
+        if (base > 0 && own.isEmpty() && fetched.isEmpty() && !isStored) {
             long newest =
                     all.stream().mapToLong(one -> one.mark().index()).max().orElse(0);
             if (newest >= base) {

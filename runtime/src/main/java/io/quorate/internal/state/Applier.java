@@ -129,6 +129,23 @@ public final class Applier {
      *     not apply any further entry
      */
     public void apply(EntryBlock block) {
+        checkIsWhole();
+        try {
+            applyEach(block);
+        } catch (RuntimeException | Error e) {
+            failure = failure.or(() -> Optional.of(ApplyFailure.thrown(context.index, e)));
+            throw e;
+        }
+    }
+
+    /** Throws the failure after which the state may lack a part of an entry's effects. */
+    void checkIsWhole() {
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    private void applyEach(EntryBlock block) {
         ByteBuffer bytes = block.bytes();
         ByteBuffer payloads = block.bytes().asReadOnlyBuffer();
         for (int i = 0; i < block.count() && !isStopped; i++) {
@@ -156,6 +173,11 @@ public final class Applier {
     /** Skips all entries after the present one, because the replica is closed. Any thread may call this. */
     public void stop() {
         isStopped = true;
+    }
+
+    /** True after {@link #stop}. Any thread may call this. */
+    public boolean isStopped() {
+        return isStopped;
     }
 
     /**
@@ -254,13 +276,32 @@ public final class Applier {
     private Object execute(Command<?, ?> command) {
         try {
             Object result = application.apply(command, context);
+            checkStore();
             if (results.isPresent()) {
                 results.get().add(context.index, application.commands().encodeResult(command, result));
             }
             return result;
         } catch (Throwable e) {
-            throw failed(e);
+            throw failed(failureOfStore().orElseGet(() -> ApplyFailure.thrown(context.index, e)));
         }
+    }
+
+    private void checkStore() throws IOException {
+        if (application.stored().isPresent()) {
+            application.stored().get().store().check();
+        }
+    }
+
+    /** Finds out if the database is the reason for an exception, because then the command needs no correction. */
+    private Optional<ApplyFailure> failureOfStore() {
+        try {
+            checkStore();
+        } catch (IOException e) {
+            return Optional.of(ApplyFailure.ofStore(context.index, e));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+        return Optional.empty();
     }
 
     /**
@@ -309,7 +350,7 @@ public final class Applier {
         return failed(ApplyFailure.thrown(context.index, cause));
     }
 
-    private ApplyFailure failed(ApplyFailure failed) {
+    ApplyFailure failed(ApplyFailure failed) {
         failure = Optional.of(failed);
         return failed;
     }
@@ -359,9 +400,7 @@ public final class Applier {
      * @return the part that precedes the application's part
      */
     public SnapshotPreface preface(Mark mark) {
-        failure.ifPresent(wrong -> {
-            throw wrong;
-        });
+        checkIsWhole();
         Invariant.check(
                 mark.index() == context.index,
                 () -> "a snapshot at " + mark + ", but the state is at index " + context.index);
@@ -400,6 +439,15 @@ public final class Applier {
      *     is then incomplete and cannot be used
      */
     public void load(Mark mark, InputStream in) {
+        replace(mark, in, true);
+    }
+
+    /** Continues from the body of a position, as {@link #load} does. The store has its content already. */
+    void resume(Mark mark, InputStream body) {
+        replace(mark, body, false);
+    }
+
+    private void replace(Mark mark, InputStream in, boolean isWhole) {
         SnapshotHead head;
         try {
             head = SnapshotHead.read(in, mark);
@@ -408,10 +456,17 @@ public final class Applier {
             context.timers.become(Timers.Kept.NONE);
             sessions.become(SessionSnapshot.read(in));
             context.timers.become(Timers.Kept.read(in));
-            application.load(in);
+            if (isWhole) {
+                application.load(in);
+            } else {
+                application.loadParts(in);
+            }
             in.transferTo(OutputStream.nullOutputStream()); // The end of the stream checks the whole snapshot.
         } catch (IOException | RuntimeException e) {
-            throw failed(ApplyFailure.ofSnapshot(mark.index(), e));
+            throw failed(
+                    isWhole && application.stored().isPresent()
+                            ? ApplyFailure.ofImport(mark.index(), e)
+                            : ApplyFailure.ofSnapshot(mark.index(), e));
         } catch (Error e) {
             throw failed(ApplyFailure.thrown(mark.index(), e));
         }

@@ -56,6 +56,25 @@ public final class ApplyFailure extends RuntimeException {
                 cause);
     }
 
+    /** Creates the failure of a store. Unlike the others, it need not happen on other nodes, or after a restart. */
+    static ApplyFailure ofStore(long index, Throwable cause) {
+        return new ApplyFailure(
+                index,
+                "the database failed at index " + index + ": " + Guard.reason(cause) + "; check the disk and the free"
+                        + " space of quorate.state.directory, and start this node again. It continues from its last commit",
+                cause);
+    }
+
+    /** Creates the failure of a snapshot that a store has not loaded. */
+    static ApplyFailure ofImport(long index, Throwable cause) {
+        return new ApplyFailure(
+                index,
+                "the snapshot at index " + index + " cannot be loaded into the database: " + Guard.reason(cause)
+                        + "; check the free space of quorate.state.directory, and that this node has the release of the"
+                        + " other nodes. Then start it again",
+                cause);
+    }
+
     /** Creates the failure of a release that is too old for a switch of the version. */
     static ApplyFailure outdated(long index, Throwable cause) {
         return new ApplyFailure(

@@ -20,6 +20,7 @@ import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Entered;
 import io.quorate.internal.wire.RuntimeMessage.Entering;
 import io.quorate.internal.wire.RuntimeMessage.EpochAnnouncement;
+import io.quorate.internal.wire.RuntimeMessage.Exporting;
 import io.quorate.internal.wire.RuntimeMessage.Fetch;
 import io.quorate.internal.wire.RuntimeMessage.Forward;
 import io.quorate.internal.wire.RuntimeMessage.Genesis;
@@ -167,6 +168,7 @@ public final class RuntimeCodec {
                             .flag(it.hears()),
                     in -> new StateReport(
                             in.optional(WireInput::node), log(in), in.optional(RuntimeCodec::name), in.flag()))
+            .add(103, Exporting.class, (it, out) -> {}, in -> new Exporting())
             .add(
                     112,
                     ConfigurationRequest.class,

@@ -135,6 +135,12 @@ public sealed interface RuntimeMessage extends Message {
         public static final DownloadProgress NOTHING = new DownloadProgress(0, 0, 0);
     }
 
+    /**
+     * Says that the sender reads its whole database, for a snapshot or a check. Others wait for the result for as long as
+     * these messages come. Sent together with {@link Standing}.
+     */
+    record Exporting() implements RuntimeMessage {}
+
     /** The messages with which members judge a start of a directory. */
     sealed interface OfStart extends RuntimeMessage {}
 

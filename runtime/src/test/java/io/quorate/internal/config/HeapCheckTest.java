@@ -41,7 +41,8 @@ class HeapCheckTest {
                 false,
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE,
-                ClientSettings.NONE);
+                ClientSettings.NONE,
+                Optional.empty());
         return HeapCheck.warning(settings, transport, heap);
     }
 

@@ -24,6 +24,7 @@ import java.nio.file.AccessDeniedException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -46,7 +47,8 @@ class RecoveredStateTest {
                 false,
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE,
-                ClientSettings.NONE);
+                ClientSettings.NONE,
+                Optional.empty());
         RecoveredState state = RecoveredState.admitted(settings, storage, () -> 3);
         state.writeStart(storage);
         return state;

@@ -130,7 +130,7 @@ class FetchedSnapshotsTest {
         assertThat(found.fetched()).isEmpty();
         assertThat(found.own()).contains(own);
         Recovery needy = new Recovery(new Mark(6, 1), EntryRange.EMPTY, Map.of());
-        assertThat(StartSnapshot.of(needy, store).problem(needy))
+        assertThat(StartSnapshot.of(needy, store).problem(needy, false))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("cannot read the snapshot at entry 9"));
     }
 

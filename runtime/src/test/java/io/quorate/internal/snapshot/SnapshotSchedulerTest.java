@@ -30,6 +30,7 @@ import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -443,5 +444,11 @@ class SnapshotSchedulerTest {
         assertThat(snapshots.nextDue(1)).isEqualTo(2);
         snapshots.handed(2, 1, true, index -> Optional.empty());
         assertThat(snapshots.nextDue(2)).isEqualTo(5);
+    }
+
+    private Optional<Snapshot> digest() {
+        List<Snapshot> found = new ArrayList<>();
+        scheduler.digest(found::add);
+        return found.stream().findFirst();
     }
 }

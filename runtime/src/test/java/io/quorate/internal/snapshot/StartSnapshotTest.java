@@ -33,7 +33,7 @@ class StartSnapshotTest {
     void aLogFromItsFirstEntryNeedsNoSnapshot() throws IOException {
         StartSnapshot found = StartSnapshot.of(log(0, 5), store);
         assertThat(found.own()).isEmpty();
-        assertThat(found.problem(log(0, 5))).isEmpty();
+        assertThat(found.problem(log(0, 5), false)).isEmpty();
     }
 
     @Test
@@ -43,13 +43,13 @@ class StartSnapshotTest {
         StartSnapshot found = StartSnapshot.of(log(4, 4), store);
         assertThat(found.own())
                 .hasValueSatisfying(own -> assertThat(own.mark().index()).isEqualTo(6));
-        assertThat(found.problem(log(4, 4))).isEmpty();
+        assertThat(found.problem(log(4, 4), false)).isEmpty();
     }
 
     @Test
     void aGapIsNamedWithBothNumbers() throws IOException {
         has(3, false);
-        assertThat(StartSnapshot.of(log(5, 2), store).problem(log(5, 2)))
+        assertThat(StartSnapshot.of(log(5, 2), store).problem(log(5, 2), false))
                 .hasValueSatisfying(problem -> assertThat(problem)
                         .contains("begins after entry 5", "ends at entry 3", "entries 4 to 5", "replace this node"));
     }
@@ -57,7 +57,7 @@ class StartSnapshotTest {
     @Test
     void aLogThatIsShorterThanItsOwnSnapshotHasLostSomething() throws IOException {
         has(9, false);
-        assertThat(StartSnapshot.of(log(5, 2), store).problem(log(5, 2)))
+        assertThat(StartSnapshot.of(log(5, 2), store).problem(log(5, 2), false))
                 .hasValueSatisfying(problem -> assertThat(problem).contains("ends at entry 9", "ends at entry 7"));
     }
 
@@ -67,6 +67,6 @@ class StartSnapshotTest {
         StartSnapshot found = StartSnapshot.of(log(8, 0), store);
         assertThat(found.own()).isPresent();
         assertThat(found.fetched()).isEmpty();
-        assertThat(found.problem(log(8, 0))).isEmpty();
+        assertThat(found.problem(log(8, 0), false)).isEmpty();
     }
 }

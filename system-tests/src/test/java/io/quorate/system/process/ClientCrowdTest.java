@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ClientCrowdTest {
     /** The default of {@code quorate.clients.max}. */
     private static final int MOST = 1_024;
-    
+
     /** The clients that connect together while the crowd is built up. */
     private static final int GROUP = 32;
 

@@ -75,7 +75,8 @@ class SurvivingDirectoryTest {
                 false,
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE,
-                ClientSettings.NONE);
+                ClientSettings.NONE,
+                Optional.empty());
         return SurvivingDirectory.open(new NodeDirectory(
                 settings,
                 new TreeMap<>(Map.of(

@@ -37,7 +37,7 @@ public final class ClientSimulation extends RandomScenario {
     private ClientSimulation(SimSetup setup, String replay) {
         super(
                 Randomness.of(setup.seed(), "remote clients"),
-                new SimCluster(new SimWorld(setup, Optional.empty(), true)));
+                new SimCluster(new SimWorld(setup, Optional.empty(), true, setup.storesState())));
         this.replay = replay;
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Query;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
+import io.quorate.api.Store;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.internal.oracle.TimeOracle;
@@ -137,11 +138,18 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** Describes the application. The simulator keeps this object to observe the state. */
     StateMachine<Ledger> machine() {
-        StateMachine<Ledger> first = StateMachine.of(() -> this)
-                .command(1, Line.class, release.commands())
+        return describe(StateMachine.of(() -> this).snapshots(this));
+    }
+
+    /** Describes the application with this object as the open transaction of a store. */
+    StateMachine<Ledger> storedIn(Store.Opener<Ledger> store) {
+        return describe(StateMachine.stored(store));
+    }
+
+    private StateMachine<Ledger> describe(StateMachine<Ledger> empty) {
+        StateMachine<Ledger> first = empty.command(1, Line.class, release.commands())
                 .value(2, View.class)
-                .command(3, Alarm.class)
-                .snapshots(this);
+                .command(3, Alarm.class);
         StateMachine<Ledger> all = part.map(other -> first.with(5, other)).orElse(first);
         if (isRemote) {
             all = all.query(7, Look.class).query(8, Reached.class).keepingResults();
@@ -190,6 +198,17 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     @Override
     public Ledger load(InputStream in) throws IOException {
+        read(in);
+        oracle.restored(node, view);
+        return this;
+    }
+
+    void clear() {
+        view = View.EMPTY;
+        extended = false;
+    }
+
+    void read(InputStream in) throws IOException {
         DataInputStream data = new DataInputStream(in);
         View found = new View(data.readLong(), data.readLong());
         extended = found.count < 0;
@@ -198,8 +217,6 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
         view = extended ? new View(~found.count, found.digest) : found;
         in.skipNBytes(ballast);
-        oracle.restored(node, view);
-        return this;
     }
 
     @Override

@@ -39,7 +39,7 @@ final class LocalReads {
 
     /** Returns the end of the newest snapshot that the node has taken, or that has replaced the beginning of its log. */
     private static long ownSnapshot(MemoryStorage disk) {
-        long newest = disk.base().index();
+        long newest = Math.max(disk.base().index(), disk.committed());
         for (SnapshotStore.Published one : disk.snapshots.published()) {
             newest = Math.max(newest, one.fetched() ? 0 : one.snapshot().mark().index());
         }

@@ -42,6 +42,12 @@ final class MemoryStorage implements ObservedDisk {
 
     private final Map<Cell, byte[]> cells = new EnumMap<>(Cell.class);
     final MemorySnapshots snapshots = new MemorySnapshots();
+
+    /** The last commit of a stored state. */
+    Optional<MemoryStore.Commit> database = Optional.empty();
+
+    boolean isDatabaseFull;
+
     private Mark base = Mark.NONE;
     /** The decoded cell with the epoch. Empty until an oracle asks for it. */
     private Optional<Epoch> epoch = Optional.empty();
@@ -60,6 +66,7 @@ final class MemoryStorage implements ObservedDisk {
         cells.forEach((cell, content) -> image.cells.put(cell, content.clone()));
         image.snapshots.become(snapshots);
         image.base = base;
+        image.database = database;
         image.types = types;
         return image;
     }
@@ -115,6 +122,11 @@ final class MemoryStorage implements ObservedDisk {
             configurations.put(index, ConfigurationFormat.decode(entry(index).payload(0)));
         }
         return configurations.get(index);
+    }
+
+    /** Returns the index up to which a stored state is complete and durable; 0 if there is none. */
+    long committed() {
+        return database.map(last -> last.index).orElse(0L);
     }
 
     /** Notes a crash. Of an unsynced draft, any first part may remain. */

@@ -23,7 +23,8 @@ abstract class RandomScenario {
     /** Creates a cluster before its first event. The part names the sequence of random numbers. */
     RandomScenario(long seed, String part, Function<Randomness, SimSetup> setup) {
         random = Randomness.of(seed, part);
-        cluster = new SimCluster(setup.apply(random));
+        SimSetup chosen = setup.apply(random);
+        cluster = chosen.storesState() ? SimCluster.withStoredState(chosen) : new SimCluster(chosen);
     }
 
     RandomScenario(Randomness random, SimCluster cluster) {

@@ -55,7 +55,17 @@ public final class SimCluster {
      * @param application describes the application; empty for the ledger
      */
     public SimCluster(SimSetup setup, Optional<StateMachine<?>> application) {
-        this(new SimWorld(setup, application, false));
+        this(new SimWorld(setup, application, false, false));
+    }
+
+    /**
+     * Creates a cluster whose {@link Ledger} is a stored state. Each crash loses the open transaction.
+     *
+     * @param setup the setup of the simulation, with a storage in memory
+     * @return the cluster before its first event
+     */
+    public static SimCluster withStoredState(SimSetup setup) {
+        return new SimCluster(new SimWorld(setup, Optional.empty(), false, true));
     }
 
     SimCluster(SimWorld world) {

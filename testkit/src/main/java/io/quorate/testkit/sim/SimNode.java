@@ -7,6 +7,7 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.clients.RightNames;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.recovery.NodeDirectory;
@@ -30,6 +31,7 @@ import io.quorate.testkit.internal.engine.ProcessClocks;
 import io.quorate.testkit.internal.engine.SimThread;
 import io.quorate.testkit.internal.oracle.SafetyOracle;
 import io.quorate.testkit.model.WatchedFactory;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ import java.util.function.Function;
 final class SimNode {
     private static final long RESTART_MICROS = 500_000;
     private static final long AFTER_PROMISE_MICROS = 100;
+    private static final int SHORT_PIN_TICKS = 150;
 
     private final SimWorld world;
     final NodeId id;
@@ -105,7 +108,7 @@ final class SimNode {
             view = world.directories.isPresent(place, disk)
                     ? Optional.of(world.safety.view(id, place))
                     : Optional.empty();
-            StateMachine<?> described = application.orElseGet(ledger::machine);
+            StateMachine<?> described = application.orElseGet(this::ofLedger);
             replica = LocalReplica.start(new ReplicaParts<>(
                     replicaSettings(settings(random), clients(described)),
                     protocols(),
@@ -117,6 +120,22 @@ final class SimNode {
                     clocks,
                     random::nextLong,
                     this));
+        }
+
+        private StateMachine<?> ofLedger() {
+            return world.hasStoredLedger
+                    ? ledger.storedIn(directory -> new MemoryStore(ledger, disk, this::committing))
+                    : ledger.machine();
+        }
+
+        /** Checks that a commit has exactly the state at its index, and that the log on disk has these entries. */
+        private void committing(long index) {
+            view.ifPresent(seen -> world.judged(() -> {
+                world.applied.read(index, ledger.view());
+                Invariant.check(
+                        world.safety.agreesWith(disk) >= index,
+                        () -> id + " commits its state at " + index + " before its log has this entry on disk");
+            }));
         }
 
         /**
@@ -233,11 +252,25 @@ final class SimNode {
                 first,
                 world.setup.limits(),
                 world.setup.snapshots(),
-                world.setup.transfers(),
+                transfers(),
                 false,
                 world.setup.sessions(),
                 release.maxVersion(),
-                clients);
+                clients,
+                world.hasStoredLedger ? Optional.of(Path.of("unused")) : Optional.empty());
+    }
+
+    /** Half of the runs with a stored state delete unused snapshots soon, because a run lasts about a minute. */
+    private TransferSettings transfers() {
+        TransferSettings usual = world.setup.transfers();
+        return world.hasStoredLedger && world.setup.seed() % 4 == 1
+                ? new TransferSettings(
+                        usual.chunkBytes(),
+                        usual.windowBytes(),
+                        usual.bytesPerSecond(),
+                        usual.maxBytes(),
+                        SHORT_PIN_TICKS)
+                : usual;
     }
 
     /** Gives remote clients all rights, if the simulation can have any. */
@@ -370,6 +403,7 @@ final class SimNode {
             world.claims.disturbed();
             files.ifPresent(real -> real.die(now.random));
             now.lanes.kill(now.random, !now.clocks.isAhead());
+            now.replica.abandonStore();
             disk.crash(now.random);
             files.ifPresent(real -> real.dead(now.random));
             now.transport.close();
@@ -419,7 +453,7 @@ final class SimNode {
     }
 
     /**
-     * Checks that a snapshot contains all entries before the log, and that snapshots are equal on all nodes. A
+     * Checks that a snapshot or a commit contains all entries before the log, and that snapshots are equal on all nodes. A
      * storage in files checks the first rule itself at its next start.
      */
     private void checkSnapshots() {
@@ -428,7 +462,7 @@ final class SimNode {
             return;
         }
         checked = present;
-        long newest = 0;
+        long newest = disk.committed();
         for (SnapshotStore.Published one : disk.snapshots.published()) {
             world.applied.published(id, one.snapshot());
             newest = Math.max(newest, one.snapshot().mark().index());
@@ -436,7 +470,8 @@ final class SimNode {
         long last = newest;
         Invariant.check(
                 disk.base().index() <= last,
-                () -> id + ": the log begins after " + disk.base() + ", but its newest snapshot ends at " + last);
+                () -> id + ": the log begins after " + disk.base() + ", but its newest snapshot or commit ends at "
+                        + last);
     }
 
     /** Returns the running replica. If the cluster has an application of a user, the type of the state is wrong. */

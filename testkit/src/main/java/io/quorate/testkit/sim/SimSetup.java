@@ -308,6 +308,11 @@ public record SimSetup(
         return (seed - SEED_WITHOUT_SUBSCRIBERS) % 3 != 0;
     }
 
+    /** True if a random scenario uses a stored state: for each odd seed of {@link #swarm} with a storage in memory. */
+    boolean storesState() {
+        return seed % 2 != 0 && files.isEmpty() && snapshots.entries() < SnapshotPolicy.DEFAULT.margin();
+    }
+
     /** True if the log often drops entries that a lagging member still needs. */
     boolean hasShortLogs() {
         return snapshots.maxEntries() < SnapshotPolicy.DEFAULT.margin();

@@ -25,6 +25,9 @@ final class SimWorld {
 
     /** True if the {@link Ledger} has queries and keeps results, for remote clients. */
     final boolean hasRemoteLedger;
+    /** True if the {@link Ledger} is in a {@link MemoryStore}. */
+    final boolean hasStoredLedger;
+
     /** The number of remote clients that were started. */
     int clients;
 
@@ -46,7 +49,8 @@ final class SimWorld {
     private Optional<SimFailure> failure = Optional.empty();
     private boolean losesData;
 
-    SimWorld(SimSetup setup, Optional<StateMachine<?>> application, boolean hasRemoteLedger) {
+    SimWorld(SimSetup setup, Optional<StateMachine<?>> application, boolean hasRemoteLedger, boolean hasStoredLedger) {
+        this.hasStoredLedger = hasStoredLedger;
         this.hasRemoteLedger = hasRemoteLedger;
         this.setup = setup;
         this.application = application;

@@ -1,0 +1,116 @@
+package io.quorate.api;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * An embedded database that holds the state of one replica; see {@link StateMachine#stored}.
+ *
+ * <p>A store always has one open transaction, in which all commands work. From time to time, the replica commits it
+ * together with a <em>position</em>: its place in the log, its sessions and its timers. After a crash, the store has
+ * exactly the content of its last commit, and the replica applies the rest of the log again.
+ *
+ * <p>One thread at a time calls a store and its state, but not always the same one. Other threads use its
+ * {@linkplain #freeze views} meanwhile. Methods may block. After an exception from {@link #check}, {@link #commit},
+ * {@link #clear} or {@link #load}, the replica only closes the store. {@code StoreContract} in the testkit checks an
+ * implementation.
+ *
+ * @param <S> the type through which commands and reads use the database
+ */
+public interface Store<S> extends AutoCloseable {
+    /**
+     * Opens the store of a replica.
+     *
+     * @param <S> the type of the state
+     */
+    @FunctionalInterface
+    interface Opener<S> {
+        /**
+         * Opens the store in a directory, or creates an empty one.
+         *
+         * @param directory the setting {@code quorate.state.directory}; it may not exist yet
+         * @return the store, with the content of its last commit. Without a position, it is empty
+         * @throws IOException if the store is in use or damaged, or if it has content that no replica has committed.
+         *     Operators see the message
+         */
+        Store<S> open(Path directory) throws IOException;
+    }
+
+    /**
+     * Returns the state for commands. It shows their changes at once, and is valid until the store is closed.
+     *
+     * @return always the same object
+     */
+    S state();
+
+    /**
+     * Returns the state for reads and queries. It shows the same content as {@link #state}, and should refuse changes.
+     *
+     * @return always the same object
+     */
+    default S readOnlyState() {
+        return state();
+    }
+
+    /**
+     * Reports a failure that a command may have caught and ignored. Called after each command, so it must be quick.
+     *
+     * @throws IOException if the database has failed, for instance because the disk is full. A
+     *     {@link RuntimeException} stands for a mistake of the command
+     */
+    default void check() throws IOException {}
+
+    /**
+     * Returns the position of the last commit.
+     *
+     * @return empty before the first commit
+     * @throws IOException if it cannot be read
+     */
+    Optional<byte[]> position() throws IOException;
+
+    /**
+     * Makes all changes and a position durable, atomically, and begins the next transaction.
+     *
+     * @param position bytes that the store does not interpret: a few hundred, or megabytes with many sessions and timers
+     * @throws IOException if it is not certain that the commit is durable
+     */
+    void commit(byte[] position) throws IOException;
+
+    /**
+     * Returns a view of the content, without the position. Called directly after a commit, and must be quick. Several
+     * views may be open at once, and none changes when the store does.
+     *
+     * <p>Equal contents must give equal bytes on all replicas, whatever their history of commits. Later releases must be
+     * able to load these bytes, because backups contain them.
+     *
+     * @return the view; it is closed before the store
+     * @throws IOException if there can be no view now. The store remains in use
+     */
+    SnapshotFormat.Frozen freeze() throws IOException;
+
+    /**
+     * Removes all content, but not the position. The replica has committed a position that marks the content as
+     * incomplete, so this method and {@link #load} may use any number of transactions.
+     *
+     * @throws IOException if the database fails
+     */
+    void clear() throws IOException;
+
+    /**
+     * Fills the store after {@link #clear}, with bounded memory. The next {@link #commit} makes all of it durable.
+     *
+     * @param in the bytes of a view; do not close it
+     * @throws IOException if the database or {@code in} fails, or if the bytes have another format
+     */
+    void load(InputStream in) throws IOException;
+
+    /**
+     * Drops the open transaction, and releases the database.
+     *
+     * @throws IOException if that fails
+     */
+    @Override
+    void close() throws IOException;
+}

@@ -1,0 +1,79 @@
+package io.quorate.internal.format;
+
+import io.quorate.api.StateMachine;
+import io.quorate.api.Store;
+import io.quorate.spi.MalformedException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/**
+ * The store of an application, and the ways in which a snapshot gets into it.
+ *
+ * @param <S> the type of the state
+ */
+public final class StoredState<S> {
+    private final Store.Opener<S> opener;
+    private final Optional<Former<?, S>> former;
+
+    /** Null until it is opened. */
+    private Store<S> store;
+
+    /** The state that earlier releases had in memory. */
+    private record Former<M, S>(Application<M> application, BiConsumer<? super M, ? super S> copy) {
+        static <M, S> Former<M, S> of(StateMachine.Conversion<M, S> conversion, TypeProblems problems) {
+            return new Former<>(new Application<>(conversion.machine(), problems), conversion.copy());
+        }
+
+        void convert(InputStream in, S target) throws IOException {
+            application.drop();
+            copy.accept(application.loadOwn(in), target);
+            application.drop();
+        }
+    }
+
+    StoredState(StateMachine<S> machine, TypeProblems problems) {
+        this.opener = machine.store().orElseThrow();
+        this.former = machine.conversion().map(conversion -> Former.of(conversion, problems));
+    }
+
+    Optional<Application<?>> former() {
+        return former.map(Former::application);
+    }
+
+    /** Opens the store. Nothing may use the state before. */
+    public void open(Path directory) throws IOException {
+        store = Objects.requireNonNull(opener.open(directory), "the opener has returned no store");
+    }
+
+    public Store<S> store() {
+        return store;
+    }
+
+    /** Closes the store if it was opened, without a commit. Idempotent. */
+    public void close() throws IOException {
+        Store<S> open = store;
+        store = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    /** Replaces the content by the rest of a snapshot, which a store or an application in memory has written. */
+    void load(InputStream in, boolean isOfStore) throws IOException {
+        if (!isOfStore && former.isEmpty()) {
+            throw new MalformedException("it contains a state in memory: add .convertingFrom(...) to the state machine"
+                    + " (docs/databases.md)");
+        }
+        store.clear();
+        if (isOfStore) {
+            store.load(in);
+        } else {
+            former.get().convert(in, store.state());
+        }
+        store.check();
+    }
+}

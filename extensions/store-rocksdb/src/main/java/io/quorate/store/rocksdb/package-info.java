@@ -1,0 +1,2 @@
+/** Keeps the state of a replica in RocksDB. */
+package io.quorate.store.rocksdb;

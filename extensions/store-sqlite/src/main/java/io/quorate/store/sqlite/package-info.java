@@ -1,0 +1,2 @@
+/** Keeps the state of a replica in SQLite. */
+package io.quorate.store.sqlite;

@@ -1,0 +1,73 @@
+package io.quorate.internal.snapshot;
+
+import io.quorate.api.NodeId;
+import io.quorate.internal.state.SnapshotPolicy;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Decides how much of the log a replica with a stored state keeps for others. Its own commits need almost none of it, but
+ * a member that misses one entry needs the whole database. Owned by the loop.
+ *
+ * <p>Each member and each snapshot <em>claims</em> the entries after an index, even a member that is down. A claim
+ * ends when these entries exceed {@code max-log-entries} or {@code max-log-bytes}. A transfer raises the limit by twice
+ * the size of its snapshot. Otherwise, the receiver of a large one might need the next one as soon as it has arrived.
+ */
+final class LogRetention {
+    private final SnapshotPolicy policy;
+    private final LogSizeIndex size;
+
+    /** The last known progress of each other member. */
+    private final Map<NodeId, Long> held = new TreeMap<>();
+
+    private long extraBytes;
+    private long base;
+    private long last;
+
+    LogRetention(SnapshotPolicy policy, LogSizeIndex size) {
+        this.policy = policy;
+        this.size = size;
+    }
+
+    /** Notes the entry before the log, and its last one. */
+    void logIs(long newBase, long newLast) {
+        base = newBase;
+        last = newLast;
+    }
+
+    /**
+     * Notes the reports of the others. A member that has not reported since the start may need the whole log. So does a
+     * reachable one that lags behind it, until it has a snapshot.
+     */
+    void members(Set<NodeId> all, Map<NodeId, Long> reachable) {
+        held.keySet().retainAll(all);
+        all.forEach(member -> held.putIfAbsent(member, base));
+        reachable.forEach((member, index) -> held.put(member, Math.max(base, index)));
+    }
+
+    /** Notes the size of the largest snapshot that is being exported or sent; 0 if there is none. */
+    void transferring(long bytes) {
+        boolean isOver = bytes == 0 && !exceedsPolicy(base);
+        extraBytes = isOver ? 0 : Math.max(extraBytes, 2 * bytes);
+    }
+
+    /** Returns the last entry that no other member claims. */
+    long unclaimedByMembers() {
+        long lowest = Long.MAX_VALUE;
+        for (long after : held.values()) {
+            lowest = Math.min(lowest, unclaimed(after));
+        }
+        return lowest;
+    }
+
+    /** Returns an index if the log can still keep the entries after it; otherwise the highest number. */
+    long unclaimed(long after) {
+        boolean isTooLong = extraBytes > 0 ? size.after(after) > policy.maxBytes() + extraBytes : exceedsPolicy(after);
+        return after < base || isTooLong ? Long.MAX_VALUE : after;
+    }
+
+    private boolean exceedsPolicy(long after) {
+        return last - after > policy.maxEntries() || size.after(after) > policy.maxBytes();
+    }
+}

@@ -1,0 +1,125 @@
+package io.quorate.internal.snapshot;
+
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.Committer;
+import io.quorate.spi.Snapshot;
+import java.io.FilterInputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Exports a store and imports snapshots into it. Both can take hours, so this class counts their bytes for operators, and
+ * ends them when the replica is closed. Any thread may read the numbers.
+ */
+public final class StoreTraffic {
+    private final Applier applier;
+    private final Committer committer;
+    private final AtomicLong exported = new AtomicLong();
+    private final AtomicLong imported = new AtomicLong();
+    private volatile Optional<Snapshot> importing = Optional.empty();
+
+    public StoreTraffic(Applier applier, Committer committer) {
+        this.applier = applier;
+        this.committer = committer;
+    }
+
+    /** Commits, and returns a view for the lane of the snapshots. Runs on the lane of the applier. */
+    Frozen export() throws IOException {
+        Frozen view = committer.freeze();
+        return new Frozen() {
+            @Override
+            public void save(OutputStream out) throws IOException {
+                exported.set(0);
+                view.save(new Counted(out));
+            }
+
+            @Override
+            public void close() {
+                view.close();
+            }
+        };
+    }
+
+    /** Loads a snapshot into the store. Runs on the lane of the applier. */
+    public void load(Snapshot snapshot, InputStream in) {
+        imported.set(0);
+        importing = Optional.of(snapshot);
+        try {
+            committer.load(snapshot.mark(), new CountedInput(in));
+        } finally {
+            importing = Optional.empty();
+        }
+    }
+
+    /** Returns the bytes of the present or the last export. */
+    long exported() {
+        return exported.get();
+    }
+
+    /** Returns the bytes of the present import; 0 without one. */
+    public long imported() {
+        return importing.isPresent() ? imported.get() : 0;
+    }
+
+    /** Returns the size of the present import; 0 without one. */
+    public long importSize() {
+        return importing.map(Snapshot::length).orElse(0L);
+    }
+
+    /** Describes the present import, as a sentence without its subject. */
+    public Optional<String> importNote() {
+        return importing.map(snapshot -> "loads the snapshot at index "
+                + snapshot.mark().index() + " into its database: " + imported.get() * 100 / snapshot.length() + " % of "
+                + snapshot.length() + " bytes");
+    }
+
+    private void count(AtomicLong sum, int bytes) throws IOException {
+        if (applier.isStopped()) {
+            throw new IOException("the replica was closed");
+        }
+        sum.addAndGet(Math.max(0, bytes));
+    }
+
+    private final class Counted extends FilterOutputStream {
+        Counted(OutputStream target) {
+            super(target);
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            count(exported, 1);
+            out.write(one);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            count(exported, length);
+            out.write(bytes, from, length);
+        }
+    }
+
+    private final class CountedInput extends FilterInputStream {
+        CountedInput(InputStream source) {
+            super(source);
+        }
+
+        @Override
+        public int read() throws IOException {
+            int one = in.read();
+            count(imported, one < 0 ? 0 : 1);
+            return one;
+        }
+
+        @Override
+        public int read(byte[] bytes, int from, int length) throws IOException {
+            int count = in.read(bytes, from, length);
+            count(imported, count);
+            return count;
+        }
+    }
+}

@@ -1,0 +1,101 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.SnapshotFormat;
+import io.quorate.api.Store;
+import io.quorate.internal.state.Position;
+import io.quorate.spi.Mark;
+import io.quorate.spi.support.Invariant;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Optional;
+import java.util.function.LongConsumer;
+
+/** The database of one process, with a {@link Ledger} as its open transaction. A crash loses all but its last commit. */
+final class MemoryStore implements Store<Ledger> {
+    private final Ledger ledger;
+    private final MemoryStorage disk;
+    private final LongConsumer committing;
+
+    /** A commit on the disk. The index is 0 if the content is marked as incomplete. */
+    static final class Commit {
+        private final byte[] content;
+        private final byte[] position;
+        final long index;
+
+        private Commit(byte[] content, byte[] position) throws IOException {
+            this.content = content;
+            this.position = position.clone();
+            this.index = Position.decode(position).mark().map(Mark::index).orElse(0L);
+        }
+    }
+
+    /** Opens the database on a disk. {@code committing} gets the index of each complete commit, before it is durable. */
+    MemoryStore(Ledger ledger, MemoryStorage disk, LongConsumer committing) throws IOException {
+        this.ledger = ledger;
+        this.disk = disk;
+        this.committing = committing;
+        if (disk.database.isPresent()) {
+            ledger.read(new ByteArrayInputStream(disk.database.get().content));
+        }
+    }
+
+    @Override
+    public Ledger state() {
+        return ledger;
+    }
+
+    @Override
+    public Optional<byte[]> position() {
+        return disk.database.map(last -> last.position.clone());
+    }
+
+    @Override
+    public void commit(byte[] position) throws IOException {
+        if (disk.isDatabaseFull) {
+            throw new IOException("no space left for the database");
+        }
+        Commit next = new Commit(content(), position);
+        if (next.index > 0) {
+            committing.accept(next.index);
+        }
+        disk.database = Optional.of(next);
+    }
+
+    private byte[] content() throws IOException {
+        ByteArrayOutputStream content = new ByteArrayOutputStream();
+        ledger.save(ledger, content);
+        return content.toByteArray();
+    }
+
+    @Override
+    public SnapshotFormat.Frozen freeze() {
+        Commit last = disk.database.orElseThrow();
+        return out -> out.write(last.content);
+    }
+
+    /** Makes each step of a load durable at once, which is the worst case. */
+    private void writeThrough() throws IOException {
+        Commit last = disk.database.orElseThrow();
+        Invariant.check(last.index == 0, () -> "the content at " + last.index + " is replaced, but counts as complete");
+        disk.database = Optional.of(new Commit(content(), last.position));
+    }
+
+    @Override
+    public void clear() throws IOException {
+        ledger.clear();
+        writeThrough();
+    }
+
+    @Override
+    public void load(InputStream in) throws IOException {
+        ledger.load(in);
+        writeThrough();
+    }
+
+    @Override
+    public void close() {
+        // The open transaction ends with its process.
+    }
+}
