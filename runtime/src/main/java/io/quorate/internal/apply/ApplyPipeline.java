@@ -1,6 +1,7 @@
 package io.quorate.internal.apply;
 
 import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.snapshot.FetchedSnapshots;
 import io.quorate.internal.snapshot.SnapshotCatalog;
@@ -32,6 +33,12 @@ public final class ApplyPipeline {
     /** The end of the log that is decided and durable. */
     private long held;
 
+    /** True from the choice of a snapshot until the core's write for it is requested. */
+    private boolean replacesLog;
+
+    /** The number of such writes that are not durable yet. */
+    private int replacements;
+
     public ApplyPipeline(
             Feeder feeder,
             ApplierTasks tasks,
@@ -61,7 +68,10 @@ public final class ApplyPipeline {
         scheduler.base(recovered.recovery().base().index());
         catalog.begin(recovered.snapshots().all(), from);
         from.ifPresent(this::loadNext);
-        hold(recovered.snapshots().committed());
+        if (commits.isPresent()) {
+            held = recovered.snapshots().committed();
+            feeder.limit(held);
+        }
         if (from.isEmpty() && position.isPresent()) {
             feeder.resume(held);
             tasks.resume(position, held);
@@ -69,10 +79,21 @@ public final class ApplyPipeline {
         feeder.turn(0);
     }
 
-    /** Notes the end of the log that is decided and durable. A store gets only entries up to it. */
-    public void hold(long index) {
-        if (commits.isPresent()) {
-            held = Math.max(held, index);
+    /**
+     * Lets a store get the entries that are decided and durable. Call this after the writes of the turn are requested.
+     * While a snapshot replaces the beginning of the log, the status may still count the replaced entries as durable.
+     */
+    public void hold(Status status, LogWriter writer) {
+        if (commits.isEmpty()) {
+            return;
+        }
+        if (replacesLog) {
+            replacesLog = false;
+            replacements++;
+            writer.write(LogWriter.NOTHING, () -> replacements--);
+        }
+        if (replacements == 0) {
+            held = Math.max(held, EpochRun.held(status));
             feeder.limit(held);
         }
     }
@@ -101,6 +122,7 @@ public final class ApplyPipeline {
 
     /** Lets the state machine load a snapshot: now, or after the current chunk of entries. It is pinned until then. */
     private void loadNext(Snapshot snapshot) {
+        replacesLog = true;
         catalog.pin(snapshot.mark());
         feeder.jump(snapshot).ifPresent(replaced -> catalog.unpin(replaced.mark()));
     }

@@ -442,7 +442,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
             ready.behind().forEach(lagging -> transfers.offer(lagging.peer()));
         }
         pacing.gatherCommands(status);
-        pipeline.hold(EpochRun.held(status));
+        pipeline.hold(status, writer);
         pacing.feedApplier(status);
         pipeline.compact(now, status, transfers.keepAfter());
         entryServer.turn(

@@ -97,11 +97,11 @@ class SnapshotSchedulerTest {
     /** An operator's check must not halt the replicas if their state machine cannot save its state. */
     @Test
     void aStateThatCannotBeSavedHasNoDigest() {
-        assertThat(snapshots.digest()).isPresent();
+        assertThat(digest(snapshots)).isPresent();
         saving = () -> {
             throw new StackOverflowError("a deep state");
         };
-        assertThat(snapshots.digest()).isEmpty();
+        assertThat(digest(snapshots)).isEmpty();
     }
 
     private final class TestLanes implements Lanes {
@@ -446,7 +446,7 @@ class SnapshotSchedulerTest {
         assertThat(snapshots.nextDue(2)).isEqualTo(5);
     }
 
-    private Optional<Snapshot> digest() {
+    private static Optional<Snapshot> digest(SnapshotScheduler scheduler) {
         List<Snapshot> found = new ArrayList<>();
         scheduler.digest(found::add);
         return found.stream().findFirst();

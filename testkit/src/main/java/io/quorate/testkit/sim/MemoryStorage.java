@@ -46,7 +46,11 @@ final class MemoryStorage implements ObservedDisk {
     /** The last commit of a stored state. */
     Optional<MemoryStore.Commit> database = Optional.empty();
 
-    boolean isDatabaseFull;
+    /** The number of commits before one fails; negative if none does. */
+    int commitsUntilFailure = -1;
+
+    /** True if a test lets a commit fail. */
+    boolean expectsFailure;
 
     private Mark base = Mark.NONE;
     /** The decoded cell with the epoch. Empty until an oracle asks for it. */
@@ -127,6 +131,12 @@ final class MemoryStorage implements ObservedDisk {
     /** Returns the index up to which a stored state is complete and durable; 0 if there is none. */
     long committed() {
         return database.map(last -> last.index).orElse(0L);
+    }
+
+    /** Lets one commit fail, after some good ones. */
+    void failCommitAfter(int commits) {
+        commitsUntilFailure = commits;
+        expectsFailure = true;
     }
 
     /** Notes a crash. Of an unsynced draft, any first part may remain. */

@@ -53,7 +53,7 @@ final class MemoryStore implements Store<Ledger> {
 
     @Override
     public void commit(byte[] position) throws IOException {
-        if (disk.isDatabaseFull) {
+        if (disk.commitsUntilFailure-- == 0) {
             throw new IOException("no space left for the database");
         }
         Commit next = new Commit(content(), position);

@@ -206,7 +206,7 @@ final class SimNode {
 
         @Override
         public void degraded(Throwable cause) {
-            if (release.isOlderThan(cause)) {
+            if (release.isOlderThan(cause) || disk.expectsFailure) {
                 world.trace.add(12, () -> id + " is degraded: " + cause.getMessage());
             } else {
                 world.failed(id + " is degraded: " + cause, cause);

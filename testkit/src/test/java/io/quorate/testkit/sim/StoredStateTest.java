@@ -1,0 +1,287 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Change;
+import io.quorate.api.Metric;
+import io.quorate.api.NodeId;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.admin.StateCheck;
+import io.quorate.internal.catchup.TransferSettings;
+import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.testkit.toy.ToyFactory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The runtime's rules for a stored state: commits, the length of the log, exports and checks. */
+class StoredStateTest {
+    private static final int SECOND = 1_000;
+    private static final int LONGEST_LOG = 100;
+    private static final SnapshotPolicy POLICY = new SnapshotPolicy(20, 1 << 20, 10, 5, 1 << 20, LONGEST_LOG, 1 << 20);
+
+    private final SimCluster cluster =
+            SimCluster.withStoredState(SimSetup.of(new ToyFactory(), SimSetup.SEED_WITHOUT_SUBSCRIBERS)
+                    .withSnapshots(POLICY, TransferSettings.DEFAULT));
+    private int number;
+
+    @AfterEach
+    void checkHistory() {
+        cluster.checkHistory();
+    }
+
+    @Test
+    void theLogStaysShortWithoutAnySnapshot() {
+        write(150);
+        cluster.runFor(2 * SECOND);
+        for (String node : cluster.names()) {
+            assertThat(status(node).last() - status(node).base()).isLessThanOrEqualTo(POLICY.margin());
+            assertThat(metric(node, Metric.STATE_COMMITTED))
+                    .isEqualTo(status(node).applied());
+        }
+        assertNoSnapshotWasEverWritten();
+    }
+
+    @Test
+    void aBusyReplicaCommitsAfterANumberOfEntries() {
+        write(1);
+        String leader = leader();
+        for (int i = 0; i < 3 * POLICY.entries(); i++) {
+            cluster.propose(leader, "c" + ++number);
+            cluster.runFor(5);
+        }
+        cluster.runFor(100);
+        assertThat(cluster.node(leader).disk.committed())
+                .isGreaterThan(status(leader).applied() - POLICY.entries());
+    }
+
+    @Test
+    void aRestartContinuesFromTheLastCommit() {
+        write(30);
+        cluster.runFor(2 * SECOND);
+        write(3);
+        String node = leader();
+        long committed = cluster.node(node).disk.committed();
+        assertThat(committed).isBetween(30L, status(node).applied() - 1);
+        cluster.crash(node);
+        cluster.restart(node);
+        assertThat(cluster.node(node).life().orElseThrow().ledger.view())
+                .isEqualTo(cluster.world.applied.viewAt(committed));
+        until("agreement", cluster::converged);
+        assertNoSnapshotWasEverWritten();
+    }
+
+    @Test
+    void aRollingRestartWithLongPausesNeedsNoSnapshot() {
+        for (String node : cluster.names()) {
+            cluster.crash(node);
+            cluster.runFor(15 * SECOND);
+            write(LONGEST_LOG - 30);
+            cluster.runFor(15 * SECOND);
+            cluster.restart(node);
+            until("agreement", cluster::converged);
+        }
+        assertNoSnapshotWasEverWritten();
+    }
+
+    @Test
+    void aLostMemberKeepsTheLogLongOnlyOnce() {
+        String lost = leaveBehind();
+        write(LONGEST_LOG / 2);
+        cluster.runFor(2 * SECOND);
+        assertThat(status(leader()).last() - status(leader()).base()).isLessThanOrEqualTo(POLICY.margin());
+        cluster.restart(lost);
+        until("agreement", cluster::converged);
+        assertThat(cluster.snapshotsFetched()).isEqualTo(1);
+    }
+
+    @Test
+    void anUnusedSnapshotIsDeletedAfterAMinute() {
+        cluster.restart(leaveBehind());
+        until("agreement", cluster::converged);
+        cluster.runFor(50 * SECOND);
+        assertThat(status(leader()).snapshot()).isPositive();
+        cluster.runFor(15 * SECOND);
+        cluster.names()
+                .forEach(node -> assertThat(cluster.node(node).disk.snapshots.published())
+                        .isEmpty());
+    }
+
+    @Test
+    void aSlowExportKeepsItsEntriesBeyondTheLimit() throws IOException {
+        String lost = leaveBehind();
+        String donor = leader();
+        slowDownExports(donor, 30);
+        cluster.restart(lost);
+        cluster.runFor(5 * SECOND);
+        assertThat(SimOperator.at(cluster, donor).status().notes())
+                .contains(donor + " reads its database for a snapshot: 0 bytes so far");
+        write(2 * LONGEST_LOG);
+        cluster.runFor(2 * SECOND);
+        assertThat(status(donor).snapshot()).isZero();
+        until("agreement", cluster::converged);
+        assertThat(cluster.node(donor).disk.snapshots.changes())
+                .as("one export")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aSnapshotThatTheLogDoesNotContinueIsNotOffered() {
+        write(10);
+        String donor = leader();
+        long old = await(cluster.snapshot(donor).toCompletableFuture());
+        String lost = leaveBehind();
+        assertThat(status(donor).snapshot())
+                .isEqualTo(old)
+                .isLessThan(status(donor).base());
+        cluster.restart(lost);
+        assertThat(cluster.runUntil(cluster::converged, 10 * SECOND)).isTrue();
+        assertThat(cluster.snapshotsFetched()).isEqualTo(1);
+    }
+
+    @Test
+    void aChangeWaitsForASlowExport() {
+        write(50);
+        cluster.runFor(2 * SECOND);
+        cluster.names().forEach(node -> slowDownExports(node, 45));
+        String asked = leader();
+        cluster.join("n4");
+        until("n4 to wait", () -> !status(asked).waiting().isEmpty());
+        Change change = replica(asked).addLearner(NodeId.of("n4"), true);
+        cluster.runFor(40 * SECOND);
+        assertThat(change.progress().detail()).contains("export a snapshot");
+        assertThat(await(change.result().toCompletableFuture())).isInstanceOf(Change.Result.Done.class);
+    }
+
+    @Test
+    void aCheckWaitsForASlowDigestWhileCommandsGoOn() throws IOException {
+        write(10);
+        String slow = cluster.others(leader()).get(0);
+        slowDownExports(slow, 30);
+        long began = cluster.nowMillis();
+        List<Operation> meanwhile = new ArrayList<>();
+        cluster.at(began + 5 * SECOND, () -> meanwhile.add(cluster.propose(slow, "meanwhile")));
+        StateCheck check = SimOperator.at(cluster, leader()).check();
+        assertThat(cluster.nowMillis() - began).isGreaterThanOrEqualTo(30 * SECOND);
+        assertThat(meanwhile).singleElement().matches(Operation::isDecided);
+        assertThat(check.isComplete() && check.isEqual()).as(check::toString).isTrue();
+        assertNoSnapshotWasEverWritten();
+    }
+
+    @Test
+    void aCheckFindsADatabaseThatDiffers() throws IOException {
+        write(10);
+        cluster.node(cluster.others(leader()).get(0)).saveOtherwise();
+        StateCheck check = SimOperator.at(cluster, leader()).check();
+        assertThat(check.isComplete()).isTrue();
+        assertThat(check.isEqual()).isFalse();
+    }
+
+    @Test
+    void aFailedCommitDegradesTheReplicaAndKeepsItsLog() {
+        write(30);
+        cluster.runFor(2 * SECOND);
+        SimNode node = cluster.node(cluster.others(leader()).get(0));
+        long committed = node.disk.committed();
+        node.disk.failCommitAfter(0);
+        write(3);
+        until("the failure", () -> status(node.id.text()).health().detail().contains("no space left"));
+        assertThat(status(node.id.text()).health().detail()).contains("quorate.state.directory");
+        write(2 * LONGEST_LOG);
+        assertThat(node.disk.committed()).isEqualTo(committed);
+        node.crash();
+        node.start();
+        until("agreement", cluster::converged);
+        assertNoSnapshotWasEverWritten();
+    }
+
+    @Test
+    void noCommitFollowsAFailedOne() {
+        write(30);
+        cluster.runFor(2 * SECOND);
+        SimNode node = cluster.node(cluster.others(leader()).get(0));
+        long committed = node.disk.committed();
+        write(3);
+        cluster.runFor(100);
+        node.disk.failCommitAfter(0);
+        node.hang(lanes -> List.of(lanes.applier()), 2 * SECOND * 1_000L);
+        cluster.runFor(SECOND + 500); // Now a commit waits for the applier, and the snapshot comes after it.
+        CompletableFuture<Long> snapshot = cluster.snapshot(node.id.text()).toCompletableFuture();
+        cluster.runFor(5 * SECOND);
+        assertThat(snapshot).isCompletedExceptionally();
+        assertThat(node.disk.committed()).isEqualTo(committed);
+    }
+
+    @Test
+    void aFetchedSnapshotStaysUntilItsCommit() {
+        SimNode node = cluster.node(leaveBehind());
+        node.disk.failCommitAfter(1); // The first one marks the content as incomplete.
+        node.start();
+        until("the failure", () -> status(node.id.text()).health().detail().contains("no space left"));
+        cluster.runFor(70 * SECOND);
+        node.crash();
+        node.start();
+        until("agreement", cluster::converged);
+        assertThat(cluster.snapshotsFetched()).isEqualTo(1);
+    }
+
+    /** Stops a follower, and writes more than the others keep for it. */
+    private String leaveBehind() {
+        write(10);
+        String lost = cluster.others(leader()).get(0);
+        cluster.crash(lost);
+        cluster.runFor(5 * SECOND);
+        write(LONGEST_LOG + 30);
+        cluster.runFor(2 * SECOND);
+        return lost;
+    }
+
+    private void slowDownExports(String node, long seconds) {
+        cluster.node(node).hang(lanes -> List.of(lanes.snapshots()), seconds * SECOND * 1_000);
+    }
+
+    private void assertNoSnapshotWasEverWritten() {
+        cluster.names()
+                .forEach(node ->
+                        assertThat(cluster.node(node).disk.snapshots.changes()).isZero());
+    }
+
+    private void write(int count) {
+        for (int decided = 0; decided < count; ) {
+            Operation one = cluster.propose(leader(), "c" + ++number);
+            until("an outcome", () -> one.outcome().isPresent());
+            decided += one.isDecided() ? 1 : 0;
+        }
+    }
+
+    private String leader() {
+        until("a leader", () -> cluster.leader().isPresent());
+        return cluster.leader().orElseThrow();
+    }
+
+    private void until(String what, BooleanSupplier done) {
+        cluster.await(() -> what, done, 60 * SECOND);
+    }
+
+    private <T> T await(CompletableFuture<T> future) {
+        until("an answer", future::isDone);
+        return future.join();
+    }
+
+    private Replica<Ledger> replica(String node) {
+        return cluster.replica(node).orElseThrow();
+    }
+
+    private ReplicaStatus status(String node) {
+        return replica(node).status();
+    }
+
+    private long metric(String node, Metric metric) {
+        return replica(node).metrics().values(metric).get("").longValue();
+    }
+}
