@@ -18,7 +18,7 @@ final class LogRetention {
     private final SnapshotPolicy policy;
     private final LogSizeIndex size;
 
-    /** The last known progress of each other member. */
+    /** The index after which each other member claims the entries. */
     private final Map<NodeId, Long> held = new TreeMap<>();
 
     private long extraBytes;
@@ -38,12 +38,13 @@ final class LogRetention {
 
     /**
      * Notes the reports of the others. A member that has not reported since the start may need the whole log. So does a
-     * reachable one that lags behind it, until it has a snapshot.
+     * reachable one that lags behind it, until it has a snapshot. The others keep a margin, because a restarted member
+     * may no longer know that its last entries are decided, and then asks for them again.
      */
     void members(Set<NodeId> all, Map<NodeId, Long> reachable) {
         held.keySet().retainAll(all);
         all.forEach(member -> held.putIfAbsent(member, base));
-        reachable.forEach((member, index) -> held.put(member, Math.max(base, index)));
+        reachable.forEach((member, index) -> held.put(member, Math.max(base, index - policy.margin())));
     }
 
     /** Notes the size of the largest snapshot that is being exported or sent; 0 if there is none. */

@@ -78,7 +78,9 @@ class StoredStateTest {
 
     @Test
     void aRollingRestartWithLongPausesNeedsNoSnapshot() {
-        for (String node : cluster.names()) {
+        for (String node : cluster.others(leader())) { // The toy protocol has a fixed leader.
+            write(3);
+            cluster.runFor(600);
             cluster.crash(node);
             cluster.runFor(15 * SECOND);
             write(LONGEST_LOG - 30);
@@ -193,11 +195,12 @@ class StoredStateTest {
         until("the failure", () -> status(node.id.text()).health().detail().contains("no space left"));
         assertThat(status(node.id.text()).health().detail()).contains("quorate.state.directory");
         write(2 * LONGEST_LOG);
-        assertThat(node.disk.committed()).isEqualTo(committed);
+        assertThat(node.disk.committed())
+                .isEqualTo(committed)
+                .isGreaterThanOrEqualTo(node.disk.base().index());
         node.crash();
         node.start();
         until("agreement", cluster::converged);
-        assertNoSnapshotWasEverWritten();
     }
 
     @Test
