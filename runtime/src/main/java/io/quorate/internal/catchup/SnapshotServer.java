@@ -32,6 +32,7 @@ final class SnapshotServer {
     private static final GuardedLogger LOG = new GuardedLogger(SnapshotServer.class);
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
     private static final int BETWEEN_OFFERS = Ticks.ofMillis(500);
+    private static final int BUSY_TICKS = Ticks.ofMillis(2_500);
     private static final int MOST_WAITING = 256;
 
     private final SnapshotTransfers transfers;
@@ -45,6 +46,12 @@ final class SnapshotServer {
     /** A member that downloads a snapshot, or needs one. */
     private static final class Receiver {
         long nextOffer;
+
+        /** True if the member needs a snapshot that this node does not have yet. */
+        boolean awaitsOffer;
+
+        /** The tick until which the member counts as busy with a download, so that no export begins for it. */
+        long busyUntil;
         /** The snapshot that the member downloads, from this node or another one. */
         Optional<Snapshot> fetches = Optional.empty();
         /** The snapshot that this node keeps for the member. */
@@ -60,9 +67,12 @@ final class SnapshotServer {
 
     void tick() {
         now++;
-        for (Receiver receiver : receivers.values()) {
-            if (receiver.until <= now) {
-                release(receiver);
+        for (Map.Entry<NodeId, Receiver> one : receivers.entrySet()) {
+            if (one.getValue().until <= now) {
+                release(one.getValue());
+            }
+            if (one.getValue().awaitsOffer && transfers.catalog.continued().isPresent()) {
+                offer(one.getKey());
             }
         }
         serve();
@@ -70,7 +80,7 @@ final class SnapshotServer {
 
     /**
      * Offers a snapshot to a member that needs entries which the log no longer has. If the member already downloads
-     * one, offers that one again.
+     * one, offers that one again. If there is none, the offer follows as soon as there is one.
      */
     void offer(NodeId peer) {
         Receiver receiver = receiver(peer);
@@ -79,7 +89,11 @@ final class SnapshotServer {
         }
         receiver.nextOffer = now + BETWEEN_OFFERS;
         Optional<Snapshot> best = receiver.fetches.filter(this::have).or(transfers.catalog::continued);
-        best.ifPresentOrElse(snapshot -> transfers.tell(peer, new Offer(snapshot, true)), transfers.calls.wanted());
+        receiver.awaitsOffer = best.isEmpty() && now >= receiver.busyUntil;
+        best.ifPresent(snapshot -> transfers.tell(peer, new Offer(snapshot, true)));
+        if (receiver.awaitsOffer) {
+            transfers.calls.wanted().run();
+        }
     }
 
     private Receiver receiver(NodeId peer) {
@@ -104,6 +118,8 @@ final class SnapshotServer {
     private void pin(NodeId from, Snapshot snapshot) {
         Receiver receiver = receiver(from);
         receiver.until = now + transfers.settings.pinTicks();
+        receiver.busyUntil = now + BUSY_TICKS;
+        receiver.awaitsOffer = false;
         if (!receiver.fetches.equals(Optional.of(snapshot))) {
             release(receiver);
             receiver.fetches = Optional.of(snapshot);

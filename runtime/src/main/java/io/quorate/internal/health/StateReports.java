@@ -107,6 +107,7 @@ public final class StateReports {
         watch.tick(applier.current());
         boolean exports = scheduler.stored().filter(StoreSnapshots::isExporting).isPresent();
         if (exports) {
+            soon |= !peers.exporters().contains(self);
             peers.exports(self);
         }
         lastExport = peers.exporters().isEmpty() ? lastExport : now;

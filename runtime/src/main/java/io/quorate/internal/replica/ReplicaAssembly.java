@@ -242,7 +242,7 @@ final class ReplicaAssembly {
                 catalog,
                 settings.transfers(),
                 parts.policy().donors(),
-                new SnapshotTransfers.Calls(outbox::tell, fetchedSnapshots::add, scheduler::wanted));
+                new SnapshotTransfers.Calls(outbox::tell, fetchedSnapshots::add, this::snapshotIsWanted));
     }
 
     private EntryServer entryServer() {
@@ -359,6 +359,13 @@ final class ReplicaAssembly {
 
     private void announce(NodeId to) {
         epoch.running().ifPresent(now -> formation.announce(to, now.newestEpoch()));
+    }
+
+    /** A learner asks all members in turn, and one export of a database is enough. */
+    private void snapshotIsWanted() {
+        if (peerReports.exporters().isEmpty()) {
+            scheduler.wanted();
+        }
     }
 
     private String health() {

@@ -158,6 +158,7 @@ class StoredStateTest {
         cluster.runFor(40 * SECOND);
         assertThat(change.progress().detail()).contains("export a snapshot");
         assertThat(await(change.result().toCompletableFuture())).isInstanceOf(Change.Result.Done.class);
+        assertThat(cluster.others("n4")).filteredOn(node -> status(node).snapshot() > 0).hasSize(1);
     }
 
     @Test
