@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.internal.wire.RuntimeMessage.Ask;
 import io.quorate.internal.wire.RuntimeMessage.Chunk;
 import io.quorate.internal.wire.RuntimeMessage.Done;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Fetch;
 import io.quorate.internal.wire.RuntimeMessage.Gone;
 import io.quorate.internal.wire.RuntimeMessage.Offer;
@@ -52,6 +53,8 @@ final class SnapshotServer {
 
         /** The tick until which the member counts as busy with a download, so that no export begins for it. */
         long busyUntil;
+
+        DownloadProgress progress = DownloadProgress.NOTHING;
         /** The snapshot that the member downloads, from this node or another one. */
         Optional<Snapshot> fetches = Optional.empty();
         /** The snapshot that this node keeps for the member. */
@@ -104,6 +107,17 @@ final class SnapshotServer {
         return transfers.catalog.all().contains(snapshot);
     }
 
+    /** Notes a member's report. Its download must progress, because only an offer replaces one whose donor is gone. */
+    void heard(NodeId from, DownloadProgress progress) {
+        if (progress.length() > 0) {
+            Receiver receiver = receiver(from);
+            if (!progress.equals(receiver.progress) || progress.bytes() == progress.length()) {
+                receiver.busyUntil = now + BUSY_TICKS;
+            }
+            receiver.progress = progress;
+        }
+    }
+
     void asked(NodeId from, Ask ask) {
         pin(from, ask.snapshot());
         if (have(ask.snapshot())) {
@@ -118,7 +132,6 @@ final class SnapshotServer {
     private void pin(NodeId from, Snapshot snapshot) {
         Receiver receiver = receiver(from);
         receiver.until = now + transfers.settings.pinTicks();
-        receiver.busyUntil = now + BUSY_TICKS;
         receiver.awaitsOffer = false;
         if (!receiver.fetches.equals(Optional.of(snapshot))) {
             release(receiver);

@@ -117,6 +117,11 @@ public final class SnapshotTransfers {
         server.offer(peer);
     }
 
+    /** Notes the progress that a member reports for its own download. */
+    public void heard(NodeId from, DownloadProgress progress) {
+        server.heard(from, progress);
+    }
+
     /**
      * Handles a message of a member.
      *

@@ -252,6 +252,7 @@ final class MessageRouter {
     private void passToReplica(EpochRun now, Hello from, RuntimeMessage message) {
         if (message instanceof RuntimeMessage.Standing standing) {
             connections.heard(from, standing);
+            transfers.heard(from.node(), standing.fetched());
             metrics.heard(from.node(), standing.applied(), now.status().decided());
             if (now.isNewsTo(standing)) {
                 announcer.tell(from.node());

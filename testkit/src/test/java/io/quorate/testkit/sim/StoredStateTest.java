@@ -25,7 +25,7 @@ class StoredStateTest {
     private static final int LONGEST_LOG = 100;
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(20, 1 << 20, 10, 5, 1 << 20, LONGEST_LOG, 1 << 20);
 
-    private final SimCluster cluster =
+    private SimCluster cluster =
             SimCluster.withStoredState(SimSetup.of(new ToyFactory(), SimSetup.SEED_WITHOUT_SUBSCRIBERS)
                     .withSnapshots(POLICY, TransferSettings.DEFAULT));
     private int number;
@@ -147,6 +147,26 @@ class StoredStateTest {
     }
 
     @Test
+    void anotherMemberExportsIfADownloadLosesItsDonor() {
+        cluster = SimCluster.withStoredState(cluster.world.setup.withBallast(1 << 20));
+        write(50);
+        cluster.runFor(2 * SECOND);
+        cluster.traffic().limit(100 << 10);
+        cluster.names().forEach(node -> slowDownExports(node, 5));
+        String asked = leader();
+        cluster.join("n4");
+        until("n4 to wait", () -> !status(asked).waiting().isEmpty());
+        replica(asked).addLearner(NodeId.of("n4"), false);
+        until("a download", () -> metric("n4", Metric.SNAPSHOT_FETCHED) > 0);
+        List<String> donors = cluster.names().stream()
+                .filter(node -> status(node).snapshot() > 0)
+                .toList();
+        assertThat(donors).hasSize(1);
+        cluster.cut(donors.get(0), "n4");
+        until("the state", () -> status("n4").applied() > 50);
+    }
+
+    @Test
     void aChangeWaitsForASlowExport() {
         write(50);
         cluster.runFor(2 * SECOND);
@@ -158,7 +178,9 @@ class StoredStateTest {
         cluster.runFor(40 * SECOND);
         assertThat(change.progress().detail()).contains("export a snapshot");
         assertThat(await(change.result().toCompletableFuture())).isInstanceOf(Change.Result.Done.class);
-        assertThat(cluster.others("n4")).filteredOn(node -> status(node).snapshot() > 0).hasSize(1);
+        assertThat(cluster.others("n4"))
+                .filteredOn(node -> status(node).snapshot() > 0)
+                .hasSize(1);
     }
 
     @Test
