@@ -16,6 +16,8 @@
  *   <li>A failed snapshot is retried after a pause.
  * </ul>
  *
+ * <p>A stored state has no scheduled snapshots: {@code StoreSnapshots} has its rules.
+ *
  * <p>At the start, a replica loads its newest good snapshot and the entries after it. It refuses to start if entries
  * between them are missing.
  *
