@@ -55,7 +55,8 @@ public interface Store<S> extends AutoCloseable {
     }
 
     /**
-     * Reports a failure that a command may have caught and ignored. Called after each command, so it must be quick.
+     * Reports a failure that a command or a read may have caught and ignored. Called after each command and before each commit, so it
+     * must be quick.
      *
      * @throws IOException if the database has failed, for instance because the disk is full. A
      *     {@link RuntimeException} stands for a mistake of the command

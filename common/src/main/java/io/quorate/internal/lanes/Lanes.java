@@ -36,6 +36,16 @@ public interface Lanes {
     Executor snapshots();
 
     /**
+     * Returns the lane that reads whole databases. Its tasks take minutes, in which the snapshots' lane goes on serving
+     * other nodes. Only the applier may call this.
+     *
+     * @return the lane for exports
+     */
+    default Executor exports() {
+        return snapshots();
+    }
+
+    /**
      * Returns the threads of the subscribers. Each task has a thread of its own, because it may block for ever.
      *
      * @return the threads; they do not keep the order of tasks

@@ -30,6 +30,9 @@ public final class ThreadLanes implements Lanes {
     private final ExecutorService subscribers;
     private final EventLoop loop;
 
+    /** Null until it is needed. */
+    private volatile Lane exports;
+
     /**
      * Starts the threads. The loop waits for {@link Loop#start}.
      *
@@ -77,6 +80,14 @@ public final class ThreadLanes implements Lanes {
     }
 
     @Override
+    public Executor exports() {
+        if (exports == null) {
+            exports = new Lane(name + "-exports");
+        }
+        return exports;
+    }
+
+    @Override
     public Executor subscribers() {
         return subscribers;
     }
@@ -97,8 +108,15 @@ public final class ThreadLanes implements Lanes {
         while (loop.thread().isAlive()) {
             join(loop.thread(), TICK_NANOS);
         }
-        lanes().forEach(Lane::end);
-        for (Lane lane : lanes()) {
+        end(lanes());
+        if (exports != null) { // It ends last, because the last task of the applier may pass it a view to close.
+            end(List.of(exports));
+        }
+    }
+
+    private void end(List<Lane> some) {
+        some.forEach(Lane::end);
+        for (Lane lane : some) {
             while (!hasEnded(lane)) {
                 callbacks.tick();
             }

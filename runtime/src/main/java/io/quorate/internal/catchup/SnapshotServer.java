@@ -94,6 +94,7 @@ final class SnapshotServer {
         Optional<Snapshot> best = receiver.fetches.filter(this::have).or(transfers.catalog::continued);
         receiver.awaitsOffer = best.isEmpty() && now >= receiver.busyUntil;
         best.ifPresent(snapshot -> transfers.tell(peer, new Offer(snapshot, true)));
+        transfers.catalog.used();
         if (receiver.awaitsOffer) {
             transfers.calls.wanted().run();
         }

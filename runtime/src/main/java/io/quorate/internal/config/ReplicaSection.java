@@ -277,8 +277,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
         } else if (machine.store().isEmpty() && config.hasPath(STATE)) {
             problem(
                     STATE,
-                    "the state of this application is in memory; remove this setting, or start the release that"
-                            + " has StateMachine.stored");
+                    "the state of this application is in memory. If this node has used a database, start the release that has StateMachine.stored; otherwise remove this setting");
         }
     }
 

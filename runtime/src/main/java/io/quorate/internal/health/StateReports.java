@@ -105,7 +105,8 @@ public final class StateReports {
     public void tick(long applied, DownloadProgress fetched, PeerReports peers) {
         comparison.tick();
         watch.tick(applier.current());
-        boolean exports = scheduler.stored().filter(StoreSnapshots::isExporting).isPresent();
+        boolean exports =
+                scheduler.stored().filter(StoreSnapshots::isWorthWaiting).isPresent();
         if (exports) {
             soon |= !peers.exporters().contains(self);
             peers.exports(self);

@@ -22,7 +22,8 @@ import java.util.Optional;
  * @param position the position of the last commit; empty if there is none, or if a snapshot has to replace the content
  */
 public record StoreCheck(RecoveredState recovered, Optional<Position> position) {
-    private static final String REPLACE = "replace this node by one with empty directories (reconfigure --replace)";
+    private static final String REPLACE =
+            "replace this node by one with empty directories (reconfigure --replace), or restore a backup if no other member is left";
 
     /**
      * Opens a store and checks it. The caller closes it in any case.

@@ -21,6 +21,7 @@ final class LogRetention {
     /** The index after which each other member claims the entries. */
     private final Map<NodeId, Long> held = new TreeMap<>();
 
+    private boolean knowsMembers;
     private long extraBytes;
     private long base;
     private long last;
@@ -36,12 +37,17 @@ final class LogRetention {
         last = newLast;
     }
 
+    void logBeginsAfter(long newBase) {
+        logIs(newBase, Math.max(last, newBase));
+    }
+
     /**
      * Notes the reports of the others. A member that has not reported since the start may need the whole log. So does a
      * reachable one that lags behind it, until it has a snapshot. The others keep a margin, because a restarted member
      * may no longer know that its last entries are decided, and then asks for them again.
      */
     void members(Set<NodeId> all, Map<NodeId, Long> reachable) {
+        knowsMembers = true;
         held.keySet().retainAll(all);
         all.forEach(member -> held.putIfAbsent(member, base));
         reachable.forEach((member, index) -> held.put(member, Math.max(base, index - policy.margin())));
@@ -55,7 +61,7 @@ final class LogRetention {
 
     /** Returns the last entry that no other member claims. */
     long unclaimedByMembers() {
-        long lowest = Long.MAX_VALUE;
+        long lowest = knowsMembers ? Long.MAX_VALUE : base;
         for (long after : held.values()) {
             lowest = Math.min(lowest, unclaimed(after));
         }

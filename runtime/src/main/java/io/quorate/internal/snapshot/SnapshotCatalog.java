@@ -30,6 +30,7 @@ public final class SnapshotCatalog {
     private boolean draftIsReserved;
 
     private long base;
+    private int unusedTicks;
 
     /**
      * Creates an empty catalog.
@@ -110,6 +111,7 @@ public final class SnapshotCatalog {
      * @param snapshot the snapshot
      */
     public void add(Snapshot snapshot) {
+        used();
         usable.put(snapshot.mark().index(), snapshot);
         aside.filter(other -> other.mark().index() <= newestIndex()).ifPresent(this::discard);
         sweep();
@@ -199,13 +201,22 @@ public final class SnapshotCatalog {
         return newest().filter(snapshot -> snapshot.mark().index() >= base);
     }
 
-    boolean isNewestPinned() {
-        return pins.containsKey(newestIndex());
+    /** Notes that the newest snapshot was offered to a member or an operator. */
+    public void used() {
+        unusedTicks = 0;
     }
 
-    /** Deletes the newest snapshot, because a store contains all of it. */
-    void dropNewest() {
-        delete(usable.pollLastEntry().getValue().mark());
+    /**
+     * Advances time by one tick, and deletes the newest snapshot if a store contains all of it and it is not used.
+     *
+     * @param committed the index up to which the store is durable
+     */
+    void expire(long committed, int afterTicks) {
+        if (usable.isEmpty() || newestIndex() > committed || pins.containsKey(newestIndex())) {
+            used();
+        } else if (++unusedTicks > afterTicks) {
+            delete(usable.pollLastEntry().getValue().mark());
+        }
     }
 
     private boolean holds(Mark mark) {

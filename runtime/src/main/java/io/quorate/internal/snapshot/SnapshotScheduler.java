@@ -97,7 +97,7 @@ public final class SnapshotScheduler {
         this.size = new LogSizeIndex(grain(policy));
         this.stored = traffic.map(present -> new StoreSnapshots(
                 present,
-                new StoreDigests(applier, present, lanes.snapshots()),
+                new StoreDigests(applier, present, task -> lanes.exports().execute(task)),
                 catalog,
                 new LogRetention(policy, size),
                 unusedTicks));
@@ -279,7 +279,7 @@ public final class SnapshotScheduler {
         if (ended.isPresent()) {
             future.completeExceptionally(new IllegalStateException(ended.get()));
         } else if (catalog.newestIndex() >= handed) {
-            stored.ifPresent(StoreSnapshots::used);
+            catalog.used();
             future.complete(catalog.newestIndex());
         } else {
             asked.computeIfAbsent(handed, index -> new ArrayList<>()).add(future);
@@ -415,7 +415,7 @@ public final class SnapshotScheduler {
         base = Math.max(base, index);
         size.forget(base);
         catalog.logBeginsAfter(base);
-        stored.ifPresent(store -> store.retention.logIs(base, base));
+        stored.ifPresent(store -> store.retention.logBeginsAfter(base));
     }
 
     // End

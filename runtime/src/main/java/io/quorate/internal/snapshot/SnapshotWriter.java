@@ -68,7 +68,7 @@ final class SnapshotWriter {
                     stored.isPresent() ? Optional.of(stored.get().traffic.export()) : applier.freeze();
             if (frozen.isPresent()) {
                 viewIsOpen = true;
-                lanes.snapshots().execute(() -> thaw(preface, frozen.get()));
+                (stored.isPresent() ? lanes.exports() : lanes.snapshots()).execute(() -> thaw(preface, frozen.get()));
             } else {
                 write(preface, applier::save);
             }

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 /**
- * Computes digests of a stored state on the lane of the snapshots, while commands go on. A newer check replaces one that
+ * Computes digests of a stored state on the lane for exports, while commands go on. A newer check replaces one that
  * still waits, so that a replica which catches up does not read its database once for each old check.
  */
 final class StoreDigests {
@@ -42,7 +42,7 @@ final class StoreDigests {
     /**
      * Begins a digest of the present state. Runs on the lane of the applier.
      *
-     * @param done gets a snapshot without content, on the lane of the snapshots; not called after a failure
+     * @param done gets a snapshot without content, on the lane for exports; not called after a failure
      * @throws ApplyFailure if the commit fails
      */
     void begin(Consumer<Snapshot> done) {

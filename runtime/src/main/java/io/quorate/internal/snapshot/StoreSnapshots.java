@@ -2,6 +2,7 @@ package io.quorate.internal.snapshot;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.Snapshot;
+import io.quorate.spi.support.Ticks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -12,6 +13,9 @@ import java.util.Set;
  * a real one exists only while a member or an operator needs it. Owned by the loop.
  */
 public final class StoreSnapshots {
+    /** A finished export is synced and read back, which shows no progress. */
+    private static final long HANGS_TICKS = Ticks.ofMillis(300_000);
+
     final StoreTraffic traffic;
     final StoreDigests digests;
     final LogRetention retention;
@@ -24,8 +28,8 @@ public final class StoreSnapshots {
     /** The index of the snapshot that is being exported, until it is published. */
     private volatile OptionalLong exporting = OptionalLong.empty();
 
-    private long unusedSince;
-    private long now;
+    private long exportedAtTick;
+    private long ticksWithoutProgress;
 
     StoreSnapshots(
             StoreTraffic traffic,
@@ -56,17 +60,16 @@ public final class StoreSnapshots {
 
     void exporting(OptionalLong index) {
         exporting = index;
-        used();
-    }
-
-    /** Keeps the newest snapshot for another while. */
-    void used() {
-        unusedSince = now;
     }
 
     /** True while the store is read for a snapshot or a check. Any thread may call this. */
-    public boolean isExporting() {
+    private boolean isExporting() {
         return exporting.isPresent() || digests.isBusy();
+    }
+
+    /** True if an export runs for which others should wait, because it does not hang. */
+    public boolean isWorthWaiting() {
+        return isExporting() && ticksWithoutProgress < HANGS_TICKS;
     }
 
     /** Returns the bytes of the present export; 0 without one. Any thread may call this. */
@@ -90,14 +93,11 @@ public final class StoreSnapshots {
      * @param sentBytes the size of the largest snapshot that a member downloads, from any node; 0 if there is none
      */
     public void tick(Set<NodeId> members, Map<NodeId, Long> held, long sentBytes) {
-        now++;
+        ticksWithoutProgress = isExporting() && exported() == exportedAtTick ? ticksWithoutProgress + 1 : 0;
+        exportedAtTick = exported();
         retention.members(members, held);
         retention.transferring(Math.max(sentBytes, exporting.isPresent() ? 1 + traffic.exported() : 0));
-        if (catalog.isNewestPinned() || catalog.newestIndex() > committed || catalog.newestIndex() == 0) {
-            used();
-        } else if (now - unusedSince > unusedTicks) {
-            catalog.dropNewest();
-        }
+        catalog.expire(committed, unusedTicks);
     }
 
     /**

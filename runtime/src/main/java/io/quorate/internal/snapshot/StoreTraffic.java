@@ -28,7 +28,7 @@ public final class StoreTraffic {
         this.committer = committer;
     }
 
-    /** Commits, and returns a view for the lane of the snapshots. Runs on the lane of the applier. */
+    /** Commits, and returns a view for the lane for exports. Runs on the lane of the applier. */
     Frozen export() throws IOException {
         Frozen view = committer.freeze();
         return new Frozen() {

@@ -68,6 +68,7 @@ public final class Committer {
         long index = applier.applied();
         guarded(() -> {
             if (index > committed) {
+                store.check(); // The database may have failed during a read, and dropped the transaction.
                 ByteArrayOutputStream body = new ByteArrayOutputStream();
                 applier.preface(new Mark(index, applier.round(index).round())).write(body);
                 application.save(body);

@@ -38,6 +38,7 @@ class StoreProgressTest {
     private final AtomicInteger openStores = new AtomicInteger();
     private volatile Optional<byte[]> committed = Optional.empty();
     private volatile boolean isEndless;
+    private volatile boolean hasFailed;
 
     record Touch() implements Command<Object, Void> {
         @Override
@@ -97,6 +98,23 @@ class StoreProgressTest {
         assertThat(committed.map(StoreProgressTest::index).orElseThrow()).isGreaterThanOrEqualTo(last);
     }
 
+    @Test
+    void aFailureInAReadPreventsTheNextCommit() {
+        try (Replica<Object> replica = start()) {
+            replica.session().join().propose(new Touch()).join().orThrow();
+            Optional<byte[]> before = replica.read(state -> {
+                        hasFailed = true;
+                        return committed;
+                    })
+                    .join()
+                    .orThrow();
+            assertThat(replica.session()).isNotNull(); // Adds an entry without a command.
+            await().until(() -> replica.status().health().state() == Health.State.DEGRADED);
+            assertThat(replica.status().health().detail()).contains("the database failed", "rolled back");
+            assertThat(committed).isSameAs(before);
+        }
+    }
+
     private static long index(byte[] position) {
         try {
             return Position.decode(position).mark().orElseThrow().index();
@@ -113,6 +131,13 @@ class StoreProgressTest {
         @Override
         public Object state() {
             return this;
+        }
+
+        @Override
+        public void check() throws IOException {
+            if (hasFailed) {
+                throw new IOException("rolled back");
+            }
         }
 
         @Override

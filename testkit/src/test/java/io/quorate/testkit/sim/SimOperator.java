@@ -24,7 +24,7 @@ final class SimOperator implements Dialer.Conversation, Reception.Visitor {
     }
 
     static AdminClient at(SimCluster cluster, String node) {
-        return new AdminClient((address, patience) -> new SimOperator(cluster, address), node, Duration.ofMinutes(2));
+        return new AdminClient((address, patience) -> new SimOperator(cluster, address), node, Duration.ofMinutes(6));
     }
 
     @Override

@@ -92,6 +92,40 @@ class StoredStateTest {
     }
 
     @Test
+    void aRestartKeepsTheLogForAMemberThatIsDown() {
+        write(10);
+        List<String> followers = cluster.others(leader());
+        cluster.crash(followers.get(0));
+        write(50);
+        cluster.runFor(2 * SECOND);
+        long base = status(followers.get(1)).base();
+        cluster.crash(followers.get(1));
+        cluster.restart(followers.get(1));
+        cluster.runFor(5 * SECOND);
+        assertThat(status(followers.get(1)).base()).isEqualTo(base).isLessThan(12);
+    }
+
+    @Test
+    void aSnapshotStaysWhileItIsOffered() {
+        TransferSettings usual = TransferSettings.DEFAULT;
+        TransferSettings refusing =
+                new TransferSettings(usual.chunkBytes(), usual.windowBytes(), usual.bytesPerSecond(), 1, 500);
+        cluster = SimCluster.withStoredState(cluster.world.setup.withSnapshots(POLICY, refusing));
+        cluster.restart(leaveBehind());
+        cluster.runFor(30 * SECOND);
+        assertThat(cluster.node(leader()).disk.snapshots.changes())
+                .as("one export")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aCheckDoesNotWaitForEverForADigestThatHangs() throws IOException {
+        write(10);
+        slowDownExports(cluster.others(leader()).get(0), 3_600);
+        assertThat(SimOperator.at(cluster, leader()).check().isComplete()).isFalse();
+    }
+
+    @Test
     void aLostMemberKeepsTheLogLongOnlyOnce() {
         String lost = leaveBehind();
         write(LONGEST_LOG / 2);
