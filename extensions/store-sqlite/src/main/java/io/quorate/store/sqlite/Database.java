@@ -1,0 +1,79 @@
+package io.quorate.store.sqlite;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import org.sqlite.SQLiteConfig;
+import org.sqlite.SQLiteConnection;
+
+/** A connection for the store's own SQL. Transactions begin and end only by statements. */
+final class Database implements AutoCloseable {
+    /** The table of the position. */
+    static final String POSITION = "quorate_position";
+
+    /** Selects the application's rows of {@code sqlite_schema}. */
+    static final String OF_APPLICATION = "name not like 'sqlite\\_%' escape '\\' and name <> '" + POSITION + "'";
+
+    private final SQLiteConnection connection;
+
+    private Database(String name, boolean isReadOnly) throws SQLException {
+        SQLiteConfig config = new SQLiteConfig();
+        config.setReadOnly(isReadOnly);
+        config.setBusyTimeout(10_000);
+        connection = (SQLiteConnection) config.createConnection("jdbc:sqlite:" + name);
+        // Otherwise the driver tries to begin and commit a transaction after each statement.
+        connection.getConnectionConfig().setAutoCommit(false);
+    }
+
+    static Database writing(Path file) throws SQLException {
+        return new Database(file.toUri().toASCIIString(), false);
+    }
+
+    static Database reading(Path file) throws SQLException {
+        return new Database(file.toUri().toASCIIString(), true);
+    }
+
+    static Database inMemory() throws SQLException {
+        return new Database(":memory:", false);
+    }
+
+    SQLiteConnection connection() {
+        return connection;
+    }
+
+    Prepared prepare(String sql) throws SQLException {
+        return new Prepared(connection.prepareStatement(sql), false);
+    }
+
+    /** Runs a statement, and returns all its rows. */
+    List<Object[]> run(String sql, Object... values) throws SQLException {
+        try (Prepared statement = prepare(sql)) {
+            List<Object[]> rows = new ArrayList<>();
+            for (statement.start(values); statement.hasRow(); statement.next()) {
+                rows.add(statement.row());
+            }
+            return rows;
+        }
+    }
+
+    /** Runs a statement, and returns its first column. */
+    List<String> texts(String sql, Object... values) throws SQLException {
+        return run(sql, values).stream().map(row -> (String) row[0]).toList();
+    }
+
+    static String quote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    static IOException failure(Throwable cause) {
+        return new IOException("SQLite has failed: " + cause.getMessage(), cause);
+    }
+
+    /** Closes all statements, and rolls an open transaction back. */
+    @Override
+    public void close() throws SQLException {
+        connection.close();
+    }
+}

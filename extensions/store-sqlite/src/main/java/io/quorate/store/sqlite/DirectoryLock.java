@@ -1,0 +1,75 @@
+package io.quorate.store.sqlite;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Keeps other stores out of a directory. It locks a file of its own, so that programs can still read the database. */
+final class DirectoryLock implements Closeable {
+    /** The files that this process has locked. On POSIX systems, closing a second channel would release the lock. */
+    private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    private final Path file;
+
+    /** Null until the file is open. */
+    private FileChannel channel;
+
+    private DirectoryLock(Path file) {
+        this.file = file;
+    }
+
+    /** Creates the directory if necessary, and locks it. */
+    static DirectoryLock acquire(Path directory) throws IOException {
+        createDurably(directory.toAbsolutePath());
+        DirectoryLock lock = new DirectoryLock(directory.toRealPath().resolve("state.lock"));
+        if (!HELD.add(lock.file)) {
+            throw inUse(directory, "this process");
+        }
+        try {
+            lock.channel = FileChannel.open(lock.file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+            if (lock.channel.tryLock() == null) {
+                throw inUse(directory, "another process");
+            }
+            return lock;
+        } catch (IOException | RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    private static IOException inUse(Path directory, String user) {
+        return new IOException("the database in " + directory + " is in use by a replica in " + user
+                + ": stop it, or give each replica its own quorate.state.directory");
+    }
+
+    private static void createDurably(Path directory) throws IOException {
+        Path parent = directory.getParent();
+        if (parent == null || Files.isDirectory(directory)) {
+            return;
+        }
+        createDurably(parent);
+        Files.createDirectories(directory);
+        // Windows cannot sync a directory.
+        if (parent.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            try (FileChannel entries = FileChannel.open(parent)) {
+                entries.force(true);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        try {
+            if (channel != null) {
+                channel.close();
+            }
+        } finally {
+            HELD.remove(file);
+        }
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.store.sqlite;
+
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Runs SQL on the state of a replica. Use it only within the command, read or query that has received it.
+ *
+ * <p>Each call runs one statement, with one value for each {@code ?}. A value is null, a {@code Long}, {@code Integer},
+ * {@code Double}, {@code Boolean}, {@code String} or {@code byte[]}. The type of a row is one of these types for a single
+ * column, or a record whose components are the columns in order.
+ *
+ * <p>All methods block, and throw:
+ *
+ * <ul>
+ *   <li>{@link ConstraintException} if the statement violates a constraint;
+ *   <li>{@link IllegalArgumentException} for a mistake in the statement, its values or the type. This includes SQL that
+ *       is not deterministic, that ends the transaction, or that writes or takes more than 5 s within a read;
+ *   <li>{@link java.io.UncheckedIOException} if the database fails.
+ * </ul>
+ *
+ * <p>A command may catch only the first. After the others, the replica applies no further commands, even if the command
+ * has caught them. A mistake in a read fails only that read.
+ */
+public final class Sql {
+    private final Transaction transaction;
+    private final boolean isReadOnly;
+
+    Sql(Transaction transaction, boolean isReadOnly) {
+        this.transaction = transaction;
+        this.isReadOnly = isReadOnly;
+    }
+
+    /**
+     * Runs a statement that changes rows or the schema.
+     *
+     * @param sql one statement
+     * @param values its parameters
+     * @return the number of rows that it has inserted, updated or deleted, without those of triggers and foreign keys
+     */
+    public long update(String sql, Object... values) {
+        return transaction.run(isReadOnly, sql, values, statement -> {
+            while (statement.hasRow()) {
+                statement.next();
+            }
+            return statement.changes();
+        });
+    }
+
+    /**
+     * Runs a statement that returns exactly one row.
+     *
+     * @param type the type of the row
+     * @param sql one statement
+     * @param values its parameters
+     * @param <T> the type of the row
+     * @return the row; null if its single column is {@code NULL}
+     */
+    public <T> T one(Class<T> type, String sql, Object... values) {
+        return transaction.run(isReadOnly, sql, values, statement -> {
+            List<T> rows = atMostOne(type, statement);
+            if (rows.isEmpty()) {
+                throw new IllegalArgumentException("the statement has returned no row: use optional(...)");
+            }
+            return rows.get(0);
+        });
+    }
+
+    /**
+     * Runs a statement that returns at most one row.
+     *
+     * @param type the type of the row
+     * @param sql one statement
+     * @param values its parameters
+     * @param <T> the type of the row
+     * @return empty if there is no row, or if its single column is {@code NULL}
+     */
+    public <T> Optional<T> optional(Class<T> type, String sql, Object... values) {
+        return transaction.run(isReadOnly, sql, values, statement -> {
+            List<T> rows = atMostOne(type, statement);
+            return rows.isEmpty() ? Optional.empty() : Optional.ofNullable(rows.get(0));
+        });
+    }
+
+    /**
+     * Runs a statement that returns any number of rows.
+     *
+     * @param type the type of a row
+     * @param sql one statement
+     * @param values its parameters
+     * @param <T> the type of a row
+     * @return a new list of all rows, with null for a single column that is {@code NULL}
+     */
+    public <T> List<T> list(Class<T> type, String sql, Object... values) {
+        return transaction.run(isReadOnly, sql, values, statement -> rows(type, statement, Integer.MAX_VALUE));
+    }
+
+    private static <T> List<T> atMostOne(Class<T> type, Prepared statement) throws SQLException {
+        List<T> rows = rows(type, statement, 1);
+        if (statement.hasRow()) {
+            throw new IllegalArgumentException("the statement has returned several rows: use list(...)");
+        }
+        return rows;
+    }
+
+    private static <T> List<T> rows(Class<T> type, Prepared statement, int limit) throws SQLException {
+        RowType<T> rowType = new RowType<>(type, statement.columns());
+        List<T> rows = new ArrayList<>();
+        while (statement.hasRow() && rows.size() < limit) {
+            rows.add(rowType.convert(statement.row()));
+            statement.next();
+        }
+        return rows;
+    }
+}
