@@ -1,2 +1,9 @@
-/** Keeps the state of a replica in RocksDB. */
+/**
+ * Keeps the state of a replica in RocksDB. {@link io.quorate.store.rocksdb.RocksStore} opens the database, and commands
+ * use it as {@link io.quorate.store.rocksdb.KeyValues}.
+ *
+ * <p>The default column family has the application's keys, unchanged. The column family {@code quorate} has the position.
+ * The open transaction is an indexed batch in native memory, and a commit writes it as one synced record of the
+ * write-ahead log.
+ */
 package io.quorate.store.rocksdb;

@@ -1,0 +1,162 @@
+package io.quorate.store.rocksdb;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatchWithIndex;
+
+/** An open database and its layout: the content, and the position in a column family of its own. */
+final class Database implements AutoCloseable {
+    private static final byte[] FAMILY = "quorate".getBytes(US_ASCII);
+    private static final byte[] POSITION = "position".getBytes(US_ASCII);
+
+    /** The version of the layout. It precedes the position. */
+    private static final byte VERSION = 1;
+
+    final Path directory;
+    final Tuning tuning;
+    final RocksDB rocks;
+
+    /** The content, and then the position. */
+    private final List<ColumnFamilyHandle> families = new ArrayList<>();
+
+    private Database(Path directory, Tuning tuning) throws RocksDBException {
+        this.directory = directory;
+        this.tuning = tuning;
+        List<ColumnFamilyDescriptor> present = new ArrayList<>();
+        present.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, tuning.content));
+        try (Options options = new Options()) {
+            if (RocksDB.listColumnFamilies(options, directory.toString()).stream()
+                    .anyMatch(name -> Arrays.equals(name, FAMILY))) {
+                present.add(new ColumnFamilyDescriptor(FAMILY, tuning.position));
+            }
+        }
+        rocks = RocksDB.open(tuning.database, directory.toString(), present, families);
+    }
+
+    static Database open(Path directory) throws IOException, RocksDBException {
+        create(directory.toAbsolutePath());
+        // Within a process, RocksDB recognizes a locked directory only by its name.
+        Path real = directory.toRealPath();
+        NativeLibrary.load();
+        Tuning tuning = new Tuning();
+        Database database;
+        try {
+            database = new Database(real, tuning);
+        } catch (RocksDBException | RuntimeException e) {
+            tuning.close();
+            throw e;
+        }
+        try {
+            database.claim();
+            return database;
+        } catch (IOException | RocksDBException | RuntimeException e) {
+            try (database) {
+                throw e;
+            }
+        }
+    }
+
+    /** Creates a directory durably. RocksDB syncs only what is within it. */
+    private static void create(Path directory) throws IOException {
+        if (!Files.isDirectory(directory) && directory.getParent() != null) {
+            create(directory.getParent());
+            Files.createDirectories(directory);
+            if (!System.getProperty("os.name").startsWith("Windows")) {
+                try (FileChannel parent = FileChannel.open(directory.getParent())) {
+                    parent.force(true);
+                }
+            }
+        }
+    }
+
+    /** Adds the column family only after the check, because another program could not open its database with it. */
+    private void claim() throws IOException, RocksDBException {
+        boolean hasFamily = families.size() > 1;
+        if ((!hasFamily || position().isEmpty()) && lastKey().isPresent()) {
+            throw new IOException("the RocksDB in " + directory + " has content that no replica has committed. Name an"
+                    + " empty directory, and add the content through commands");
+        }
+        if (!hasFamily) {
+            families.add(rocks.createColumnFamily(new ColumnFamilyDescriptor(FAMILY, tuning.position)));
+        }
+    }
+
+    ColumnFamilyHandle content() {
+        return families.get(0);
+    }
+
+    Optional<byte[]> position() throws IOException, RocksDBException {
+        byte[] stored = rocks.get(families.get(1), POSITION);
+        if (stored != null && (stored.length == 0 || stored[0] != VERSION)) {
+            throw new IOException("the RocksDB in " + directory + " does not have the layout " + VERSION
+                    + ". If a newer release has used it, start that release");
+        }
+        return Optional.ofNullable(stored).map(bytes -> Arrays.copyOfRange(bytes, 1, bytes.length));
+    }
+
+    void commit(WriteBatchWithIndex changes, byte[] position) throws RocksDBException {
+        byte[] stored = new byte[1 + position.length];
+        stored[0] = VERSION;
+        System.arraycopy(position, 0, stored, 1, position.length);
+        changes.put(families.get(1), POSITION, stored);
+        rocks.write(tuning.synced, changes);
+    }
+
+    /**
+     * Removes the content.
+     *
+     * @param isViewed false if no snapshot needs the files. They are then deleted at once, which frees the space for an
+     *     import
+     */
+    void clear(boolean isViewed) throws RocksDBException {
+        if (!isViewed) {
+            Optional<byte[]> last = lastKey();
+            if (last.isPresent()) {
+                rocks.deleteFilesInRanges(content(), List.of(new byte[0], last.get()), true);
+            }
+        }
+        // The deletion of a file can uncover a higher key.
+        Optional<byte[]> last = lastKey();
+        if (last.isPresent()) {
+            rocks.deleteRange(content(), tuning.synced, new byte[0], after(last.get()));
+        }
+        if (!isViewed) {
+            rocks.compactRange(content());
+        }
+    }
+
+    private Optional<byte[]> lastKey() throws RocksDBException {
+        try (RocksIterator entries = rocks.newIterator(content())) {
+            entries.seekToLast();
+            entries.status();
+            return entries.isValid() ? Optional.of(entries.key()) : Optional.empty();
+        }
+    }
+
+    /** Returns the lowest possible key above a key. */
+    static byte[] after(byte[] key) {
+        return Arrays.copyOf(key, key.length + 1);
+    }
+
+    @Override
+    public void close() throws RocksDBException {
+        try (tuning) {
+            families.forEach(ColumnFamilyHandle::close);
+            rocks.closeE();
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package io.quorate.store.rocksdb;
+
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.Store;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.WriteBatchWithIndex;
+
+/**
+ * Keeps the state of a replica in RocksDB: {@code StateMachine.stored(RocksStore::open)}.
+ *
+ * <p>Outside of the heap, a store uses up to 128 MiB for its cache of data, indexes and Bloom filters, and 64 MiB for write
+ * buffers. The changes since the last commit are in native memory, too. It keeps up to 512 files open.
+ */
+public final class RocksStore implements Store<KeyValues> {
+    /** Guards the native objects, because a call on a closed one would crash the JVM. */
+    private final Object lock = new Object();
+
+    private final Database database;
+    private final KeyValues state = new State(true);
+    private final KeyValues readOnlyState = new State(false);
+    private final Set<View> views = ConcurrentHashMap.newKeySet();
+
+    private WriteBatchWithIndex transaction = new WriteBatchWithIndex(true);
+    private long changes;
+    private int runningScans;
+    private boolean closed;
+    private volatile Optional<Exception> failure = Optional.empty();
+
+    /** Uses the native objects. */
+    private interface Call<T> {
+        T run() throws IOException, RocksDBException;
+    }
+
+    /** Uses the native objects, without a result. */
+    private interface Step {
+        void run() throws IOException, RocksDBException;
+    }
+
+    private RocksStore(Database database) {
+        this.database = database;
+    }
+
+    /**
+     * Opens the database in a directory, or creates an empty one.
+     *
+     * @param directory the directory; it may be missing
+     * @return the store, with the content of its last commit
+     * @throws IOException if the database is in use or damaged, or if it has content that no replica has committed
+     */
+    public static Store<KeyValues> open(Path directory) throws IOException {
+        try {
+            return new RocksStore(Database.open(directory));
+        } catch (RocksDBException e) {
+            boolean isLocked = String.valueOf(e.getMessage()).contains("LOCK: ");
+            throw new IOException(
+                    "RocksDB reports for " + directory + ": " + e.getMessage()
+                            + (isLocked ? ". If another replica uses this directory, stop it or name another one" : ""),
+                    e);
+        }
+    }
+
+    @Override
+    public KeyValues state() {
+        return state;
+    }
+
+    @Override
+    public KeyValues readOnlyState() {
+        return readOnlyState;
+    }
+
+    @Override
+    public void check() throws IOException {
+        if (failure.isPresent()) {
+            throw failed(failure.get());
+        }
+    }
+
+    @Override
+    public Optional<byte[]> position() throws IOException {
+        return guarded(database::position);
+    }
+
+    @Override
+    public void commit(byte[] position) throws IOException {
+        Objects.requireNonNull(position, "position");
+        endTransaction(() -> database.commit(transaction, position));
+    }
+
+    @Override
+    public Frozen freeze() throws IOException {
+        return guarded(() -> {
+            View view = new View(database, views::remove);
+            views.add(view);
+            return view;
+        });
+    }
+
+    @Override
+    public void clear() throws IOException {
+        endTransaction(() -> database.clear(!views.isEmpty()));
+    }
+
+    @Override
+    public void load(InputStream in) throws IOException {
+        endTransaction(() -> Import.run(in, database));
+    }
+
+    @Override
+    public void close() throws IOException {
+        synchronized (lock) {
+            requireNoScan();
+            if (!closed) {
+                closed = true;
+                views.forEach(View::close);
+                transaction.close();
+                try {
+                    database.close();
+                } catch (RocksDBException e) {
+                    throw failed(e);
+                }
+            }
+        }
+    }
+
+    private void endTransaction(Step step) throws IOException {
+        guarded(() -> {
+            requireNoScan();
+            step.run();
+            // A cleared batch would keep the memory of the largest transaction.
+            transaction.close();
+            transaction = new WriteBatchWithIndex(true);
+            return null;
+        });
+    }
+
+    private void requireNoScan() {
+        if (runningScans > 0) {
+            throw new IllegalStateException("the visitor of a scan must not commit, clear, load or close the store");
+        }
+    }
+
+    private <T> T guarded(Call<T> call) throws IOException {
+        synchronized (lock) {
+            if (closed) {
+                throw new IllegalStateException("the RocksDB in " + database.directory + " is closed. Use the state only"
+                        + " within a command, a query or a read");
+            }
+            check();
+            try {
+                return call.run();
+            } catch (RocksDBException | IOException e) {
+                failure = Optional.of(e);
+                throw failed(e);
+            }
+        }
+    }
+
+    private IOException failed(Exception cause) {
+        return new IOException("the RocksDB in " + database.directory + " has failed: " + cause.getMessage(), cause);
+    }
+
+    /** The committed content, with the open transaction on top. */
+    private final class State implements KeyValues {
+        private final boolean isWritable;
+
+        State(boolean isWritable) {
+            this.isWritable = isWritable;
+        }
+
+        @Override
+        public Optional<byte[]> get(byte[] key) {
+            Objects.requireNonNull(key, "the key must not be null");
+            return Optional.ofNullable(
+                    unchecked(() -> transaction.getFromBatchAndDB(database.rocks, database.tuning.reads, key)));
+        }
+
+        @Override
+        public void put(byte[] key, byte[] value) {
+            Objects.requireNonNull(key, "the key must not be null");
+            Objects.requireNonNull(value, "the value must not be null; call delete to remove a key");
+            change(() -> transaction.put(key, value));
+        }
+
+        @Override
+        public void delete(byte[] key) {
+            Objects.requireNonNull(key, "the key must not be null");
+            change(() -> transaction.delete(key));
+        }
+
+        private void change(Step step) {
+            if (!isWritable) {
+                throw new IllegalStateException("a query or a read must not change the state; propose a command");
+            }
+            unchecked(() -> {
+                changes++;
+                step.run();
+                return null;
+            });
+        }
+
+        @Override
+        public void scan(byte[] from, BiPredicate<byte[], byte[]> visitor) {
+            Objects.requireNonNull(from, "the first key must not be null; an empty array scans all keys");
+            Objects.requireNonNull(visitor, "the visitor must not be null");
+            unchecked(() -> {
+                runningScans++;
+                try (RocksIterator committed = database.rocks.newIterator(database.content());
+                        RocksIterator entries = transaction.newIteratorWithBase(database.content(), committed)) {
+                    entries.seek(from);
+                    visit(entries, visitor);
+                    return null;
+                } finally {
+                    runningScans--;
+                }
+            });
+        }
+
+        private void visit(RocksIterator entries, BiPredicate<byte[], byte[]> visitor) throws RocksDBException {
+            while (entries.isValid()) {
+                byte[] key = entries.key();
+                byte[] next = Database.after(key); // The visitor may overwrite its array.
+                long before = changes;
+                if (!visitor.test(key, entries.value())) {
+                    return;
+                }
+                if (changes == before) {
+                    entries.next();
+                } else {
+                    entries.seek(next); // A change of the batch invalidates the iterator's position.
+                }
+            }
+            entries.status();
+        }
+
+        private <T> T unchecked(Call<T> call) {
+            try {
+                return guarded(call);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        }
+    }
+}
