@@ -21,17 +21,23 @@ final class StorageProcess {
     /** Starts a program with the class of the test, the directory and a number as its arguments. */
     static Process start(Class<?> program, StorageCase test, Path directory, int number, String... options)
             throws IOException {
+        return java(program, List.of(options), test.getClass().getName(), directory.toString(), Integer.toString(number))
+                .start();
+    }
+
+    /** Describes a JVM with the class path and the properties {@code contract.*} of this one. */
+    static ProcessBuilder java(Class<?> program, List<String> options, String... arguments) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:TieredStopAtLevel=1");
         command.add("-XX:+UseSerialGC");
-        command.addAll(List.of(options));
+        command.addAll(options);
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.startsWith("contract."))
                 .forEach(name -> command.add("-D" + name + "=" + System.getProperty(name)));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), program.getName()));
-        command.addAll(List.of(test.getClass().getName(), directory.toString(), Integer.toString(number)));
-        return new ProcessBuilder(command).redirectErrorStream(true).start();
+        command.addAll(List.of(arguments));
+        return new ProcessBuilder(command).redirectErrorStream(true);
     }
 
     /** Runs a program like {@link #start} and returns its output. Fails unless the program ends with exit code 0. */

@@ -56,7 +56,8 @@ public final class FaultyLibc {
                         "-o",
                         library.toString(),
                         source.toString(),
-                        "-ldl")
+                        "-ldl",
+                        "-lpthread")
                 .inheritIO()
                 .start();
         if (gcc.waitFor() != 0) {
@@ -70,7 +71,8 @@ public final class FaultyLibc {
      *
      * @param files the path with which the names of all its files begin
      * @param trigger a file that holds the name of the fault: {@code sync}, {@code space} or {@code short}. While it
-     *     is missing, nothing fails
+     *     is missing, nothing fails. {@code kill 7}, {@code full 7} and {@code error 7} strike at the seventh call that
+     *     changes or syncs a file, and add a line to the trace that begins with {@code step}
      * @param trace a file that gets a line for each sync and each statx: the name of the call and the path
      * @return variables to add to the environment of the process
      */

@@ -1,0 +1,521 @@
+package io.quorate.testkit.contract;
+
+import static io.quorate.testkit.contract.StorageCase.mustFail;
+import static io.quorate.testkit.contract.StoreHistory.LAST;
+import static io.quorate.testkit.contract.StoreHistory.LOADED;
+import static io.quorate.testkit.contract.StoreHistory.LOADING;
+import static io.quorate.testkit.contract.StoreHistory.assertPosition;
+import static io.quorate.testkit.contract.StoreHistory.export;
+import static io.quorate.testkit.contract.StoreHistory.position;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.Store;
+import io.quorate.testkit.contract.StoreProgram.Task;
+import io.quorate.testkit.disk.FaultyLibc;
+import io.quorate.testkit.internal.platform.Linux;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Tests a {@link Store}. A subclass needs a constructor without parameters, because other processes create it, too. They
+ * get the system properties whose names begin with {@code contract.}.
+ *
+ * <p>Some tests strike at each <em>step</em> of a short history: each call of the C library that writes, syncs, truncates,
+ * links, renames or removes a file. They need Linux and gcc. With {@code -Dtests.level=verify}, they try a sample of the
+ * steps.
+ *
+ * @param <S> the type of the state
+ */
+@ExtendWith(ClauseFailure.class)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+public abstract class StoreContract<S> {
+    @TempDir
+    Path root;
+
+    boolean triesEveryStep = System.getProperty("tests.level", "deep").equals("deep");
+
+    /** Creates the test. */
+    protected StoreContract() {}
+
+    /**
+     * Opens a store.
+     *
+     * @param directory the directory for all files; it may be missing, but its parent exists
+     * @return the store
+     * @throws IOException if the store refuses the directory
+     */
+    protected abstract Store<S> open(Path directory) throws IOException;
+
+    /**
+     * Adds or replaces a value, also in an empty store. The order of these calls must not show in the content.
+     *
+     * @param state the state
+     * @param key a number from 0 on
+     * @param value up to 64 KiB
+     */
+    protected abstract void put(S state, int key, byte[] value);
+
+    /**
+     * Removes a value if it is present, also in an empty store.
+     *
+     * @param state the state
+     * @param key a number from 0 on
+     */
+    protected abstract void remove(S state, int key);
+
+    /**
+     * Reads a value without any change, also in an empty store.
+     *
+     * @param state the state, or the read-only state
+     * @param key a number from 0 on
+     * @return empty if the key has no value
+     */
+    protected abstract Optional<byte[]> get(S state, int key);
+
+    /**
+     * A new store has no position and no content, also when it is opened again. Its view can be loaded.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aNewStoreIsEmpty() throws Exception {
+        history().assertStored(directory(), 0, "in a new store");
+        history().assertStored(directory(), 0, "in a store without a commit");
+        try (Store<S> store = open(directory())) {
+            store.commit(position(1));
+            byte[] empty = export(store);
+            history().commit(store, 2);
+            StoreHistory.load(store, empty);
+            history().assertContent(store.state(), 0, "after the load of an empty view");
+        }
+    }
+
+    /**
+     * Commands, queries and reads see all changes at once. The position changes only with a commit.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void bothStatesShowUncommittedChanges() throws Exception {
+        try (Store<S> store = open(directory())) {
+            S state = store.state();
+            S readOnly = store.readOnlyState();
+            for (int commit = 1; commit <= 2; commit++) {
+                history().change(store, commit);
+                history().assertContent(state, commit, "before the commit");
+                history().assertContent(readOnly, commit, "in the read-only state before the commit");
+                assertPosition(store, commit - 1, "before the next commit");
+                store.commit(position(commit));
+                assertPosition(store, commit, "after the commit");
+            }
+        }
+    }
+
+    /**
+     * The runtime keeps the objects of the state, so they stay valid through commits and loads.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void theStateIsAlwaysTheSameObject() throws Exception {
+        byte[] image = image();
+        try (Store<S> store = open(directory())) {
+            S state = store.state();
+            S readOnly = store.readOnlyState();
+            history().play(store, image, commit -> {});
+            assertThat(store.state()).as("the state after a load").isSameAs(state);
+            assertThat(store.readOnlyState())
+                    .as("the read-only state after a load")
+                    .isSameAs(readOnly);
+        }
+    }
+
+    /**
+     * A commit without changes still stores its position, which has megabytes if there are many sessions.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aLargePositionIsCommittedWithoutChanges() throws Exception {
+        byte[] large = StoreHistory.bytes(1, 3 << 20);
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            store.commit(large.clone());
+        }
+        try (Store<S> store = open(directory())) {
+            assertSameBytes("the position after a restart", store.position().orElse(new byte[0]), large);
+            history().assertContent(store.state(), 1, "after a commit without changes");
+        }
+    }
+
+    /**
+     * {@code close} commits nothing, even if the open transaction has 80 MiB.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("slow")
+    public void closeDropsUncommittedChanges() throws Exception {
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            history().changeMuch(store, 2);
+        }
+        history().assertStored(directory(), 1, "after a close with uncommitted changes");
+    }
+
+    /**
+     * Several views are open during commits, a clear and a load. Each keeps the content of its moment, even if it is read
+     * only at the end.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aViewNeverChanges() throws Exception {
+        byte[] image = image();
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            byte[] first = export(store);
+            try (Frozen older = store.freeze()) {
+                history().commit(store, 2);
+                byte[] second = export(store);
+                try (Frozen newer = store.freeze()) {
+                    StoreHistory.load(store, image);
+                    store.commit(position(LOADED));
+                    history().assertContent(store.state(), LOADED, "after a load with open views");
+                    history().change(store, LAST);
+                    assertSameBytes("the newer view after a load", StoreHistory.save(newer), second);
+                }
+                assertSameBytes("the older view after a commit and a load", StoreHistory.save(older), first);
+            }
+        }
+    }
+
+    /**
+     * Replicas compare their views. So a view shows neither the position, nor the order of changes, commits, loads and
+     * restarts.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void equalContentsGiveEqualBytes() throws Exception {
+        byte[] image = image();
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            for (int key = StoreHistory.KEYS - 1; key >= 0; key--) {
+                history().change(store.state(), LOADED, key);
+                store.commit(position(2));
+            }
+            assertSameBytes("the view after another history", export(store), image);
+        }
+        try (Store<S> store = open(directory())) {
+            store.commit(position(2));
+            assertSameBytes("the view after a restart", export(store), image);
+            StoreHistory.load(store, image);
+            store.commit(position(LAST));
+            assertSameBytes("the view after its load", export(store), image);
+        }
+    }
+
+    /**
+     * {@code clear} removes all content, and {@code load} brings that of a view. Both keep the position, and can be
+     * repeated, also after a restart.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void clearAndLoadReplaceOnlyTheContent() throws Exception {
+        byte[] image = image();
+        try (Store<S> store = open(directory())) {
+            history().commit(store, LOADING);
+            for (int round = 0; round < 2; round++) {
+                store.clear();
+                assertPosition(store, LOADING, "after a clear");
+                history().assertContent(store.state(), 0, "after a clear");
+                store.load(new ByteArrayInputStream(image));
+                assertPosition(store, LOADING, "after a load");
+                history().assertContent(store.readOnlyState(), LOADED, "after a load");
+            }
+        }
+        try (Store<S> store = open(directory())) {
+            assertPosition(store, LOADING, "after a load without a commit, and a restart");
+            StoreHistory.load(store, image);
+            store.commit(position(LOADED));
+        }
+        history().assertStored(directory(), LOADED, "after a load, a commit and a restart");
+    }
+
+    /**
+     * {@code load} throws an {@link IOException} if its stream ends too soon, even between two entries, or has another
+     * format. The position remains, and the next load works.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void loadRefusesATruncatedOrForeignStream() throws Exception {
+        byte[] image = image();
+        for (int length : new int[] {0, image.length / 2, image.length - 4, image.length - 1}) {
+            mustNotLoad("the first " + length + " of " + image.length + " bytes", Arrays.copyOf(image, length));
+        }
+        mustNotLoad("random bytes", StoreHistory.bytes(1, 1000));
+        history().assertRecovers(directory(), LOADING, image, "after a failed load");
+    }
+
+    private void mustNotLoad(String what, byte[] bytes) throws IOException {
+        try (Store<S> store = open(directory())) {
+            mustFail("load of " + what, () -> StoreHistory.load(store, bytes));
+        }
+    }
+
+    /**
+     * Each call comes from another thread, and one more thread reads a view meanwhile. A transaction or a lock must not
+     * belong to a thread.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void anyThreadMayUseTheStore() throws Exception {
+        byte[] image = image();
+        try (Store<S> store = inThread(() -> open(directory())).get()) {
+            runInThread(() -> history().change(store, LOADED));
+            runInThread(() -> history().assertContent(store.readOnlyState(), LOADED, "in another thread"));
+            runInThread(() -> store.commit(position(LOADED)));
+            try (Frozen view = inThread(store::freeze).get()) {
+                FutureTask<byte[]> saved = inThread(() -> StoreHistory.save(view));
+                runInThread(() -> history().commit(store, LAST));
+                assertSameBytes("a view that another thread reads during a commit", saved.get(), image);
+            }
+        }
+        history().assertStored(directory(), LAST, "after commits in changing threads");
+    }
+
+    /**
+     * A directory that this process uses cannot be opened again, and the attempt does no harm.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aSecondOpenIsRefused() throws Exception {
+        try (Store<S> store = open(directory())) {
+            mustFail("a second open", () -> open(directory()).close());
+            history().commit(store, 1);
+            Path alias = directory().resolve("..").resolve(directory().getFileName());
+            mustFail("a second open under another name", () -> open(alias).close());
+            history().commit(store, 2);
+        }
+        history().assertStored(directory(), 2, "after a refused open");
+    }
+
+    /**
+     * A directory that another process uses is refused, until that process is killed.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    public void aSecondProcessIsRefused() throws Exception {
+        image();
+        try (StoreProcess other = start(Task.COMMIT, 2, Map.of())) {
+            other.await();
+            mustFail("open of a directory that another process uses", () -> open(directory()).close());
+        }
+        history().assertStored(directory(), 2, "after the kill of the other process");
+    }
+
+    /**
+     * A process is killed with 80 MiB of uncommitted changes. Some databases commit by themselves when their buffer is
+     * full; switch that off.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    public void aKillDropsUncommittedChanges() throws Exception {
+        run(Task.CHANGE_MUCH, 0, Map.of());
+        history().assertStored(directory(), 1, "after a kill with uncommitted changes");
+    }
+
+    /**
+     * A process is killed at each step of an open, five commits, a clear, a load and a close. The store then has the last
+     * acknowledged commit or the next one, with its content, and works again. The same holds for a power failure at that
+     * step, after which each file has the content of its last {@code fsync}, {@code fdatasync} or write with
+     * {@code O_DSYNC}. All names remain, so this test does not notice a missing sync of a directory.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts a process for each step.
+    public void aKillOrPowerFailureAtAnyStepLeavesAWholeCommit() throws Exception {
+        Map<String, String> faulty = faultyDisk();
+        byte[] image = image();
+        Files.createDirectory(files().synced());
+        for (int run = 0; files().struckSteps().size() == run; run++) {
+            int step = StoreFiles.step(run, triesEveryStep ? 1 : 37);
+            int acknowledged = run(Task.KILL, step, faulty).acknowledged(step);
+            Path synced = files().afterPowerFailure(step);
+            assertRecovers(files().store(step), acknowledged, run, image, "a kill at step " + step);
+            assertRecovers(synced, acknowledged, run, image, "a power failure at step " + step);
+        }
+    }
+
+    /**
+     * The disk is full from each step on. The store acknowledges no commit that it has not stored. If a command catches
+     * the exception, {@code check} throws. After a close, the store recovers as after a kill.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    public void aFullDiskAtAnyStepLeavesAWholeCommit() throws Exception {
+        failSteps(Task.FULL, 13, "a full disk");
+    }
+
+    /**
+     * A single step fails with an I/O error, and the later ones work. The rules are those for a full disk.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    public void anErrorAtAnyStepLeavesAWholeCommit() throws Exception {
+        failSteps(Task.ERROR, 11, "an I/O error");
+    }
+
+    private void failSteps(Task task, int sampleStride, String fault) throws Exception {
+        Map<String, String> faulty = faultyDisk();
+        byte[] image = image();
+        int stride = triesEveryStep ? 1 : sampleStride;
+        StoreProcess ended = run(task, stride, faulty);
+        int faults = files().struckSteps().size();
+        for (int run = 0; run <= faults; run++) {
+            int step = StoreFiles.step(run, stride);
+            assertRecovers(files().store(step), ended.acknowledged(step), run, image, fault + " at step " + step);
+        }
+    }
+
+    /** The last run has fewer steps than its fault needs, so it must be complete. */
+    private void assertRecovers(Path store, int acknowledged, int run, byte[] image, String fault) throws IOException {
+        List<String> struck = files().struckSteps();
+        if (run < struck.size()) {
+            history().assertRecovers(store, acknowledged, image, "after " + fault + " (" + struck.get(run) + ")");
+        } else {
+            assertThat(acknowledged).as("the commits without a fault").isEqualTo(LAST);
+            history().assertStored(store, LAST, "after " + fault + ", which follows the last step");
+            assumeTrue(run > 0, "the store has too few steps for a sample, or does not write through the C library");
+        }
+    }
+
+    /**
+     * All syncs fail. A commit that returns now has not synced, or has ignored the error.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    public void aCommitFailsIfItsSyncFails() throws Exception {
+        Map<String, String> faulty = faultyDisk();
+        byte[] image = image();
+        assertThat(run(Task.FAIL_SYNCS, 1, faulty).acknowledged(0))
+                .as("the last commit that has returned, if all syncs fail after the first one")
+                .isEqualTo(1);
+        history().assertRecovers(directory(), 1, image, "after a failed sync");
+    }
+
+    /**
+     * The power fails after the commit that follows a load. A store that loads without its write-ahead log must have synced
+     * the content by then.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    public void aCommittedLoadSurvivesAPowerFailure() throws Exception {
+        Map<String, String> faulty = faultyDisk();
+        image();
+        Files.createDirectory(files().synced());
+        run(Task.COMMIT, LOADED, faulty);
+        history().assertStored(files().afterPowerFailure(0), LOADED, "after a power failure");
+    }
+
+    private StoreHistory<S> history() {
+        return new StoreHistory<>(this);
+    }
+
+    /** The faulty disk recognizes open files by their real paths. */
+    private StoreFiles files() throws IOException {
+        return new StoreFiles(root.toRealPath());
+    }
+
+    private Path directory() throws IOException {
+        return files().store(0);
+    }
+
+    /** Returns the bytes for a load, and leaves them for other processes. */
+    private byte[] image() throws IOException {
+        byte[] image = history().image(root.resolve("donor"));
+        Files.write(files().image(), image);
+        return image;
+    }
+
+    private Map<String, String> faultyDisk() throws IOException, InterruptedException {
+        Linux.assume("gcc", FaultyLibc.isAvailable());
+        return FaultyLibc.compile(root).environment(files().faulty(), files().trigger(), files().trace());
+    }
+
+    private StoreProcess start(Task task, int number, Map<String, String> environment) throws IOException {
+        return new StoreProcess(getClass(), files(), task, number, environment);
+    }
+
+    /** Runs a task in another process, and kills that process. */
+    private StoreProcess run(Task task, int number, Map<String, String> environment) throws Exception {
+        try (StoreProcess process = start(task, number, environment)) {
+            process.await();
+            return process;
+        }
+    }
+
+    private static void assertSameBytes(String what, byte[] found, byte[] expected) {
+        int difference = Arrays.mismatch(found, expected);
+        assertThat(difference)
+                .withFailMessage(
+                        "%s differs from byte %d on; it has %d bytes, and should have %d",
+                        what, difference, found.length, expected.length)
+                .isNegative();
+    }
+
+    /** A use of the store. */
+    private interface Use {
+        void run() throws IOException;
+    }
+
+    private static void runInThread(Use use) throws Exception {
+        inThread(() -> {
+                    use.run();
+                    return true;
+                })
+                .get();
+    }
+
+    private static <T> FutureTask<T> inThread(Callable<T> call) {
+        FutureTask<T> task = new FutureTask<>(call);
+        new Thread(task, "store").start();
+        return task;
+    }
+}
