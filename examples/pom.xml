@@ -19,6 +19,7 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-client</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-store-sqlite</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-cli</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-browser</artifactId><version>${project.version}</version></dependency>

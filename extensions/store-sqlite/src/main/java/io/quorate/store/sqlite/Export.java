@@ -99,7 +99,8 @@ final class Export implements SnapshotFormat.Frozen {
             ExportFormat.writeText(out, column);
         }
         String names = columns.stream().map(Database::quote).collect(Collectors.joining(","));
-        try (Prepared rows = database.prepare("select " + names + " from " + Database.quote(table) + " order by " + order)) {
+        try (Prepared rows =
+                database.prepare("select " + names + " from " + Database.quote(table) + " order by " + order)) {
             for (rows.start(); rows.hasRow(); rows.next()) {
                 out.write(ExportFormat.ROW);
                 for (Object value : rows.rawRow()) {

@@ -42,7 +42,8 @@ final class Functions implements AutoCloseable {
     void install(Database database) throws SQLException {
         for (var group : REFUSED_BY_ADVICE.entrySet()) {
             for (String name : group.getValue()) {
-                Function.create(database.connection(), name, new Refused(name + " is not deterministic: " + group.getKey()));
+                Function.create(
+                        database.connection(), name, new Refused(name + " is not deterministic: " + group.getKey()));
             }
         }
         for (String name : DATES) {
@@ -58,7 +59,8 @@ final class Functions implements AutoCloseable {
             List<String> columns =
                     IntStream.range(0, arguments.length).mapToObj(i -> "a" + i).toList();
             calculator.run("create table if not exists " + table + "(id integer primary key, result as (" + name + "("
-                    + String.join(",", columns) + "))" + (columns.isEmpty() ? "" : ",") + String.join(",", columns) + ")");
+                    + String.join(",", columns) + "))" + (columns.isEmpty() ? "" : ",") + String.join(",", columns)
+                    + ")");
             call = calculator.prepare("replace into " + table + " values(1"
                     + String.join("", Collections.nCopies(arguments.length, ",?")) + ") returning result");
             calls.put(table, call);
@@ -109,7 +111,8 @@ final class Functions implements AutoCloseable {
             } catch (SQLException e) {
                 error(
                         String.valueOf(e.getMessage()).contains("non-deterministic")
-                                ? name + " is not deterministic with the current time, 'localtime' or 'utc': " + USE_CONTEXT
+                                ? name + " is not deterministic with the current time, 'localtime' or 'utc': "
+                                        + USE_CONTEXT
                                 : e.getMessage());
             }
         }

@@ -78,7 +78,8 @@ final class Prepared implements AutoCloseable {
                 row[i] = switch (db.column_type(handle, i)) {
                     case Codes.SQLITE_INTEGER -> db.column_long(handle, i);
                     case Codes.SQLITE_FLOAT -> db.column_double(handle, i);
-                    case Codes.SQLITE_TEXT -> isRaw ? new RawText(db.column_blob(handle, i)) : db.column_text(handle, i);
+                    case Codes.SQLITE_TEXT ->
+                        isRaw ? new RawText(db.column_blob(handle, i)) : db.column_text(handle, i);
                     case Codes.SQLITE_BLOB -> db.column_blob(handle, i);
                     default -> null;
                 };

@@ -33,6 +33,11 @@ public final class Sql {
         this.isReadOnly = isReadOnly;
     }
 
+    /** Returns an object for the same transaction, with the rules for reads. */
+    Sql forReads() {
+        return new Sql(transaction, true);
+    }
+
     /**
      * Runs a statement that changes rows or the schema.
      *

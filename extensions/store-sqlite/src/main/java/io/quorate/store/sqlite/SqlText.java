@@ -35,8 +35,8 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
     private static final Set<String> SCHEMA_TABLES = Set.of("sqlite_schema", "sqlite_master");
 
     /** An export reads the row id as {@code _rowid_}, so no column may hide that name. */
-    private static final Pattern RESERVED =
-            Pattern.compile(Database.POSITION + "|_rowid_|dbstat|pragma_\\w+|sqlite_(?!(sequence|schema|master)$).*", Pattern.DOTALL);
+    private static final Pattern RESERVED = Pattern.compile(
+            Database.POSITION + "|_rowid_|dbstat|pragma_\\w+|sqlite_(?!(sequence|schema|master)$).*", Pattern.DOTALL);
 
     /**
      * Examines a statement.
@@ -114,7 +114,9 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
     }
 
     private static void checkCreation(List<String> tokens) {
-        refuseIf(find(tokens, "create", "virtual") == 0, "a virtual table is refused, because snapshots cannot contain it");
+        refuseIf(
+                find(tokens, "create", "virtual") == 0,
+                "a virtual table is refused, because snapshots cannot contain it");
         List<String> words = tokens.stream().map(SqlText::unquoted).toList();
         int name = find(tokens, "if", "not", "exists") == 2 ? 5 : 2;
         refuseIf(
@@ -129,8 +131,9 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
         // SQLite also accepts a string where it expects a name.
         String name = unquoted(token);
         if (RESERVED.matcher(name).matches()) {
-            throw new IllegalArgumentException("the name " + name + " is refused, because it is reserved or differs between"
-                    + " replicas: choose another name, or pass the text as a value");
+            throw new IllegalArgumentException(
+                    "the name " + name + " is refused, because it is reserved or differs between"
+                            + " replicas: choose another name, or pass the text as a value");
         }
     }
 

@@ -58,8 +58,9 @@ public final class SqliteStore implements Store<Sql> {
         }
         boolean isNew = storedPosition().isEmpty();
         if (isNew && !objects().isEmpty()) {
-            throw new IOException(file + " has tables, but no replica has committed them: set quorate.state.directory to"
-                    + " an empty directory, and add the data with commands");
+            throw new IOException(
+                    file + " has tables, but no replica has committed them: set quorate.state.directory to"
+                            + " an empty directory, and add the data with commands");
         }
         useWal(database);
         if (isNew) {
@@ -70,7 +71,7 @@ public final class SqliteStore implements Store<Sql> {
         functions.install(database);
         transaction = new Transaction(database, readLimit);
         commands = new Sql(transaction, false);
-        reads = new Sql(transaction, true);
+        reads = commands.forReads();
     }
 
     /**
@@ -89,7 +90,8 @@ public final class SqliteStore implements Store<Sql> {
         try {
             return new SqliteStore(directory, readLimit, resources);
         } catch (SQLException e) {
-            IOException failure = new IOException("SQLite cannot open state.db in " + directory + ": " + e.getMessage(), e);
+            IOException failure =
+                    new IOException("SQLite cannot open state.db in " + directory + ": " + e.getMessage(), e);
             closeAll(resources).ifPresent(failure::addSuppressed);
             throw failure;
         } catch (IOException | RuntimeException | Error e) {
@@ -120,10 +122,12 @@ public final class SqliteStore implements Store<Sql> {
     }
 
     private Optional<byte[]> storedPosition() throws SQLException, IOException {
-        if (database.run("select 1 from sqlite_schema where name = ?", Database.POSITION).isEmpty()) {
+        if (database.run("select 1 from sqlite_schema where name = ?", Database.POSITION)
+                .isEmpty()) {
             return Optional.empty();
         }
-        List<Object[]> rows = database.run("select format, position from " + Database.POSITION + " order by format desc");
+        List<Object[]> rows =
+                database.run("select format, position from " + Database.POSITION + " order by format desc");
         if (rows.isEmpty()) {
             return Optional.empty();
         }

@@ -191,8 +191,9 @@ final class Transaction {
         for (int i = 0; values != null && i < values.length; i++) {
             Object value = values[i] instanceof Boolean flag ? (Object) (flag ? 1 : 0) : values[i];
             if (value != null && !BOUND_DIRECTLY.contains(value.getClass())) {
-                throw new IllegalArgumentException("value " + (i + 1) + " is a " + value.getClass().getTypeName()
-                        + ": pass a Long, Integer, Double, Boolean, String, byte[] or null");
+                throw new IllegalArgumentException(
+                        "value " + (i + 1) + " is a " + value.getClass().getTypeName()
+                                + ": pass a Long, Integer, Double, Boolean, String, byte[] or null");
             }
             bound[i] = value;
         }
@@ -205,8 +206,8 @@ final class Transaction {
             return new ConstraintException(reason(e), e);
         }
         if (isOpen && code == Codes.SQLITE_INTERRUPT) {
-            String reason = "a statement of a read may take " + readLimit.toMillis() + " ms, because commands wait for it:"
-                    + " add an index, or read fewer rows";
+            String reason = "a statement of a read may take " + readLimit.toMillis()
+                    + " ms, because commands wait for it:" + " add an index, or read fewer rows";
             return mistake(isRead, sql, reason, e);
         }
         if (isOpen && (MISTAKES.contains(code) || code == Codes.SQLITE_CONSTRAINT)) {
@@ -229,7 +230,8 @@ final class Transaction {
     }
 
     private RuntimeException mistake(boolean isRead, String sql, String reason, Exception cause) {
-        String quoted = sql != null && sql.length() > QUOTED_CHARACTERS ? sql.substring(0, QUOTED_CHARACTERS) + "..." : sql;
+        String quoted =
+                sql != null && sql.length() > QUOTED_CHARACTERS ? sql.substring(0, QUOTED_CHARACTERS) + "..." : sql;
         var mistake = new IllegalArgumentException(reason + " (in: " + quoted + ")", cause);
         if (!isRead && failure == null) {
             failure = mistake;
