@@ -66,7 +66,8 @@ final class ShapeBuilder {
         List<Element> all = new ArrayList<>();
         Set<String> accepted = new HashSet<>();
         describe("", all, accepted);
-        return Shape.of(all, accepted);
+        Shape shape = Shape.of(all, accepted);
+        return machine.store().isPresent() ? shape.withStore() : shape;
     }
 
     private void describe(String prefix, List<Element> all, Set<String> accepted) {

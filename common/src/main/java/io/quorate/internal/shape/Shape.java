@@ -27,6 +27,11 @@ public final class Shape {
     private static final String HEAD = "quorate types ";
     private static final String ACCEPTED = "accepted ";
     private static final String RAN = "ran ";
+    /**
+     * Ends the fingerprint of a release whose state is in a database. The inspection of the file storage looks for it at the
+     * end of {@link #text}, because such a log needs no snapshot. Other members never get it.
+     */
+    private static final String WITH_STORE = " with-store";
     /** The number of releases to which a directory can return. */
     private static final int MOST_RELEASES = 64;
 
@@ -36,7 +41,15 @@ public final class Shape {
     /** The fingerprints of the releases that the directory has run, the newest one last. */
     private final List<String> releases;
 
+    /** True for the shape of a release with a store, even if its elements describe the state that it converts. */
+    private final boolean hasStore;
+
     private Shape(Collection<Element> all, Set<String> accepted, List<String> releases) {
+        this(all, accepted, releases, false);
+    }
+
+    private Shape(Collection<Element> all, Set<String> accepted, List<String> releases, boolean hasStore) {
+        this.hasStore = hasStore;
         for (Element one : all) {
             elements.put(one.path(), one);
             bySubject
@@ -56,6 +69,11 @@ public final class Shape {
         Set<String> words = new TreeSet<>();
         accepted.forEach(code -> words.add(Element.word(code.strip())));
         return new Shape(elements, words, List.of());
+    }
+
+    /** Returns this shape for a release whose state is in a database. */
+    public Shape withStore() {
+        return new Shape(elements(), accepted, releases, true);
     }
 
     /**
@@ -138,15 +156,16 @@ public final class Shape {
 
     /** Returns this shape as every compiler would give it. Then each change of an initial value counts as an edit. */
     public Shape withoutCode() {
-        return new Shape(elements().stream().map(Element::withoutCode).toList(), accepted, releases);
+        return new Shape(elements().stream().map(Element::withoutCode).toList(), accepted, releases, hasStore);
     }
 
     /** Leaves out the initial values, so that it is the same in all processes of a release. */
     private String fingerprint() {
-        return checksum(elements().stream()
+        String types = checksum(elements().stream()
                 .filter(one -> one.kind() != Element.Kind.INITIAL)
                 .map(Element::line)
                 .collect(Collectors.joining("\n")));
+        return hasStore ? types + WITH_STORE : types;
     }
 
     private static String checksum(String text) {

@@ -38,6 +38,7 @@ public final class LogInspection {
     private Optional<String> problem = Optional.empty();
     private Optional<String> types = Optional.empty();
     private long newestSnapshot;
+    private boolean isStateStored;
 
     private LogInspection(Disk disk) {
         this.disk = disk;
@@ -93,8 +94,9 @@ public final class LogInspection {
         LogInspection look = new LogInspection(disk);
         look.lookAtLog();
         look.lookAtSnapshots();
+        Optional<IOException> ofTypes = look.lookAtTypes();
         look.lookForGap();
-        look.lookAtTypes();
+        ofTypes.ifPresent(look::found); // Comes last, because its message says that the log is intact.
         return look;
     }
 
@@ -144,29 +146,29 @@ public final class LogInspection {
         }
     }
 
+    /** A database takes the place of a snapshot. Only its application can tell where it ends. */
     private void lookForGap() {
         long base = state.base().index();
-        if (problem.isEmpty() && base > newestSnapshot) {
+        if (problem.isEmpty() && base > newestSnapshot && !isStateStored) {
             problem = Optional.of(disk.path() + ": the log begins after index " + base + ", but "
                     + (newestSnapshot == 0 ? "there is no snapshot" : "the newest snapshot ends at " + newestSnapshot));
         }
     }
 
-    /** Runs last, because its message says that the log is intact. Types without a log do not count. */
-    private void lookAtTypes() {
+    /** Returns the reason why the types cannot be used. Types without a log do not count. */
+    private Optional<IOException> lookAtTypes() {
         if (state.segments.isEmpty()) {
-            return;
+            return Optional.empty();
         }
         try {
-            types = TypesFile.read(disk)
-                    .map(content -> String.format(
-                            Locale.ROOT,
-                            "%,d bytes, checksum %08x",
-                            content.length,
-                            Checksum.of(ByteBuffer.wrap(content))));
+            Optional<byte[]> read = TypesFile.read(disk);
+            isStateStored = read.filter(TypesFile::saysStateIsStored).isPresent();
+            types = read.map(content -> String.format(
+                    Locale.ROOT, "%,d bytes, checksum %08x", content.length, Checksum.of(ByteBuffer.wrap(content))));
+            return Optional.empty();
         } catch (IOException e) {
             types = Optional.of(TypesFile.NAME + " cannot be used");
-            found(e);
+            return Optional.of(e);
         }
     }
 
@@ -200,6 +202,10 @@ public final class LogInspection {
         snapshots.forEach(snapshot -> lines.add("  snapshot   " + line(snapshot)));
         unusable.forEach(name -> lines.add("  snapshot   " + name + " cannot be used"));
         types.ifPresent(text -> lines.add("  types      " + text));
+        if (isStateStored) {
+            lines.add(
+                    "  state      in a database, which was not checked. The node compares it with the log at its start");
+        }
         lines.add("  problem    " + problem.orElse("none"));
         return String.join("\n", lines) + "\n";
     }

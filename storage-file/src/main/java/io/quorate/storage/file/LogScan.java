@@ -82,6 +82,7 @@ final class LogScan {
                 || Spares.isName(name)
                 || name.equals(SnapshotFiles.DRAFT)
                 || SnapshotHeader.index(name) > 0
+                || name.equals("state") // The directory of a stored state, as Quorate.start names it.
                 || name.equals("lost+found")
                 || name.startsWith(".")
                 || name.endsWith("~");

@@ -4,6 +4,7 @@ import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
@@ -51,6 +52,14 @@ final class TypesFile {
         byte[] content = new byte[end - HEADER];
         bytes.get(HEADER, content);
         return Optional.of(content);
+    }
+
+    /**
+     * True if the release that ran last has its state in a database. The last line of the content names that release, and
+     * the runtime ends it with this word. The storage interprets nothing else of the content.
+     */
+    static boolean saysStateIsStored(byte[] content) {
+        return new String(content, StandardCharsets.ISO_8859_1).endsWith(" with-store\n");
     }
 
     private static ByteBuffer load(Disk disk) throws IOException {

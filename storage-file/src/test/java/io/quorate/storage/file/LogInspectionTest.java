@@ -99,6 +99,23 @@ final class LogInspectionTest {
     }
 
     @Test
+    void aLogNeedsNoSnapshotWhileTheLastReleaseHasAStore() throws IOException {
+        String stored = "quorate types 1\nran 00000001 with-store\n";
+        rememberWithoutSnapshot(stored);
+        assertThat(look().problem()).isEmpty();
+        assertThat(look().report()).contains("in a database, which was not checked");
+        rememberWithoutSnapshot(stored + "ran 00000001\n");
+        assertThat(look().problem().orElseThrow()).contains("there is no snapshot");
+        assertThat(look().report()).doesNotContain("database");
+    }
+
+    private void rememberWithoutSnapshot(String types) throws IOException {
+        run.storage.writeTypes(types.getBytes(UTF_8));
+        files.putAll(disk.contents());
+        files.remove(SNAPSHOT);
+    }
+
+    @Test
     void aBlankDirectoryIsGood() {
         files.clear();
         assertThat(look().problem()).isEmpty();
