@@ -53,6 +53,7 @@ class EnvironmentSettingsTest {
             QUORATE_STORAGEFILE_DIRECTORY            | storage-file.directory
             QUORATE_STORAGE_FILE_DIRECTORY           | storage-file.directory
             QUORATE_STORAGE                          | storage
+            QUORATE_STATE_DIRECTORY                  | state.directory
             QUORATE_TRANSPORTTCP_TLS_DIRECTORY       | transport-tcp.tls.directory
             QUORATE_SESSIONS_MAX                     | sessions.max
             QUORATE_SESSIONS_MAX_BYTES               | sessions.max-bytes

@@ -20,7 +20,7 @@ import java.util.Set;
 
 /** Finds settings that are valid, and useful for tests, but dangerous in production. */
 final class ProductionRisks {
-    private static final String DIRECTORY = "storage-file.directory";
+    static final String DIRECTORY = "storage-file.directory";
     private static final Set<String> LOST_FILES = Set.of("tmpfs", "ramfs", "overlay");
     private static final Set<String> REMOTE_FILES = Set.of("nfs", "nfs4", "cifs", "smb3", "fuse.sshfs");
     private static final Duration SHORTEST_ELECTION = Duration.ofMillis(100);
@@ -50,7 +50,12 @@ final class ProductionRisks {
         checkMembers(cluster);
         checkAddresses(cluster);
         checkAccess();
-        checkDirectory();
+        if (config.getString("storage").equals("file")) {
+            checkDirectory(DIRECTORY, "log");
+        }
+        if (config.hasPath(ReplicaSection.STATE)) {
+            checkDirectory(ReplicaSection.STATE, "database");
+        }
         checkElection("leader-election-ble.heartbeat-timeout");
         checkElection("protocol-raft.election-timeout");
         if (places.isGiven(ReferenceSettings.ROOT + ".max-application-version")) {
@@ -145,25 +150,22 @@ final class ProductionRisks {
         }
     }
 
-    private void checkDirectory() {
-        if (!config.getString("storage").equals("file")) {
-            return;
-        }
-        Path directory = directory(DIRECTORY);
+    private void checkDirectory(String key, String content) {
+        Path directory = directory(key);
         if (!directory.isAbsolute()) {
             add(
-                    DIRECTORY,
-                    "this path depends on the folder in which the node is started, and another folder has another log;"
-                            + " use an absolute path");
+                    key,
+                    "this path depends on the folder in which the node is started, and another folder has another "
+                            + content + "; use an absolute path");
         }
         String type = fileSystem(directory.toAbsolutePath());
         if (LOST_FILES.contains(type)) {
             add(
-                    DIRECTORY,
+                    key,
                     "the file system here is " + type
                             + ", which is lost with the machine or the container; use a disk that stays");
         } else if (REMOTE_FILES.contains(type)) {
-            add(DIRECTORY, "the file system here is " + type + ", which can lose synced data; use a local disk");
+            add(key, "the file system here is " + type + ", which can lose synced data; use a local disk");
         }
     }
 

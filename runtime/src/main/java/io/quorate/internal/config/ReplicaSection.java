@@ -1,6 +1,7 @@
 package io.quorate.internal.config;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
@@ -75,8 +76,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
         Optional<SessionBounds> sessions = reader.read(ReplicaSection::sessions);
         Optional<Integer> maxVersion = reader.read(ReplicaSection::maxVersion);
         Optional<ClientSettings> clients = reader.read(this::clients);
-        Optional<Path> state =
-                config.hasPath(STATE) ? reader.read(settings -> settings.directory(STATE)) : Optional.empty();
+        Optional<Path> state = config.hasPath(STATE) ? reader.read(this::stateDirectory) : Optional.empty();
         return () -> new ReplicaSettings(
                 node.orElseThrow(),
                 address.orElseThrow(),
@@ -264,6 +264,33 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
             new TreeMap<>(clients.allowed())
                     .forEach((client, rights) -> rights.forEach(
                             right -> names.problem(right).ifPresent(text -> problem(allowedKey(client), text))));
+        }
+    }
+
+    /** The file storage refuses a directory with unknown files, so the node would start only once. */
+    private Path stateDirectory(Settings settings) {
+        Path directory = settings.directory(STATE);
+        Path state = directory.toAbsolutePath().normalize();
+        Optional<Path> log = logDirectory(settings)
+                .filter(files -> state.startsWith(files) && !state.startsWith(files.resolve("state")));
+        if (log.isPresent()) {
+            throw new SettingException(
+                    STATE,
+                    "the directory of the log may contain no database, except in its subdirectory state; use "
+                            + log.get().resolve("state") + ", or a directory outside of " + log.get());
+        }
+        return directory;
+    }
+
+    private Optional<Path> logDirectory(Settings settings) {
+        try {
+            return config.getString("storage").equals("file") && config.hasPath(ProductionRisks.DIRECTORY)
+                    ? Optional.of(settings.directory(ProductionRisks.DIRECTORY)
+                            .toAbsolutePath()
+                            .normalize())
+                    : Optional.empty();
+        } catch (SettingException | ConfigException e) {
+            return Optional.empty(); // The storage reports its own settings.
         }
     }
 

@@ -82,6 +82,7 @@ class ProductionRisksTest {
         "transport-tcp.tls.plain = accepted, nodes without a certificate are accepted",
         "transport-tcp.tls.plain = Accepted, nodes without a certificate are accepted",
         "storage-file.directory = data, this path depends on the folder in which the node is started",
+        "state.directory = state, another folder has another database",
         "leader-election-ble.heartbeat-timeout = 50ms, a short pause of a process is taken for a failure",
         "max-application-version = 3, remove this setting after the upgrade",
     })
