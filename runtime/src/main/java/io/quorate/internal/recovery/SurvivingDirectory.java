@@ -11,6 +11,7 @@ import io.quorate.internal.setup.RecoveredState;
 import io.quorate.spi.Mark;
 import io.quorate.spi.StoredProgress;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -122,6 +123,11 @@ public final class SurvivingDirectory implements AutoCloseable {
      */
     public String address() {
         return directory.settings().address();
+    }
+
+    /** Returns the directory of the node's database; empty if its state is in memory. */
+    public Optional<Path> stateDirectory() {
+        return directory.settings().stateDirectory();
     }
 
     /**

@@ -176,6 +176,9 @@ final class AdminCommand extends CommandGroup {
                 "Copies a consistent state of the running cluster to a file.",
                 "",
                 "The file contains all acknowledged writes. ./quorate restore makes a new cluster from it.",
+                "",
+                "A node with a database first exports all of it. Meanwhile, status shows the progress. Raise --timeout"
+                        + " if the export may take longer.",
                 ""
             })
     int backup(

@@ -32,6 +32,8 @@ import picocli.CommandLine.ScopeType;
             "The storage file, and any other one with a StorageInspector, is not changed, and its node may run. All other"
                     + " storages need --config and a stopped node. They are opened as at a start, which may remove an"
                     + " unfinished write.",
+            "",
+            "If the state is in a database, the log needs no snapshot. The command does not check that database.",
             ""
         },
         synopsisSubcommandLabel = "COMMAND")

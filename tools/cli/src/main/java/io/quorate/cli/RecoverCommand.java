@@ -121,7 +121,8 @@ final class RecoverCommand implements Callable<Integer> {
                 newest.node() + " is the only member of cluster " + ForeignText.line(newest.cluster()) + " now. "
                         + content
                         + ".\nStart " + newest.node()
-                        + ". Then start the other nodes with empty directories, and add them:\n  "
+                        + ". Then start the other nodes with empty directories"
+                        + (newest.stateDirectory().isPresent() ? " for log and database" : "") + ", and add them:\n  "
                         + AdminHint.at(newest.address(), "reconfigure --voters " + voters),
                 values);
     }
@@ -134,6 +135,9 @@ final class RecoverCommand implements Callable<Integer> {
                 + " is lost, and its indexes are used again"
                 + newest.refusal()
                         .map(reason -> ". The other members had refused this directory: " + reason)
+                        .orElse("")
+                + newest.stateDirectory()
+                        .map(database -> ". It also needs its database in " + database + ", which was not checked")
                         .orElse("");
     }
 

@@ -3,12 +3,15 @@ package io.quorate.cli;
 import io.quorate.api.Configuration;
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.admin.BackupFile;
+import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.recovery.RestoredDirectory;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -78,11 +81,27 @@ final class RestoreCommand implements Callable<Integer> {
     }
 
     private String restore(BackupFile backup, Path configuration, AnswerPrinter printer) throws IOException {
-        try (RestoredDirectory directory =
-                new RestoredDirectory(Main.builder(spec.commandLine()).directory(configuration), file, backup)) {
+        NodeDirectory node = Main.builder(spec.commandLine()).directory(configuration);
+        try (RestoredDirectory directory = new RestoredDirectory(node, file, backup)) {
+            if (node.settings().stateDirectory().isPresent()) {
+                checkIsEmpty(node.settings().stateDirectory().get());
+            }
             Configuration members = directory.restore();
             printer.progress("restored", configuration.toString());
             return members.voterIds().toString();
+        }
+    }
+
+    /** The node would refuse an earlier database, but only at its start, after the backup was copied. */
+    private static void checkIsEmpty(Path database) throws IOException {
+        if (Files.isDirectory(database)) {
+            try (Stream<Path> files = Files.list(database)) {
+                UsageException.check(
+                        files.map(one -> one.getFileName().toString())
+                                .allMatch(name -> name.startsWith(".") || name.equals("lost+found")),
+                        "the directory of the database is not empty: " + database + ". The node loads the backup into"
+                                + " a new database, so name an empty directory in quorate.state.directory");
+            }
         }
     }
 }

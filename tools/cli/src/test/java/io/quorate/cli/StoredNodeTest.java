@@ -1,0 +1,221 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.Replica;
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.StateMachine;
+import io.quorate.api.Store;
+import io.quorate.testkit.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests the commands for operators on nodes whose state is in a database. */
+@Tag("slow")
+class StoredNodeTest {
+    private static final StateMachine<AtomicLong> STORED =
+            StateMachine.stored(NumberStore::new).command(1, Increment.class);
+
+    private static final String SETTINGS = """
+            quorate {
+              cluster = %s, node = %s, protocol = raft
+              members { n1 = "%s", n2 = "%s" }
+              storage-file.directory = "%s"
+              state.directory = "%s"
+              snapshots { entries = 2, step = 1, margin-entries = 0 }
+            }
+            """;
+
+    private final String first = FreePorts.address();
+    private final String second = FreePorts.address();
+
+    @TempDir
+    private Path directory;
+
+    record Increment() implements Command<AtomicLong, Long> {
+        @Override
+        public Long apply(AtomicLong number, Context context) {
+            return number.incrementAndGet();
+        }
+    }
+
+    private static String ends(int exitCode, Object... args) {
+        StringWriter text = new StringWriter();
+        PrintWriter both = new PrintWriter(text, true);
+        String[] words = Stream.of(args).map(Object::toString).toArray(String[]::new);
+        int actual = Main.commandLine().setOut(both).setErr(both).execute(words);
+        assertThat(actual).as("%s", text).isEqualTo(exitCode);
+        return text.toString();
+    }
+
+    /** Writes the configuration of a node, whose log is in {@code CLUSTER-NODE}. */
+    private Path file(String cluster, String node, String state) throws IOException {
+        String name = cluster + "-" + node;
+        String text = String.format(
+                Locale.ROOT, SETTINGS, cluster, node, first, second, directory.resolve(name), directory.resolve(state));
+        return Files.writeString(directory.resolve(name + ".conf"), text.replace('\\', '/'));
+    }
+
+    private static long increment(Replica<AtomicLong> replica) {
+        Awaitility.await("service")
+                .atMost(AdminNodes.PATIENCE)
+                .until(() -> replica.status().canServe());
+        return replica.propose(new Increment()).join().orThrow();
+    }
+
+    /** Proposes commands until the log has lost its beginning, and returns the number. */
+    private static long shortenLog(Replica<AtomicLong> replica) {
+        Awaitility.await("a shorter log")
+                .atMost(AdminNodes.PATIENCE)
+                .until(() -> increment(replica) > 0 && replica.status().base() > 0);
+        return increment(replica);
+    }
+
+    @Test
+    void theDatabaseMayLieInTheDirectoryOfTheLog() {
+        for (long start = 1; start <= 2; start++) {
+            try (Replica<AtomicLong> replica = Quorate.start("n1", Map.of("n1", first), directory, STORED)) {
+                assertThat(increment(replica)).isEqualTo(start);
+            }
+        }
+        assertThat(directory.resolve("state")).isNotEmptyDirectory();
+        assertThat(ends(ExitCode.OK, "log", "verify", directory)).startsWith("good");
+    }
+
+    @Test
+    void aLogWithoutASnapshotIsGoodAndCanBeRecovered() throws IOException {
+        Path one = file("orders", "n1", "db1");
+        Path other = file("orders", "n2", "db2");
+        StateMachine<AtomicLong> converting =
+                STORED.convertingFrom(StateMachine.of(Counter::new), (old, number) -> number.set(old.count));
+        long number;
+        try (Replica<AtomicLong> n1 = Quorate.start(one, converting);
+                Replica<AtomicLong> n2 = Quorate.start(other, converting)) {
+            increment(n2);
+            number = shortenLog(n1);
+        }
+        assertThat(ends(ExitCode.OK, "log", "inspect", directory.resolve("orders-n1")))
+                .contains("in a database, which was not checked")
+                .doesNotContain("snapshot  ", "begins after index 0 ");
+        ends(ExitCode.OK, "log", "verify", "--config", one);
+
+        String answer = ends(ExitCode.OK, "recover", "--yes", "-c", one, "-c", other);
+        assertThat(answer).contains("needs its database in " + directory, "empty directories for log and database");
+        try (Replica<AtomicLong> alone = Quorate.start(answer.contains("n1 is the only") ? one : other, converting)) {
+            assertThat(increment(alone)).isEqualTo(number + 1);
+        }
+    }
+
+    @Test
+    void aBackupIsRestoredOnlyBesideAnEmptyDatabase() throws IOException {
+        Path backup = directory.resolve("orders.backup");
+        long number;
+        try (Replica<AtomicLong> n1 = Quorate.start(file("orders", "n1", "db1"), STORED);
+                Replica<AtomicLong> n2 = Quorate.start(file("orders", "n2", "db2"), STORED)) {
+            increment(n2);
+            number = increment(n1);
+            ends(ExitCode.OK, "admin", "--connect", first, "backup", backup);
+        }
+        assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", file("copy", "n1", "db1")))
+                .contains("the directory of the database is not empty");
+        Path one = file("copy", "n1", "copy-n1/state");
+        Path other = file("copy", "n2", "new2");
+        ends(ExitCode.OK, "restore", backup, "-c", one, "-c", other);
+        try (Replica<AtomicLong> n1 = Quorate.start(one, STORED);
+                Replica<AtomicLong> n2 = Quorate.start(other, STORED)) {
+            assertThat(increment(n1)).isEqualTo(number + 1);
+            assertThat(increment(n2)).isEqualTo(number + 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders-n1", "orders-n1/db", "other/../orders-n1/state2"})
+    void aDatabaseAmongTheFilesOfTheLogIsRefused(String state) throws IOException {
+        assertThat(ends(ExitCode.UNUSABLE, "config", "check", file("orders", "n1", state)))
+                .contains("state.directory", "except in its subdirectory state");
+    }
+
+    /** The state of an earlier release. */
+    static final class Counter {
+        long count;
+    }
+
+    /** A store with one file, which has the number and then the position. */
+    private static final class NumberStore implements Store<AtomicLong> {
+        private final Path file;
+        private final AtomicLong number = new AtomicLong();
+        private Optional<byte[]> position = Optional.empty();
+
+        NumberStore(Path directory) throws IOException {
+            file = Files.createDirectories(directory).resolve("number");
+            if (Files.exists(file)) {
+                byte[] bytes = Files.readAllBytes(file);
+                number.set(ByteBuffer.wrap(bytes).getLong());
+                position = Optional.of(Arrays.copyOfRange(bytes, Long.BYTES, bytes.length));
+            }
+        }
+
+        @Override
+        public AtomicLong state() {
+            return number;
+        }
+
+        @Override
+        public Optional<byte[]> position() {
+            return position;
+        }
+
+        @Override
+        public void commit(byte[] next) throws IOException {
+            Files.write(
+                    file,
+                    ByteBuffer.allocate(Long.BYTES + next.length)
+                            .putLong(number.get())
+                            .put(next)
+                            .array());
+            position = Optional.of(next);
+        }
+
+        @Override
+        public Frozen freeze() {
+            byte[] content =
+                    ByteBuffer.allocate(Long.BYTES).putLong(number.get()).array();
+            return out -> out.write(content);
+        }
+
+        @Override
+        public void clear() {
+            number.set(0);
+        }
+
+        @Override
+        public void load(InputStream in) throws IOException {
+            number.set(ByteBuffer.wrap(in.readAllBytes()).getLong());
+        }
+
+        @Override
+        public void close() {
+            // It holds no resource.
+        }
+    }
+}
