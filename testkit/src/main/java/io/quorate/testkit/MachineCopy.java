@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
@@ -21,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * A copy of a state machine. It applies commands as a replica does: it decodes each command again, and can continue from
  * a snapshot.
  */
-final class MachineCopy<S> implements Context {
+final class MachineCopy<S> implements Context, AutoCloseable {
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
     /** An entry of the log. {@code timer} is the number of the timer that has fired, or 0. */
@@ -34,6 +35,7 @@ final class MachineCopy<S> implements Context {
     record Effect(ByteBuffer result, ByteBuffer state, Map<Long, Timer> timers, long lastTimer) {}
 
     final Application<S> application;
+    private final Optional<ScratchStore> store;
     private final TreeMap<Long, Timer> timers = new TreeMap<>();
     private long lastTimer;
     private Entry now = new Entry(0, 0, 0, ByteBuffer.allocate(0));
@@ -41,12 +43,19 @@ final class MachineCopy<S> implements Context {
 
     MachineCopy(StateMachine<S> machine) {
         application = new Application<>(machine);
+        store = application.stored().map(ScratchStore::new);
     }
 
     /** Continues from a snapshot, with a new state. */
     void restart(Effect snapshot) {
         try {
+            if (store.isPresent()) {
+                store.get().commit();
+            }
             application.load(new ByteArrayInputStream(snapshot.state().array()));
+            if (store.isPresent()) {
+                store.get().reopen();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -60,6 +69,7 @@ final class MachineCopy<S> implements Context {
         timers.remove(entry.timer);
         Command<?, ?> command = command(entry);
         result = application.apply(command, this);
+        store.ifPresent(ScratchStore::check);
         return effect(application.commands().encodeResult(command, result));
     }
 
@@ -82,15 +92,27 @@ final class MachineCopy<S> implements Context {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         try {
             application.save(out);
+            if (store.isPresent()) {
+                store.get().export(out);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return ByteBuffer.wrap(out.toByteArray());
     }
 
-    /** Returns the values in the fields of the state, by the name of the field. */
+    /** True if a value is the state itself. */
+    boolean isState(Object value) {
+        return value == application.<Object>ask(state -> state)
+                || store.filter(open -> open.isState(value)).isPresent();
+    }
+
+    /** Returns the values in the fields of the state, by the name of the field. Those of a store are not its content. */
     Map<String, Object> fields() {
         Map<String, Object> fields = new TreeMap<>();
+        if (store.isPresent()) {
+            return fields;
+        }
         Object state = application.ask(now -> now);
         for (Class<?> type = state.getClass(); !type.getName().startsWith("java."); type = type.getSuperclass()) {
             for (Field field : type.getDeclaredFields()) {
@@ -157,5 +179,11 @@ final class MachineCopy<S> implements Context {
     @Override
     public void cancel(long timer) {
         timers.remove(timer);
+    }
+
+    /** Closes and removes the store, if there is one. */
+    @Override
+    public void close() {
+        store.ifPresent(ScratchStore::close);
     }
 }

@@ -26,6 +26,9 @@ final class ReloadedMachine extends ReloadingLoader {
 
     /** Returns a state machine with classes of its own, or the same one if it contains objects that cannot be copied. */
     static StateMachine<?> of(StateMachine<?> machine) {
+        if (machine.store().isPresent()) {
+            return machine; // Its opener creates a state of the original classes.
+        }
         Class<?> state = machine.empty().getClass();
         boolean hasObjects = machine.snapshots().isPresent()
                 || machine.types().stream()

@@ -36,6 +36,9 @@ import java.util.zip.CRC32C;
  * <p>{@code Set.of}, {@code Map.of} and their copies have one order within a process, but another one in the next. To find
  * code that depends on it, compare the result of {@link #run} with a constant.
  *
+ * <p>Each copy of a {@linkplain StateMachine#stored stored state} is a real store in a temporary directory. The check compares
+ * their exports, so it cannot name the row that differs. It does not find the order of a map whose keys contain enums there.
+ *
  * @param <S> the type of the state
  */
 public final class StateMachineCheck<S> {
@@ -70,9 +73,9 @@ public final class StateMachineCheck<S> {
     /** The effects of the commands on the first copy, by their index. The empty state has the index 0. */
     private final List<Effect> effects = new ArrayList<>();
 
-    private StateMachineCheck(StateMachine<S> machine) {
+    private StateMachineCheck(StateMachine<S> machine, MachineCopy<S> restarted) {
         this.machine = machine;
-        this.restarted = new MachineCopy<>(machine);
+        this.restarted = restarted;
     }
 
     /**
@@ -89,15 +92,17 @@ public final class StateMachineCheck<S> {
     @SafeVarargs
     public static <S> String run(
             StateMachine<S> machine, List<? extends Command<S, ?>> commands, Function<? super S, ?>... reads) {
-        StateMachineCheck<S> check = new StateMachineCheck<>(machine);
-        check.searchCode();
-        check.applyFirst(commands);
-        check.compareCopies();
-        check.compareRestarts();
-        for (int i = 0; i < reads.length; i++) {
-            check.read("read " + (i + 1), reads[i]);
+        try (MachineCopy<S> restarted = new MachineCopy<>(machine)) {
+            StateMachineCheck<S> check = new StateMachineCheck<>(machine, restarted);
+            check.searchCode();
+            check.applyFirst(commands);
+            check.compareCopies();
+            check.compareRestarts();
+            for (int i = 0; i < reads.length; i++) {
+                check.read("read " + (i + 1), reads[i]);
+            }
+            return check.checksum();
         }
-        return check.checksum();
     }
 
     /**
@@ -116,14 +121,19 @@ public final class StateMachineCheck<S> {
      * @throws IllegalArgumentException if a command is no record
      */
     public static <S> void extremes(StateMachine<S> machine, List<? extends Command<S, ?>> commands) {
-        StateMachineCheck<S> check = new StateMachineCheck<>(machine);
-        check.applyFirst(commands);
+        try (MachineCopy<S> restarted = new MachineCopy<>(machine)) {
+            new StateMachineCheck<>(machine, restarted).surviveExtremes(commands);
+        }
+    }
+
+    private void surviveExtremes(List<? extends Command<S, ?>> commands) {
+        applyFirst(commands);
         for (int i = 0; i < commands.size(); i++) {
-            for (Command<?, ?> extreme : ExtremeValues.of(commands.get(i), check.restarted.application.commands())) {
+            for (Command<?, ?> extreme : ExtremeValues.of(commands.get(i), restarted.application.commands())) {
                 List<Command<?, ?>> changed = new ArrayList<>(commands);
                 changed.set(i, extreme);
                 changed.add(i, extreme);
-                check.survive(changed, "Command " + (i + 1) + " was replaced by " + part(extreme.toString(), 0));
+                survive(changed, "Command " + (i + 1) + " was replaced by " + part(extreme.toString(), 0));
             }
         }
     }
@@ -158,7 +168,9 @@ public final class StateMachineCheck<S> {
 
     private void searchCode() {
         VaryingCalls calls = new VaryingCalls();
-        calls.add(machine.empty().getClass());
+        if (machine.store().isEmpty()) {
+            calls.add(machine.empty().getClass());
+        }
         machine.types().forEach(type -> calls.add(type.type()));
         for (StateMachine.Type type : machine.types()) {
             if (type.isCommand()) {
@@ -175,14 +187,15 @@ public final class StateMachineCheck<S> {
     // Commands
 
     private void applyFirst(List<? extends Command<?, ?>> commands) {
-        MachineCopy<S> copy = new MachineCopy<>(machine);
-        effects.add(copy.effect());
-        for (Command<?, ?> command : commands) {
-            long now = (log.size() + 1) * STEP_MILLIS;
-            fire(copy, now);
-            apply(copy, now, 0, ByteBuffer.wrap(copy.application.commands().encode(command)));
+        try (MachineCopy<S> copy = new MachineCopy<>(machine)) {
+            effects.add(copy.effect());
+            for (Command<?, ?> command : commands) {
+                long now = (log.size() + 1) * STEP_MILLIS;
+                fire(copy, now);
+                apply(copy, now, 0, ByteBuffer.wrap(copy.application.commands().encode(command)));
+            }
+            fire(copy, Long.MAX_VALUE);
         }
-        fire(copy, Long.MAX_VALUE);
     }
 
     /** Fires the timers that are due, but not those that they set. */
@@ -231,9 +244,10 @@ public final class StateMachineCheck<S> {
         }
         for (int i = 0; i < COPIES; i++) {
             StateMachine<?> other = i == 0 ? machine : ReloadedMachine.of(machine);
-            MachineCopy<?> copy = new MachineCopy<>(other);
-            for (Entry entry : log) {
-                compare(entry, copy.apply(entry), "on another replica", VALUES);
+            try (MachineCopy<?> copy = new MachineCopy<>(other)) {
+                for (Entry entry : log) {
+                    compare(entry, copy.apply(entry), "on another replica", VALUES);
+                }
             }
         }
     }
@@ -318,16 +332,18 @@ public final class StateMachineCheck<S> {
 
     /** Two copies that never restart show if the text of an answer can be compared at all. */
     private void compareAnswers(String name, Function<? super S, ?> read) {
-        MachineCopy<S> running = new MachineCopy<>(machine);
-        MachineCopy<S> other = new MachineCopy<>(machine);
-        for (Entry entry : log) {
-            restarted.restart(running.apply(entry));
-            other.apply(entry);
-            String expected = text(running.application.ask(read));
-            String answer = text(restarted.application.ask(read));
-            if (!answer.equals(expected) && text(other.application.ask(read)).equals(expected)) {
-                throw new AssertionError(name + " has another answer after " + name(entry)
-                        + " and a restart from a snapshot." + difference("The answer", expected, answer, INDEX));
+        try (MachineCopy<S> running = new MachineCopy<>(machine);
+                MachineCopy<S> other = new MachineCopy<>(machine)) {
+            for (Entry entry : log) {
+                restarted.restart(running.apply(entry));
+                other.apply(entry);
+                String expected = text(running.application.ask(read));
+                String answer = text(restarted.application.ask(read));
+                if (!answer.equals(expected)
+                        && text(other.application.ask(read)).equals(expected)) {
+                    throw new AssertionError(name + " has another answer after " + name(entry)
+                            + " and a restart from a snapshot." + difference("The answer", expected, answer, INDEX));
+                }
             }
         }
     }
@@ -348,7 +364,7 @@ public final class StateMachineCheck<S> {
     /** Checks that a value does not change with the state. Destroys the state. */
     private void checkIsCopy(Supplier<String> name, Object value) {
         String before = text(value);
-        boolean isState = value != null && value == restarted.application.<Object>ask(state -> state);
+        boolean isState = value != null && restarted.isState(value);
         restarted.fields().values().forEach(StateMachineCheck::clear);
         if (isState
                 || value instanceof BaseStream

@@ -17,7 +17,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * A cluster in memory, for tests of a state machine. It needs no ports, no files and no threads.
+ * A cluster in memory, for tests of a state machine. It needs no ports and no threads, and files only for a store.
  *
  * <pre>
  * var cluster = TestCluster.of(3, Jobs.MACHINE);
@@ -31,6 +31,9 @@ import java.util.Optional;
  *
  * <p>The time of the state machine ({@link io.quorate.api.Context#time} and {@link io.quorate.api.Context#date}) stands
  * still until the test calls {@link #advance}. Elections and deadlines do not need it.
+ *
+ * <p>With a {@linkplain StateMachine#stored stored state}, each node has a real store in a temporary directory, which is
+ * removed when the JVM ends. {@link #stop} closes the store.
  *
  * <p>Use a cluster and its replicas on one thread only. {@code CompletableFuture.allOf} and {@code anyOf} return futures
  * that do not know the cluster: wait for each future instead.
@@ -60,6 +63,12 @@ public final class TestCluster<S> {
         cluster.time().move(0);
         cluster.names().forEach(node -> cluster.time().setCalendar(node, 0));
         cluster.names().forEach(this::awaitService);
+    }
+
+    private TestCluster(TestCluster<?> same, StateMachine<S> machine) {
+        this.machine = machine;
+        cluster = same.cluster;
+        calls = same.calls;
     }
 
     /**
@@ -232,8 +241,26 @@ public final class TestCluster<S> {
     }
 
     /**
+     * Returns the same cluster, for a release whose state has another type. No node changes. Use it to test the
+     * {@linkplain StateMachine#convertingFrom move into a database}:
+     *
+     * <pre>
+     * TestCluster&lt;Sql&gt; stored = cluster.as(STORED);
+     * stored.restart("n1", STORED);
+     * stored.replica("n1").read(db -&gt; ...);
+     * </pre>
+     *
+     * @param release describes the application; {@link #client()} of the result uses it
+     * @param <T> the type of its state
+     * @return a view whose replicas fit only the nodes that run such a release
+     */
+    public <T> TestCluster<T> as(StateMachine<T> release) {
+        return new TestCluster<>(this, release);
+    }
+
+    /**
      * Takes a snapshot on a node, and starts the node again. It then continues with the state that it has loaded from the
-     * snapshot.
+     * snapshot. A store continues from its last commit instead.
      *
      * @param node the name of the node
      */

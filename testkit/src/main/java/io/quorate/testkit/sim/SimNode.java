@@ -69,6 +69,8 @@ final class SimNode {
     /** The application of a user. If it is empty, the node runs the {@link Ledger}. */
     private Optional<StateMachine<?>> application;
 
+    private final UserDatabase database = new UserDatabase();
+
     private Runnable atPromise = () -> {};
     private int starts;
     /** The checked state of the disk. Both numbers in the sum only increase. */
@@ -257,7 +259,7 @@ final class SimNode {
                 world.setup.sessions(),
                 release.maxVersion(),
                 clients,
-                world.hasStoredLedger ? Optional.of(Path.of("unused")) : Optional.empty());
+                world.hasStoredLedger ? Optional.of(Path.of("unused")) : application.flatMap(database::directoryFor));
     }
 
     /** Half of the runs with a stored state delete unused snapshots soon, because a run lasts about a minute. */
@@ -458,7 +460,7 @@ final class SimNode {
      */
     private void checkSnapshots() {
         long present = disk.snapshots.changes() + disk.base().index();
-        if (files.isPresent() || present == checked) {
+        if (files.isPresent() || database.exists() || present == checked) {
             return;
         }
         checked = present;
