@@ -60,7 +60,7 @@ final class ApplicationSamples {
         return List.of(shape("generated/shape", SampleState.MACHINE), shape("everyday/shape", EverydayState.MACHINE));
     }
 
-    private static Sample<Shape> shape(String name, StateMachine<?> machine) {
+    static Sample<Shape> shape(String name, StateMachine<?> machine) {
         return Sample.of(
                 name,
                 Shape.NONE.running(new Application<>(machine).shape().withoutCode()),

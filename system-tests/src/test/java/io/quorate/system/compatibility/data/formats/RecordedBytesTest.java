@@ -59,6 +59,7 @@ class RecordedBytesTest {
                         RecordSamples.all(),
                         LogSamples.all(),
                         ApplicationSamples.all(),
+                        StoreSamples.all(),
                         MessageSamples.all(),
                         AdminSamples.all(),
                         ClientSamples.all(),
