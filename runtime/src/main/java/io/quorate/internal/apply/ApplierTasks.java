@@ -9,7 +9,7 @@ import io.quorate.internal.snapshot.StoredStream;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
 import io.quorate.internal.state.Committer;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Snapshot;
@@ -97,7 +97,7 @@ public final class ApplierTasks {
     }
 
     /** Lets a store continue from its position, or begin empty. This is the first task that uses the state. */
-    void resume(Optional<Position> position, long index) {
+    void resume(Optional<StorePosition> position, long index) {
         scheduler.jumped(index);
         scheduler.stored().orElseThrow().committed(index);
         subscriptions.jumped(index);

@@ -6,7 +6,7 @@ import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.snapshot.FetchedSnapshots;
 import io.quorate.internal.snapshot.SnapshotCatalog;
 import io.quorate.internal.snapshot.SnapshotScheduler;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
@@ -64,7 +64,7 @@ public final class ApplyPipeline {
      *
      * @param position the last commit of a store, from which it continues if there is no snapshot
      */
-    public void begin(RecoveredState recovered, Optional<Snapshot> from, Optional<Position> position) {
+    public void begin(RecoveredState recovered, Optional<Snapshot> from, Optional<StorePosition> position) {
         scheduler.base(recovered.recovery().base().index());
         catalog.begin(recovered.snapshots().all(), from);
         from.ifPresent(this::loadNext);

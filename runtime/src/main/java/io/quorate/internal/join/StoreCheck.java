@@ -5,7 +5,7 @@ import io.quorate.api.EntryKind;
 import io.quorate.api.StartException;
 import io.quorate.internal.format.StoredState;
 import io.quorate.internal.setup.RecoveredState;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Mark;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param recovered the log and the snapshots, together with the position if the replica can continue from it
  * @param position the position of the last commit; empty if there is none, or if a snapshot has to replace the content
  */
-public record StoreCheck(RecoveredState recovered, Optional<Position> position) {
+public record StoreCheck(RecoveredState recovered, Optional<StorePosition> position) {
     private static final String REPLACE = "replace this node by one with empty directories (reconfigure --replace)";
 
     /**
@@ -33,7 +33,7 @@ public record StoreCheck(RecoveredState recovered, Optional<Position> position) 
         try {
             state.open(directory);
             Optional<byte[]> bytes = state.store().position();
-            return of(bytes.isPresent() ? Optional.of(Position.decode(bytes.get())) : Optional.empty(), recovered);
+            return of(bytes.isPresent() ? Optional.of(StorePosition.decode(bytes.get())) : Optional.empty(), recovered);
         } catch (MalformedException e) {
             throw refusal("the position in the database cannot be read: " + e.getMessage()
                     + ". If a newer release has used it, start that release. Otherwise keep it, and " + REPLACE);
@@ -43,9 +43,9 @@ public record StoreCheck(RecoveredState recovered, Optional<Position> position) 
         }
     }
 
-    private static StoreCheck of(Optional<Position> position, RecoveredState recovered) {
+    private static StoreCheck of(Optional<StorePosition> position, RecoveredState recovered) {
         position.ifPresent(found -> checkCluster(found, recovered));
-        Optional<Mark> mark = position.flatMap(Position::mark);
+        Optional<Mark> mark = position.flatMap(StorePosition::mark);
         long base = recovered.recovery().base().index();
         if (mark.isPresent() && mark.get().index() >= base) {
             checkEntry(mark.get(), recovered.recovery().log(), base);
@@ -63,7 +63,7 @@ public record StoreCheck(RecoveredState recovered, Optional<Position> position) 
     }
 
     /** A recovery changes the fingerprint. A commit from before it fits only if it ends before the lost entries. */
-    private static void checkCluster(Position position, RecoveredState recovered) {
+    private static void checkCluster(StorePosition position, RecoveredState recovered) {
         String cluster = recovered.identity().cluster();
         Configuration genesis = recovered
                 .identity()

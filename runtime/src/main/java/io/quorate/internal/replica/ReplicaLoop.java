@@ -47,7 +47,7 @@ import io.quorate.internal.snapshot.StartSnapshot;
 import io.quorate.internal.snapshot.StoreSnapshots;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Ready;
@@ -70,7 +70,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private final ReplicaAssembly assembly;
     private final ReplicaParts<?> parts;
     private final RecoveredState recovered;
-    private final Optional<Position> position;
+    private final Optional<StorePosition> position;
     private final Hello me;
     private final CurrentEpoch epoch;
     private final StatusPublisher publisher;

@@ -47,8 +47,8 @@ public final class Committer {
     }
 
     /** Continues from the last commit. Without one, or after an interrupted load, the store begins empty. */
-    public void resume(Optional<Position> last) {
-        Optional<Mark> mark = last.flatMap(Position::mark);
+    public void resume(Optional<StorePosition> last) {
+        Optional<Mark> mark = last.flatMap(StorePosition::mark);
         if (mark.isPresent()) {
             applier.resume(mark.get(), last.get().body());
             committed = mark.get().index();
@@ -59,7 +59,7 @@ public final class Committer {
 
     /** Replaces the content by that of a snapshot. It stays marked as incomplete until the next commit. */
     public void load(Mark mark, InputStream in) {
-        guarded(() -> store.commit(Position.encode(cluster, new byte[0])));
+        guarded(() -> store.commit(StorePosition.encode(cluster, new byte[0])));
         applier.load(mark, in);
     }
 
@@ -71,7 +71,7 @@ public final class Committer {
                 ByteArrayOutputStream body = new ByteArrayOutputStream();
                 applier.preface(new Mark(index, applier.round(index).round())).write(body);
                 application.save(body);
-                store.commit(Position.encode(cluster, body.toByteArray()));
+                store.commit(StorePosition.encode(cluster, body.toByteArray()));
                 committed = index;
                 positionBytes = body.size();
             }

@@ -12,7 +12,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.io.InputStream;
@@ -99,7 +99,7 @@ class StoreProgressTest {
 
     private static long index(byte[] position) {
         try {
-            return Position.decode(position).mark().orElseThrow().index();
+            return StorePosition.decode(position).mark().orElseThrow().index();
         } catch (IOException e) {
             throw new AssertionError(e);
         }

@@ -2,7 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.Store;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.Mark;
 import io.quorate.spi.support.Invariant;
 import java.io.ByteArrayInputStream;
@@ -27,7 +27,7 @@ final class MemoryStore implements Store<Ledger> {
         private Commit(byte[] content, byte[] position) throws IOException {
             this.content = content;
             this.position = position.clone();
-            this.index = Position.decode(position).mark().map(Mark::index).orElse(0L);
+            this.index = StorePosition.decode(position).mark().map(Mark::index).orElse(0L);
         }
     }
 

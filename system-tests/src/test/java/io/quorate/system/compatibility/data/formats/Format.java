@@ -9,7 +9,7 @@ enum Format {
     SNAPSHOT_FILE("io.quorate.storage.file.SnapshotHeader", "VERSION"),
     TYPES_FILE("io.quorate.storage.file.TypesFile", "VERSION"),
     SNAPSHOT_HEAD("io.quorate.internal.state.SnapshotHead", "VERSION"),
-    POSITION("io.quorate.internal.state.Position", "VERSION"),
+    POSITION("io.quorate.internal.state.StorePosition", "VERSION"),
     IDENTITY("io.quorate.internal.data.IdentityFormat", "VERSION"),
     RAFT_STATE("io.quorate.raft.RaftState", "VERSION"),
     OMNIPAXOS_STATE("io.quorate.omnipaxos.PaxosState", "VERSION"),

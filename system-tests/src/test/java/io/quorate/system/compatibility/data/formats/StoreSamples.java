@@ -8,7 +8,7 @@ import io.quorate.api.Store;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.Committer;
-import io.quorate.internal.state.Position;
+import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
 import java.io.ByteArrayInputStream;
@@ -97,7 +97,7 @@ final class StoreSamples {
     }
 
     private static Node resume(byte[] bytes) throws IOException {
-        Position position = Position.decode(bytes);
+        StorePosition position = StorePosition.decode(bytes);
         Node node = Node.empty();
         node.committer.resume(Optional.of(position));
         // A committer writes nothing without new entries, so another one writes the state that was read.
@@ -113,11 +113,11 @@ final class StoreSamples {
     }
 
     private static byte[] incomplete(long cluster) {
-        return (byte[]) Internals.call(Position.class, "encode", cluster, new byte[0]);
+        return (byte[]) Internals.call(StorePosition.class, "encode", cluster, new byte[0]);
     }
 
     private static byte[] readIncomplete(byte[] bytes) throws IOException {
-        Position position = Position.decode(bytes);
+        StorePosition position = StorePosition.decode(bytes);
         return position.mark().isEmpty() ? incomplete(position.cluster()) : new byte[0];
     }
 

@@ -19,7 +19,7 @@ import java.util.zip.CRC32C;
  * The body is the beginning of a snapshot, up to the bytes of the store. An empty body marks the content as incomplete,
  * while a snapshot replaces it.
  */
-public final class Position {
+public final class StorePosition {
     private static final int VERSION = 1;
     private static final int HEAD = Integer.BYTES + Long.BYTES;
     private static final int FRAME = HEAD + Integer.BYTES;
@@ -27,7 +27,7 @@ public final class Position {
     private final byte[] bytes;
     private final Optional<Mark> mark;
 
-    private Position(byte[] bytes) throws IOException {
+    private StorePosition(byte[] bytes) throws IOException {
         this.bytes = bytes;
         this.mark = bytes.length == FRAME
                 ? Optional.empty()
@@ -46,7 +46,7 @@ public final class Position {
      *
      * @throws MalformedException if it is damaged, or has a newer format
      */
-    public static Position decode(byte[] bytes) throws IOException {
+    public static StorePosition decode(byte[] bytes) throws IOException {
         ByteBuffer all = ByteBuffer.wrap(bytes);
         if (bytes.length < FRAME || all.getInt(bytes.length - Integer.BYTES) != checksum(bytes)) {
             throw new MalformedException("its checksum is wrong");
@@ -54,7 +54,7 @@ public final class Position {
             throw new MalformedException(
                     "it has format " + all.getInt(0) + ", but this release reads format " + VERSION);
         }
-        return new Position(bytes);
+        return new StorePosition(bytes);
     }
 
     private static int checksum(byte[] all) {
