@@ -1,0 +1,249 @@
+package io.quorate.testkit.contract;
+
+import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.Store;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** A map in memory that each commit writes to one file. Without a {@link StoreFlaw}, it keeps the contract. */
+final class ToyStore implements Store<ToyStore.Table> {
+    private static final int MAGIC = 0x746f7931;
+    private static final int END = -1;
+    private static final int BUFFERED_KEYS = 1000;
+
+    /** A lock on a file belongs to the whole process. */
+    private static final Set<Path> OPEN = ConcurrentHashMap.newKeySet();
+
+    private final Path directory;
+    private final Optional<StoreFlaw> flaw;
+    private final FileChannel lock;
+    private final Thread opener = Thread.currentThread();
+    private final Map<Integer, byte[]> content;
+    private final Table readOnly = new Table();
+    private Table state = new Table();
+    private Map<Integer, byte[]> committed = Map.of();
+    private Map<Integer, byte[]> lastView = Map.of();
+    private Optional<byte[]> position = Optional.empty();
+    private boolean loaded;
+
+    /** The state. */
+    final class Table {
+        Optional<byte[]> get(int key) {
+            boolean isStale = has(StoreFlaw.READS_THE_LAST_COMMIT) && this == readOnly;
+            return Optional.ofNullable((isStale ? committed : content).get(key));
+        }
+
+        void put(int key, byte[] value) {
+            try {
+                if (has(StoreFlaw.FORGETS_A_FAILED_CHANGE)) {
+                    Files.write(directory.resolve("journal"), value);
+                }
+                content.put(key, value);
+                if (has(StoreFlaw.COMMITS_WHEN_ITS_BUFFER_IS_FULL) && content.size() == BUFFERED_KEYS) {
+                    commit(position.orElseThrow());
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        void remove(int key) {
+            content.remove(key);
+        }
+    }
+
+    ToyStore(Path path, Optional<StoreFlaw> flaw) throws IOException {
+        this.flaw = flaw;
+        content = has(StoreFlaw.EXPORTS_IN_ORDER_OF_INSERTION) ? new LinkedHashMap<>() : new TreeMap<>();
+        Files.createDirectories(path);
+        directory = has(StoreFlaw.LOCKS_ONLY_THE_NAME) ? path : path.toRealPath();
+        if (!OPEN.add(directory)) {
+            throw new IOException("this process uses " + directory);
+        }
+        lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE);
+        try {
+            recover();
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private boolean has(StoreFlaw one) {
+        return flaw.equals(Optional.of(one));
+    }
+
+    private void recover() throws IOException {
+        boolean locks = !has(StoreFlaw.LOCKS_ONLY_WITHIN_THE_PROCESS) && !has(StoreFlaw.LOCKS_ONLY_THE_NAME);
+        if (locks && lock.tryLock() == null) {
+            throw new IOException("another process uses " + directory);
+        }
+        if (Files.exists(directory.resolve("state"))) {
+            try (DataInputStream in = new DataInputStream(Files.newInputStream(directory.resolve("state")))) {
+                position = Optional.of(in.readNBytes(in.readInt()));
+                read(in);
+            }
+        } else if (has(StoreFlaw.INVENTS_A_POSITION)) {
+            position = Optional.of(new byte[0]);
+        }
+    }
+
+    @Override
+    public Table state() {
+        return state;
+    }
+
+    @Override
+    public Table readOnlyState() {
+        return readOnly;
+    }
+
+    @Override
+    public Optional<byte[]> position() {
+        return position;
+    }
+
+    @Override
+    public void commit(byte[] next) throws IOException {
+        if (has(StoreFlaw.BELONGS_TO_ONE_THREAD) && !Thread.currentThread().equals(opener)) {
+            throw new IOException("wrong thread");
+        }
+        if (has(StoreFlaw.SKIPS_A_COMMIT_WITHOUT_CHANGES) && content.equals(committed)) {
+            return;
+        }
+        byte[] kept = has(StoreFlaw.CUTS_A_LARGE_POSITION) ? Arrays.copyOf(next, Math.min(next.length, 0xffff)) : next;
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        new DataOutputStream(bytes).writeInt(kept.length);
+        bytes.write(kept);
+        write(content, bytes);
+        replaceFile(bytes.toByteArray());
+        position = Optional.of(kept);
+        committed = Map.copyOf(content);
+        loaded = false;
+    }
+
+    private void replaceFile(byte[] bytes) throws IOException {
+        Path draft = directory.resolve("draft");
+        Path file = directory.resolve("state");
+        try {
+            Files.write(draft, bytes);
+        } catch (IOException e) {
+            throwUnless(StoreFlaw.IGNORES_A_FAILED_WRITE, e);
+            return;
+        }
+        if (!has(StoreFlaw.SYNCS_AFTER_THE_RENAME)) {
+            sync(draft);
+        }
+        if (has(StoreFlaw.DELETES_BEFORE_THE_RENAME)) {
+            Files.deleteIfExists(file);
+        }
+        try {
+            Files.move(draft, file, ATOMIC_MOVE);
+        } catch (IOException e) {
+            throwUnless(StoreFlaw.IGNORES_A_FAILED_RENAME, e);
+        }
+        if (has(StoreFlaw.SYNCS_AFTER_THE_RENAME)) {
+            sync(file);
+        }
+        if (!System.getProperty("os.name").startsWith("Windows")) {
+            sync(directory);
+        }
+    }
+
+    private void throwUnless(StoreFlaw one, IOException failure) throws IOException {
+        if (!has(one)) {
+            throw failure;
+        }
+    }
+
+    private void sync(Path path) throws IOException {
+        if (!has(StoreFlaw.NEVER_SYNCS) && !(loaded && has(StoreFlaw.DOES_NOT_SYNC_A_LOAD))) {
+            try (FileChannel channel = Files.isDirectory(path) ? FileChannel.open(path) : FileChannel.open(path, WRITE)) {
+                channel.force(true);
+            }
+        }
+    }
+
+    @Override
+    public Frozen freeze() {
+        Map<Integer, byte[]> view = has(StoreFlaw.VIEWS_THE_LIVE_CONTENT) ? content : new LinkedHashMap<>(content);
+        byte[] end = has(StoreFlaw.EXPORTS_ITS_POSITION) ? position.orElseThrow() : new byte[0];
+        lastView = view;
+        return out -> {
+            write(has(StoreFlaw.HAS_ONLY_ONE_VIEW) ? lastView : view, out);
+            out.write(end);
+        };
+    }
+
+    private static void write(Map<Integer, byte[]> entries, OutputStream target) throws IOException {
+        DataOutputStream out = new DataOutputStream(target);
+        out.writeInt(MAGIC);
+        for (Map.Entry<Integer, byte[]> entry : entries.entrySet()) {
+            out.writeInt(entry.getKey());
+            out.writeInt(entry.getValue().length);
+            out.write(entry.getValue());
+        }
+        out.writeInt(END);
+    }
+
+    private void read(DataInputStream in) throws IOException {
+        if (in.readInt() != MAGIC) {
+            throw new IOException("another format");
+        }
+        try {
+            for (int key = in.readInt(); key != END; key = in.readInt()) {
+                content.put(key, in.readNBytes(in.readInt()));
+            }
+        } catch (EOFException e) {
+            throwUnless(StoreFlaw.LOADS_WITHOUT_AN_END_MARK, e);
+        }
+    }
+
+    @Override
+    public void clear() {
+        if (!has(StoreFlaw.CLEARS_NOTHING)) {
+            content.clear();
+        }
+        if (has(StoreFlaw.CLEARS_THE_POSITION)) {
+            position = Optional.empty();
+        }
+    }
+
+    @Override
+    public void load(InputStream in) throws IOException {
+        read(new DataInputStream(in));
+        loaded = true;
+        if (has(StoreFlaw.REPLACES_ITS_STATE)) {
+            state = new Table();
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (has(StoreFlaw.COMMITS_AT_CLOSE) && position.isPresent()) {
+            commit(position.get());
+        }
+        lock.close();
+        OPEN.remove(directory);
+    }
+}
