@@ -3,70 +3,62 @@ package io.quorate.store.rocksdb;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import org.rocksdb.EnvOptions;
-import org.rocksdb.IngestExternalFileOptions;
-import org.rocksdb.Options;
+import java.util.Arrays;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileWriter;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
 
-/** Turns an export into SST files and adds them to a database. This bypasses the write-ahead log and the write buffers. */
-final class Import implements AutoCloseable {
-    private static final long FILE_BYTES = 64 << 20;
+/**
+ * Writes an export to a database, in batches that bypass the write-ahead log, and then flushes them. The keys ascend, so
+ * compactions only move the new files.
+ *
+ * <p>Ingestion of SST files is not safe: if the sync of the manifest fails, RocksDB deletes a file that the manifest names,
+ * and cannot open the database again.
+ */
+final class Import {
+    private static final long BATCH_BYTES = 1 << 20;
 
     private final Database database;
-    private final Path file;
-    private final EnvOptions environment = new EnvOptions();
-    private final IngestExternalFileOptions moving = new IngestExternalFileOptions().setMoveFiles(true);
-    private final Options options;
-    private final SstFileWriter writer;
+    private final WriteOptions unlogged;
+    private final WriteBatch batch;
+    private long batchBytes;
 
-    /** The bytes of the entries in the open file; 0 if none is open. */
-    private long written;
+    /** Null before the first entry. */
+    private byte[] lastKey;
 
-    private Import(Database database) {
+    private Import(Database database, WriteOptions unlogged, WriteBatch batch) {
         this.database = database;
-        file = database.directory.resolve("import.tmp");
-        options = new Options(database.tuning.database, database.tuning.content);
-        writer = new SstFileWriter(environment, options);
+        this.unlogged = unlogged;
+        this.batch = batch;
     }
 
     static void run(InputStream in, Database database) throws IOException, RocksDBException {
-        try (Import running = new Import(database)) {
+        try (WriteOptions unlogged = new WriteOptions();
+                WriteBatch batch = new WriteBatch();
+                FlushOptions waiting = new FlushOptions()) {
+            Import running = new Import(database, unlogged.setDisableWAL(true), batch);
             ExportFormat.read(new BufferedInputStream(in, 64 << 10), running::add);
-            running.ingest();
+            running.write();
+            database.rocks.flush(waiting.setWaitForFlush(true), database.content());
         }
     }
 
     private void add(byte[] key, byte[] value) throws IOException, RocksDBException {
-        if (written == 0) {
-            // After a kill, this name can be a second link to a file of the database. Never write through it.
-            Files.deleteIfExists(file);
-            writer.open(file.toString());
+        if (lastKey != null && Arrays.compareUnsigned(lastKey, key) >= 0) {
+            throw new IOException("the snapshot is damaged: its keys are not in ascending order");
         }
-        writer.put(key, value);
-        written += (long) Long.BYTES + key.length + value.length;
-        if (written >= FILE_BYTES) {
-            ingest();
-        }
-    }
-
-    private void ingest() throws RocksDBException {
-        if (written > 0) {
-            writer.finish();
-            database.rocks.ingestExternalFile(database.content(), List.of(file.toString()), moving);
-            written = 0;
+        lastKey = key;
+        batch.put(key, value);
+        batchBytes += (long) Long.BYTES + key.length + value.length;
+        if (batchBytes >= BATCH_BYTES) {
+            write();
         }
     }
 
-    @Override
-    public void close() throws IOException {
-        writer.close();
-        options.close();
-        moving.close();
-        environment.close();
-        Files.deleteIfExists(file);
+    private void write() throws RocksDBException {
+        database.rocks.write(unlogged, batch);
+        batch.clear();
+        batchBytes = 0;
     }
 }

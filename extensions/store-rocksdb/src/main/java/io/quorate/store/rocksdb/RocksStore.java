@@ -159,9 +159,12 @@ public final class RocksStore implements Store<KeyValues> {
             check();
             try {
                 return call.run();
-            } catch (RocksDBException | IOException e) {
+            } catch (RocksDBException e) {
                 failure = Optional.of(e);
                 throw failed(e);
+            } catch (IOException e) {
+                failure = Optional.of(e);
+                throw e;
             }
         }
     }

@@ -27,6 +27,8 @@ final class Tuning implements AutoCloseable {
             // With a limit, files are opened on demand instead of at the start.
             .setMaxOpenFiles(512)
             .setSkipStatsUpdateOnDbOpen(true)
+            // Only an interrupted import leaves data that is not in the write-ahead log, and it is repeated anyway.
+            .setAvoidFlushDuringShutdown(true)
             // A sync of a whole new file would delay the syncs of the replica's log.
             .setBytesPerSync(MIB)
             .setMaxManifestFileSize(4 * MIB)
