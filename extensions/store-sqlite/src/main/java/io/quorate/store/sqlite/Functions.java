@@ -22,9 +22,7 @@ final class Functions implements AutoCloseable {
             USE_CONTEXT,
             List.of("current_date", "current_time", "current_timestamp"),
             "use RETURNING, or the result of update(...)",
-            List.of("changes", "total_changes", "last_insert_rowid"),
-            "it depends on the installation",
-            List.of("load_extension", "fts3_tokenizer", "fts5_source_id"));
+            List.of("changes", "total_changes", "last_insert_rowid"));
 
     private static final List<String> DATES =
             List.of("date", "time", "datetime", "julianday", "unixepoch", "strftime", "timediff");

@@ -34,9 +34,13 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
 
     private static final Set<String> SCHEMA_TABLES = Set.of("sqlite_schema", "sqlite_master");
 
-    /** An export reads the row id as {@code _rowid_}, so no column may hide that name. */
+    /**
+     * The names of the store, and those that show the file or the installation. An export reads the row id as {@code
+     * _rowid_}, so no column may hide that name.
+     */
     private static final Pattern RESERVED = Pattern.compile(
-            Database.POSITION + "|_rowid_|dbstat|pragma_\\w+|sqlite_(?!(sequence|schema|master)$).*", Pattern.DOTALL);
+            Database.POSITION + "|_rowid_|dbstat|load_extension|fts3_tokenizer|fts5_source_id|pragma_\\w+"
+                    + "|sqlite_(?!(sequence|schema|master)$)\\w+");
 
     /**
      * Examines a statement.

@@ -21,6 +21,9 @@ final class Transaction {
     private static final int STEPS_BETWEEN_CLOCK_READS = 10_000;
     private static final int QUOTED_CHARACTERS = 300;
 
+    private static final String LARGEST_ROW_ID = "the row id " + Long.MAX_VALUE + " is refused, because SQLite would"
+            + " choose the next ones at random: declare the table WITHOUT ROWID";
+
     /** The errors that a statement causes on every replica. All others are failures of this database. */
     private static final Set<Integer> MISTAKES =
             Set.of(Codes.SQLITE_ERROR, Codes.SQLITE_TOOBIG, Codes.SQLITE_MISMATCH, Codes.SQLITE_LOCKED);
@@ -152,8 +155,7 @@ final class Transaction {
             cached.statement.start(bindable(values));
             T result = reader.read(cached.statement);
             if (hasLargestRowId) {
-                throw new IllegalArgumentException("the row id " + Long.MAX_VALUE + " is refused, because SQLite would"
-                        + " choose the next ones at random: declare the table WITHOUT ROWID");
+                throw new IllegalArgumentException(LARGEST_ROW_ID);
             }
             return result;
         } finally {
@@ -202,15 +204,15 @@ final class Transaction {
 
     private RuntimeException translate(boolean isRead, String sql, SQLException e) {
         int code = e.getErrorCode();
-        if (isOpen && code == Codes.SQLITE_CONSTRAINT && !hasLargestRowId) {
-            return new ConstraintException(reason(e), e);
+        if (isOpen && code == Codes.SQLITE_CONSTRAINT) {
+            return hasLargestRowId ? mistake(isRead, sql, LARGEST_ROW_ID, e) : new ConstraintException(reason(e), e);
         }
         if (isOpen && code == Codes.SQLITE_INTERRUPT) {
             String reason = "a statement of a read may take " + readLimit.toMillis()
                     + " ms, because commands wait for it:" + " add an index, or read fewer rows";
             return mistake(isRead, sql, reason, e);
         }
-        if (isOpen && (MISTAKES.contains(code) || code == Codes.SQLITE_CONSTRAINT)) {
+        if (isOpen && MISTAKES.contains(code)) {
             return mistake(isRead, sql, withAdvice(reason(e)), e);
         }
         return broken(Database.failure(e));

@@ -217,8 +217,8 @@ class ExportTest extends OpenStore {
         reopen();
         Path file = directory.resolve("state.db");
         AtomicLong largest = new AtomicLong();
-        try (Database other = Database.reading(file)) {
-            other.run(isOpenElsewhere ? "select count(*) from t" : "select 1 where 0");
+        try (Database other = isOpenElsewhere ? Database.reading(file) : Database.inMemory()) {
+            other.run("select * from sqlite_schema");
             load(new ByteArrayInputStream(export) {
                 @Override
                 public synchronized int read(byte[] target, int offset, int length) {
@@ -227,6 +227,8 @@ class ExportTest extends OpenStore {
                 }
             });
             largest.accumulateAndGet(journalBytes(), Math::max);
+        }
+        try (Database other = Database.reading(file)) {
             assertThat(other.run("select count(*) from t").get(0)).containsExactly(3000L);
             assertThat(other.texts("pragma journal_mode")).containsExactly("wal");
         }

@@ -40,7 +40,6 @@ class RefusedSqlTest extends OpenStore {
                 select changes()
                 select total_changes()
                 select last_insert_rowid()
-                select fts5_source_id()
                 select date()
                 select time('NOW')
                 select datetime('n' || 'ow')
@@ -168,6 +167,7 @@ class RefusedSqlTest extends OpenStore {
                 select * from pragma_page_count
                 select * from sqlite_temp_master
                 select sqlite_version()
+                select fts5_source_id()
                 create table u(rowid, oid, _rowid_)""";
         assertRefused("is reserved", statements);
         statements.lines().forEach(sql -> assertThatIllegalArgumentException().isThrownBy(() -> reads.update(sql)));
