@@ -21,7 +21,12 @@ final class StorageProcess {
     /** Starts a program with the class of the test, the directory and a number as its arguments. */
     static Process start(Class<?> program, StorageCase test, Path directory, int number, String... options)
             throws IOException {
-        return java(program, List.of(options), test.getClass().getName(), directory.toString(), Integer.toString(number))
+        return java(
+                        program,
+                        List.of(options),
+                        test.getClass().getName(),
+                        directory.toString(),
+                        Integer.toString(number))
                 .start();
     }
 

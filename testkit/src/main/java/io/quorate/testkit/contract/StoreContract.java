@@ -331,7 +331,9 @@ public abstract class StoreContract<S> {
         image();
         try (StoreProcess other = start(Task.COMMIT, 2, Map.of())) {
             other.await();
-            mustFail("open of a directory that another process uses", () -> open(directory()).close());
+            mustFail(
+                    "open of a directory that another process uses",
+                    () -> open(directory()).close());
         }
         history().assertStored(directory(), 2, "after the kill of the other process");
     }

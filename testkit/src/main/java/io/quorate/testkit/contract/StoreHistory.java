@@ -158,7 +158,9 @@ final class StoreHistory<S> {
     /** Returns the number of the store's last commit; 0 without one. */
     static int lastCommit(Store<?> store, String when) throws IOException {
         Optional<byte[]> found = store.position();
-        int commit = found.filter(bytes -> bytes.length > 0).map(bytes -> (int) bytes[0]).orElse(0);
+        int commit = found.filter(bytes -> bytes.length > 0)
+                .map(bytes -> (int) bytes[0])
+                .orElse(0);
         assertThat(found.isEmpty() || Arrays.equals(found.get(), position(commit)))
                 .withFailMessage("%s, the position has %s, which nobody has committed", when, describe(found))
                 .isTrue();

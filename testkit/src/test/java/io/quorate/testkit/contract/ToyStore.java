@@ -178,7 +178,8 @@ final class ToyStore implements Store<ToyStore.Table> {
 
     private void sync(Path path) throws IOException {
         if (!has(StoreFlaw.NEVER_SYNCS) && !(loaded && has(StoreFlaw.DOES_NOT_SYNC_A_LOAD))) {
-            try (FileChannel channel = Files.isDirectory(path) ? FileChannel.open(path) : FileChannel.open(path, WRITE)) {
+            try (FileChannel channel =
+                    Files.isDirectory(path) ? FileChannel.open(path) : FileChannel.open(path, WRITE)) {
                 channel.force(true);
             }
         }
