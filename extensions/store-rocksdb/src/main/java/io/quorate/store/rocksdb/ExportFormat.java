@@ -62,12 +62,13 @@ final class ExportFormat {
     private static void readHeader(InputStream in) throws IOException {
         ByteBuffer header = ByteBuffer.wrap(readBytes(in, PAIR_BYTES));
         if (header.getInt() != MAGIC) {
-            throw new IOException("the snapshot is not from a RocksStore. All replicas must use the same kind of store");
+            throw new IOException(
+                    "the snapshot is not from a RocksStore. All replicas must use the same kind of store");
         }
         int version = header.getInt();
         if (version != VERSION) {
-            throw new IOException("the snapshot has the format " + version + " of RocksStore, but this release reads only "
-                    + VERSION + ". Start a newer release");
+            throw new IOException("the snapshot has the format " + version
+                    + " of RocksStore, but this release reads only " + VERSION + ". Start a newer release");
         }
     }
 

@@ -24,7 +24,8 @@ final class NativeLibrary {
             loaded = true;
         } catch (UnsatisfiedLinkError | RuntimeException e) {
             throw new IOException(
-                    "the native library of RocksDB cannot be loaded: " + e.getMessage() + ". If programs may not run from"
+                    "the native library of RocksDB cannot be loaded: " + e.getMessage()
+                            + ". If programs may not run from"
                             + " the temporary directory, name another one in the environment variable "
                             + DIRECTORY_VARIABLE,
                     e);

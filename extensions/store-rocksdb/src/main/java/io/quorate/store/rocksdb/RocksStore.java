@@ -153,8 +153,8 @@ public final class RocksStore implements Store<KeyValues> {
     private <T> T guarded(Call<T> call) throws IOException {
         synchronized (lock) {
             if (closed) {
-                throw new IllegalStateException("the RocksDB in " + database.directory + " is closed. Use the state only"
-                        + " within a command, a query or a read");
+                throw new IllegalStateException("the RocksDB in " + database.directory
+                        + " is closed. Use the state only" + " within a command, a query or a read");
             }
             check();
             try {
