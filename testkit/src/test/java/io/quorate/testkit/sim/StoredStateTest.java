@@ -25,7 +25,7 @@ class StoredStateTest {
     private static final int LONGEST_LOG = 100;
     private static final SnapshotPolicy POLICY = new SnapshotPolicy(20, 1 << 20, 10, 5, 1 << 20, LONGEST_LOG, 1 << 20);
 
-    private final SimCluster cluster =
+    private SimCluster cluster =
             SimCluster.withStoredState(SimSetup.of(new ToyFactory(), SimSetup.SEED_WITHOUT_SUBSCRIBERS)
                     .withSnapshots(POLICY, TransferSettings.DEFAULT));
     private int number;
@@ -92,6 +92,40 @@ class StoredStateTest {
     }
 
     @Test
+    void aRestartKeepsTheLogForAMemberThatIsDown() {
+        write(10);
+        List<String> followers = cluster.others(leader());
+        cluster.crash(followers.get(0));
+        write(50);
+        cluster.runFor(2 * SECOND);
+        long base = status(followers.get(1)).base();
+        cluster.crash(followers.get(1));
+        cluster.restart(followers.get(1));
+        cluster.runFor(5 * SECOND);
+        assertThat(status(followers.get(1)).base()).isEqualTo(base).isLessThan(12);
+    }
+
+    @Test
+    void aSnapshotStaysWhileItIsOffered() {
+        TransferSettings usual = TransferSettings.DEFAULT;
+        TransferSettings refusing =
+                new TransferSettings(usual.chunkBytes(), usual.windowBytes(), usual.bytesPerSecond(), 1, 500);
+        cluster = SimCluster.withStoredState(cluster.world.setup.withSnapshots(POLICY, refusing));
+        cluster.restart(leaveBehind());
+        cluster.runFor(30 * SECOND);
+        assertThat(cluster.node(leader()).disk.snapshots.changes())
+                .as("one export")
+                .isEqualTo(1);
+    }
+
+    @Test
+    void aCheckDoesNotWaitForEverForADigestThatHangs() throws IOException {
+        write(10);
+        slowDownExports(cluster.others(leader()).get(0), 3_600);
+        assertThat(SimOperator.at(cluster, leader()).check().isComplete()).isFalse();
+    }
+
+    @Test
     void aLostMemberKeepsTheLogLongOnlyOnce() {
         String lost = leaveBehind();
         write(LONGEST_LOG / 2);
@@ -147,6 +181,26 @@ class StoredStateTest {
     }
 
     @Test
+    void anotherMemberExportsIfADownloadLosesItsDonor() {
+        cluster = SimCluster.withStoredState(cluster.world.setup.withBallast(1 << 20));
+        write(50);
+        cluster.runFor(2 * SECOND);
+        cluster.traffic().limit(100 << 10);
+        cluster.names().forEach(node -> slowDownExports(node, 5));
+        String asked = leader();
+        cluster.join("n4");
+        until("n4 to wait", () -> !status(asked).waiting().isEmpty());
+        replica(asked).addLearner(NodeId.of("n4"), false);
+        until("a download", () -> metric("n4", Metric.SNAPSHOT_FETCHED) > 0);
+        List<String> donors = cluster.names().stream()
+                .filter(node -> status(node).snapshot() > 0)
+                .toList();
+        assertThat(donors).hasSize(1);
+        cluster.cut(donors.get(0), "n4");
+        until("the state", () -> status("n4").applied() > 50);
+    }
+
+    @Test
     void aChangeWaitsForASlowExport() {
         write(50);
         cluster.runFor(2 * SECOND);
@@ -158,7 +212,9 @@ class StoredStateTest {
         cluster.runFor(40 * SECOND);
         assertThat(change.progress().detail()).contains("export a snapshot");
         assertThat(await(change.result().toCompletableFuture())).isInstanceOf(Change.Result.Done.class);
-        assertThat(cluster.others("n4")).filteredOn(node -> status(node).snapshot() > 0).hasSize(1);
+        assertThat(cluster.others("n4"))
+                .filteredOn(node -> status(node).snapshot() > 0)
+                .hasSize(1);
     }
 
     @Test
