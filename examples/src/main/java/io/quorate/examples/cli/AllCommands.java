@@ -5,6 +5,7 @@ import io.quorate.browser.live.LiveServer;
 import io.quorate.cli.ExitCode;
 import io.quorate.cli.Main;
 import io.quorate.cli.UsageException;
+import io.quorate.examples.bank.BankExample;
 import io.quorate.examples.cluster.Demo;
 import io.quorate.examples.cluster.Migrate;
 import io.quorate.examples.compare.Comparison;
@@ -147,6 +148,11 @@ public final class AllCommands {
             description = "Runs the Guice example: a replica with its log in the application's database.")
     static void guice() throws IOException {
         GuiceExample.main(new String[0]);
+    }
+
+    @Command(name = "bank", description = "Runs the database example: a bank on three nodes with SQLite.")
+    static void bank() throws IOException {
+        BankExample.main(new String[0]);
     }
 
     @Command(name = "ranking", description = "Runs the subscription example: a sorted copy of the state on one node.")
