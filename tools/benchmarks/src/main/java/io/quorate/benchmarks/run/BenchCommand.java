@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             SnapshotCommand.class,
             SubscribersCommand.class,
             LocksCommand.class,
+            StoredCommand.class,
             MicroCommand.class
         })
 public final class BenchCommand implements Callable<Integer> {

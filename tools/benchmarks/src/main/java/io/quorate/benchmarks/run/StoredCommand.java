@@ -1,0 +1,133 @@
+package io.quorate.benchmarks.run;
+
+import io.quorate.benchmarks.stored.Database;
+import io.quorate.benchmarks.stored.StoredTrial;
+import io.quorate.benchmarks.stored.StoredTrial.Step;
+import io.quorate.cli.UsageException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Measures replicas whose state is in an embedded database. */
+@Command(
+        name = "stored",
+        description =
+                "Measures three processes with a heap of 256 MB whose state is in a database: throughput, restarts,"
+                        + " a check of the states, and a new member. Needs free space of about ten times the largest size.")
+final class StoredCommand implements Callable<Integer> {
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--stores",
+            split = ",",
+            description = "The databases; ${DEFAULT-VALUE} by default.",
+            defaultValue = "sqlite,rocksdb")
+    private List<Database> stores;
+
+    @Option(
+            names = "--sizes",
+            split = ",",
+            description = "Sizes of the database in MB; ${DEFAULT-VALUE} by default.",
+            defaultValue = "500,5000")
+    private List<Integer> sizes;
+
+    @Option(
+            names = "--steps",
+            split = ",",
+            description = "The measurements; ${DEFAULT-VALUE} by default.",
+            defaultValue = "throughput,restart,rolling,check,join")
+    private List<Step> steps;
+
+    @Option(
+            names = "--protocol",
+            description = "The protocol to measure; ${DEFAULT-VALUE} by default.",
+            defaultValue = "omnipaxos")
+    private String protocol;
+
+    @Option(names = "--seconds", description = "Seconds for a round of throughput; 3 by default.", defaultValue = "3")
+    private double seconds;
+
+    @Option(names = "--rounds", description = "Rounds of throughput, and kills; 3 by default.", defaultValue = "3")
+    private int rounds;
+
+    @Option(
+            names = "--rate",
+            description = "Commands per second during restarts, the check and the join; 500 by default.",
+            defaultValue = "500")
+    private int rate;
+
+    @Option(
+            names = "--limit",
+            description = "Seconds after which an operation counts as failed; 600 by default.",
+            defaultValue = "600")
+    private int limit;
+
+    @Option(
+            names = "--directory",
+            description = "Directory for the logs and the databases. ${DEFAULT-VALUE} by default.",
+            defaultValue = "benchmarks/target/bench-data")
+    private Path directory;
+
+    private final List<String> results = new ArrayList<>();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        List.of(sizes, List.of(rounds, rate, limit)).forEach(Mistakes::checkMeasurable);
+        Mistakes.checkSeconds(seconds);
+        List<String> protocols = Candidates.protocols();
+        UsageException.check(protocols.contains(protocol), Candidates.unknown("protocol", protocol, protocols));
+        Files.createDirectories(directory);
+        Duration round = Duration.ofMillis((long) (seconds * 1000));
+        boolean isComplete = true;
+        for (int size : sizes) {
+            for (Database store : stores) {
+                isComplete &= measure(new StoredTrial.Settings(
+                        store, size, protocol, rounds, round, rate, Duration.ofSeconds(limit)));
+            }
+        }
+        spec.commandLine().getOut().println("\n" + String.join("\n", results));
+        spec.commandLine().getOut().flush();
+        return isComplete ? 0 : 1;
+    }
+
+    /** Returns false if a step has failed. The later steps are then left out, because the cluster may be broken. */
+    private boolean measure(StoredTrial.Settings settings) throws IOException, InterruptedException {
+        report(String.format(Locale.ROOT, "%s, %,d MB, %s", settings.database(), settings.megabytes(), protocol));
+        Path place = Files.createTempDirectory(directory.toAbsolutePath(), "stored");
+        String current = "fill";
+        try (StoredTrial trial = new StoredTrial(settings, place)) {
+            report(current, trial.fill());
+            for (Step step : EnumSet.copyOf(steps)) {
+                current = step.toString();
+                System.out.println("  " + current + " begins");
+                report(current, trial.measure(step));
+            }
+            return true;
+        } catch (IOException e) {
+            report(current, "FAILED: " + e.getMessage());
+            return false;
+        } finally {
+            TrialProcess.delete(place);
+        }
+    }
+
+    private void report(String step, String result) {
+        report(String.format(Locale.ROOT, "  %-10s  %s", step, result));
+    }
+
+    private void report(String line) {
+        System.out.println(line);
+        results.add(line);
+    }
+}

@@ -1,0 +1,5 @@
+/**
+ * Measures replicas whose state is in an embedded database. {@link io.quorate.benchmarks.stored.StoredTrial} has the
+ * steps, and each replica is a {@code StoredNode} in a process of its own.
+ */
+package io.quorate.benchmarks.stored;

@@ -1,0 +1,46 @@
+package io.quorate.benchmarks.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.Main;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs each step of {@code bench stored} once, with a tiny database. */
+@Tag("process")
+@Tag("search")
+class StoredCommandTest {
+    @Test
+    void eachStepEndsWithAResult(@TempDir Path directory) {
+        StringWriter out = new StringWriter();
+        int exitCode = Main.commandLine(BenchCommand.class)
+                .setOut(new PrintWriter(out))
+                .execute(
+                        "bench",
+                        "stored",
+                        "--stores=sqlite",
+                        "--sizes=2",
+                        "--rounds=1",
+                        "--seconds=0.3",
+                        "--rate=100",
+                        "--limit=120",
+                        "--directory=" + directory);
+
+        assertThat(exitCode).as("%s", out).isZero();
+        assertThat(out.toString())
+                .containsSubsequence(
+                        "sqlite, 2 MB, omnipaxos",
+                        "2,000 rows",
+                        "of three databases alone",
+                        "a killed node serves after",
+                        "0 full snapshots",
+                        "equal after",
+                        "a new member serves after")
+                .containsPattern("exports: [1-9]");
+        assertThat(directory).isEmptyDirectory();
+    }
+}
