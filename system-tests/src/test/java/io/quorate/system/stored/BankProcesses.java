@@ -1,0 +1,144 @@
+package io.quorate.system.stored;
+
+import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Client;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.benchmarks.stored.Database;
+import io.quorate.benchmarks.stored.Table;
+import io.quorate.benchmarks.stored.TableStore;
+import io.quorate.client.Clients;
+import io.quorate.internal.admin.StateCheck;
+import io.quorate.system.process.QuickJvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
+
+/** Runs each member of a bank as a {@link BankNode}. */
+final class BankProcesses implements AutoCloseable {
+    private static final int LOG_LINES = 40;
+
+    private final Map<String, Process> running = new TreeMap<>();
+    private final Database database;
+    private final BankFiles files;
+
+    BankProcesses(Database database, BankFiles files) {
+        this.database = database;
+        this.files = files;
+    }
+
+    /** Starts all nodes that do not run. */
+    void start() throws IOException {
+        for (String node : files.nodes()) {
+            if (!running.containsKey(node)) {
+                running.put(node, launch(node));
+            }
+        }
+    }
+
+    private Process launch(String node) throws IOException {
+        // A killed process leaves the native library that it has unpacked.
+        Path temporary = files.directory().resolve(node + "-tmp");
+        Directories.delete(temporary);
+        List<String> command = QuickJvm.command();
+        command.addAll(List.of("-Djava.io.tmpdir=" + Files.createDirectory(temporary), "-Dquorate.log=INFO"));
+        command.addAll(List.of(
+                BankNode.class.getName(), database.name(), files.file(node).toString(), node));
+        return new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(output(node).toFile()))
+                .start();
+    }
+
+    /** Sends SIGKILL to all these nodes at once, and waits for their end. */
+    void kill(List<String> nodes) {
+        List<Process> victims = nodes.stream().map(running::remove).toList();
+        victims.forEach(Process::destroyForcibly);
+        victims.forEach(victim -> victim.onExit().join());
+    }
+
+    long pid(String node) {
+        return running.get(node).pid();
+    }
+
+    Client<Table> connect() {
+        return Clients.to(files.addresses()).deadline(PATIENCE).connect(Bank.machine(database));
+    }
+
+    ReplicaStatus status(String node) throws IOException {
+        return files.admin(node).status().status();
+    }
+
+    void awaitServing() throws IOException {
+        for (String node : files.nodes()) {
+            await(node + " serves", () -> status(node).canServe());
+        }
+    }
+
+    /** Waits for a condition, which may fail to reach a node. Fails at once if a process ends by itself. */
+    void await(String what, Callable<Boolean> condition) throws IOException {
+        try {
+            Awaitility.await(what)
+                    .pollInSameThread()
+                    .dontCatchUncaughtExceptions()
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(50))
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .atMost(PATIENCE)
+                    .until(() -> !allRun() || condition.call());
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError("not in time: " + what + outputs(), e);
+        }
+        if (!allRun()) {
+            throw new AssertionError("a process has ended before " + what + outputs());
+        }
+    }
+
+    private boolean allRun() {
+        return running.values().stream().allMatch(Process::isAlive);
+    }
+
+    /** Compares the states as {@code admin check} does. Then kills all nodes, and reads each database by itself. */
+    void assertAllDatabasesHave(List<Long> balances) throws IOException {
+        awaitServing();
+        StateCheck check = files.admin("n1").check();
+        assertThat(check.isComplete() && check.isEqual()).as("%s", check).isTrue();
+        assertThat(check.digests()).hasSameSizeAs(files.nodes());
+        kill(files.nodes());
+        for (String node : files.nodes()) {
+            try (TableStore store = new TableStore(database, files.state(node))) {
+                assertThat(new Bank.Balances().ask(store.readOnlyState()))
+                        .as("the database of %s", node)
+                        .isEqualTo(balances);
+            }
+        }
+    }
+
+    private String outputs() throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String node : files.nodes()) {
+            List<String> lines = Files.readAllLines(output(node), ISO_8859_1);
+            text.append("\n--- ").append(node).append('\n');
+            text.append(String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())));
+        }
+        return text.toString();
+    }
+
+    private Path output(String node) {
+        return files.directory().resolve(node + ".txt");
+    }
+
+    @Override
+    public void close() {
+        kill(List.copyOf(running.keySet()));
+    }
+}
