@@ -32,6 +32,9 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
     /** Each statement that changes rows has one of these words, and SQLite accepts none of them as a name. */
     private static final Set<String> WRITING_WORDS = Set.of("into", "update", "delete");
 
+    /** Aggregates of the driver, which overflow the native stack for sorted input. They cannot be replaced. */
+    private static final List<String> RECURSIVE = List.of("mode", "lower_quartile", "upper_quartile");
+
     private static final Set<String> SCHEMA_TABLES = Set.of("sqlite_schema", "sqlite_master");
 
     /**
@@ -57,8 +60,11 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
         checkKeepsTransaction(tokens);
         if (verb.equals("create")) {
             checkCreation(tokens);
+        } else if (verb.equals("alter")) {
+            checkAlteration(tokens);
         }
         tokens.forEach(SqlText::checkToken);
+        checkCalls(tokens.stream().map(SqlText::unquoted).toList());
         boolean changesSchema = SCHEMA_VERBS.contains(verb);
         return new SqlText(
                 !changesSchema && !Collections.disjoint(WRITING_WORDS, tokens),
@@ -101,8 +107,7 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
     /** The driver would ignore all statements but the first. Only the body of a trigger contains semicolons. */
     private static void checkIsSingle(List<String> tokens) {
         int endOfTrigger = find(tokens, ";", "end");
-        boolean isTrigger = tokens.subList(0, Math.min(3, tokens.size())).contains("trigger")
-                && tokens.get(0).equals("create");
+        boolean isTrigger = find(tokens, "create", "trigger") == 0;
         boolean isSingle = isTrigger ? endOfTrigger < 0 || endOfTrigger == tokens.size() - 2 : !tokens.contains(";");
         refuseIf(!isSingle, "the text has several statements: run each with a call of its own");
     }
@@ -128,6 +133,27 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
                         || find(tokens, "create", "temporary") == 0
                         || find(words, "temp", ".") == name,
                 "a TEMP object is refused, because a restart would lose it: create an ordinary one");
+    }
+
+    /**
+     * SQLite does not compute an added column for the old rows, but an import would, and could fail. An added foreign key
+     * would run in another order after an import; see {@link Export}.
+     */
+    private static void checkAlteration(List<String> tokens) {
+        refuseIf(
+                find(tokens, "as", "(") >= 0 || tokens.contains("references"),
+                "adding a generated column or a foreign key is refused, because a snapshot could not repeat it: create a"
+                        + " new table, and copy the rows");
+    }
+
+    private static void checkCalls(List<String> words) {
+        for (String name : RECURSIVE) {
+            refuseIf(
+                    find(words, name, "(") >= 0,
+                    name
+                            + "(...) is refused, because this function can crash the process: use GROUP BY and ORDER BY, or"
+                            + " give a table another name");
+        }
     }
 
     private static void checkToken(String token) {

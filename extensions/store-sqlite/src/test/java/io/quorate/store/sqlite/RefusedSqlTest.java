@@ -3,6 +3,7 @@ package io.quorate.store.sqlite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.sql.SQLException;
@@ -94,6 +95,21 @@ class RefusedSqlTest extends OpenStore {
     }
 
     @Test
+    void aggregatesThatCanCrashTheProcessAreRefused() throws IOException {
+        assertRefused("can crash the process", """
+                select mode(a) from t
+                select lower_quartile(a) from t
+                select upper_quartile(a) from t""");
+    }
+
+    @Test
+    void aWrongTypeInAStrictTableKeepsTheEarlierRowsOfItsStatement() {
+        run(db, "create table u(n integer) strict");
+        assertThatThrownBy(() -> db.update("insert into u values (1), ('x')")).isInstanceOf(ConstraintException.class);
+        assertThat(db.list(Long.class, "select n from u")).containsExactly(1L);
+    }
+
+    @Test
     void theLargestRowIdIsRefused() throws IOException {
         assertRefused("at random", """
                 insert into t(rowid) values (9223372036854775807)
@@ -122,6 +138,7 @@ class RefusedSqlTest extends OpenStore {
                 alter table t add column b references t deferrable initially deferred""");
         assertRefused("several statements", """
                 select 1; commit
+                create table trigger(a); create table u(b)
                 select ';'; end
                 select 1 /* ' */; select 2 -- '
                 create trigger g after insert on t begin select 1; end; end
@@ -137,6 +154,9 @@ class RefusedSqlTest extends OpenStore {
                 attach ':memory:' as other
                 vacuum
                 analyze""");
+        assertRefused("copy the rows", """
+                alter table t add column b as (a ->> 'name')
+                alter table t add column b references t""");
         assertRefused("virtual table", "create virtual table v using fts5(a)");
         assertRefused("TEMP object", """
                 create temp table u(a)
