@@ -5,6 +5,7 @@ import io.quorate.api.Store;
 import io.quorate.spi.MalformedException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,6 +23,13 @@ public final class StoredState<S> {
     /** Null until it is opened. */
     private Store<S> store;
 
+    /** The application's conversion from a state in memory has thrown. */
+    public static final class ConversionException extends RuntimeException {
+        ConversionException(RuntimeException cause) {
+            super("the function of convertingFrom has thrown " + cause, cause);
+        }
+    }
+
     /** The state that earlier releases had in memory. */
     private record Former<M, S>(Application<M> application, BiConsumer<? super M, ? super S> copy) {
         static <M, S> Former<M, S> of(StateMachine.Conversion<M, S> conversion, TypeProblems problems) {
@@ -30,7 +38,14 @@ public final class StoredState<S> {
 
         void convert(InputStream in, S target) throws IOException {
             application.drop();
-            copy.accept(application.loadOwn(in), target);
+            M earlier = application.loadOwn(in);
+            try {
+                copy.accept(earlier, target);
+            } catch (UncheckedIOException e) {
+                throw e.getCause();
+            } catch (RuntimeException e) {
+                throw new ConversionException(e);
+            }
             application.drop();
         }
     }

@@ -1,6 +1,7 @@
 package io.quorate.internal.state;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.format.StoredState;
 import io.quorate.internal.lanes.Guard;
 
 /**
@@ -67,11 +68,14 @@ public final class ApplyFailure extends RuntimeException {
 
     /** Creates the failure of a snapshot that a store has not loaded. */
     static ApplyFailure ofImport(long index, Throwable cause) {
+        String advice = cause instanceof StoredState.ConversionException
+                ? "correct that function, or start the previous release"
+                : "check the free space of quorate.state.directory, and that this node has the release of the other"
+                        + " nodes. Then start it again";
         return new ApplyFailure(
                 index,
-                "the snapshot at index " + index + " cannot be loaded into the database: " + Guard.reason(cause)
-                        + "; check the free space of quorate.state.directory, and that this node has the release of the"
-                        + " other nodes. Then start it again",
+                "the snapshot at index " + index + " cannot be loaded into the database: " + Guard.reason(cause) + "; "
+                        + advice,
                 cause);
     }
 

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -76,6 +77,7 @@ final class Database implements AutoCloseable {
             create(directory.getParent());
             Files.createDirectories(directory);
             if (!System.getProperty("os.name").startsWith("Windows")) {
+                Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
                 try (FileChannel parent = FileChannel.open(directory.getParent())) {
                     parent.force(true);
                 }

@@ -6,6 +6,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -54,8 +55,9 @@ final class DirectoryLock implements Closeable {
         }
         createDurably(parent);
         Files.createDirectories(directory);
-        // Windows cannot sync a directory.
+        // Windows inherits permissions, and cannot sync a directory.
         if (parent.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
             try (FileChannel entries = FileChannel.open(parent)) {
                 entries.force(true);
             }

@@ -227,7 +227,7 @@ final class Transaction {
 
     private static String withAdvice(String reason) {
         return reason.startsWith("no such table")
-                ? reason + ". A new database is empty: first propose the command that creates the table"
+                ? reason + ". Check its name. In a new database, first propose the command that creates the table"
                 : reason;
     }
 

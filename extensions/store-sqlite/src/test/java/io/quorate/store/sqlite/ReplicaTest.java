@@ -12,6 +12,8 @@ import io.quorate.testkit.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +93,16 @@ class ReplicaTest {
             replica.propose(new Account.Credit(100)).join().orThrow();
             replica.snapshot().join();
             replica.propose(new Account.Credit(20)).join().orThrow();
+        }
+        var wrong = STORED.convertingFrom(memory, (account, db) -> db.update("insert into nothing values (1)"));
+        try (var replica = Quorate.start("n1", members, directory, wrong)) {
+            var failure = new CompletableFuture<String>();
+            Runnable look = () -> Optional.of(replica.health().detail())
+                    .filter(detail -> detail.contains("cannot be loaded"))
+                    .ifPresent(failure::complete);
+            replica.onChange(status -> look.run());
+            look.run();
+            assertThat(failure.join()).contains("convertingFrom has thrown", "into nothing", "correct that function");
         }
         int[] conversions = {0};
         var converting = STORED.convertingFrom(memory, (account, db) -> {

@@ -9,10 +9,14 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 class SqliteStoreTest extends OpenStore {
     private Path file() {
@@ -25,6 +29,14 @@ class SqliteStoreTest extends OpenStore {
                 throw new OutOfMemoryError("no heap");
             }
         }
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyItsOwnerCanEnterANewDirectory(@TempDir Path parent) throws IOException {
+        SqliteStore.open(parent.resolve("new")).close();
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(parent.resolve("new"))))
+                .isEqualTo("rwx------");
     }
 
     @Test
