@@ -59,7 +59,8 @@ final class StoredNode {
         System.setOut(System.err); // For a logging backend that prints there.
         StoredNode node = new StoredNode(Database.valueOf(args[0]), Path.of(args[1]), Long.parseLong(args[2]));
         // A long request does not notice the end of the input.
-        ProcessHandle.current().parent().ifPresent(parent -> parent.onExit().thenRun(() -> System.exit(1)));
+        var unused =
+                ProcessHandle.current().parent().map(parent -> parent.onExit().thenRun(() -> System.exit(1)));
         try (BufferedReader in = new BufferedReader(new InputStreamReader(System.in, UTF_8))) {
             for (String line = in.readLine(); line != null; line = in.readLine()) {
                 String[] words = line.split(" ", -1);
