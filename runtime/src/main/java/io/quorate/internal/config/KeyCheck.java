@@ -1,5 +1,6 @@
 package io.quorate.internal.config;
 
+import java.util.Comparator;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
@@ -140,11 +141,11 @@ final class KeyCheck {
         return Arrays.stream(Role.values()).anyMatch(role -> section.startsWith(role.key() + "-"));
     }
 
-    /** Finds a setting with this name in another section. */
+    /** Finds a setting with this name in another section. A directory is most likely that of the log. */
     private Optional<String> elsewhere(String name) {
         return paths("", known).stream()
                 .filter(path -> path.endsWith("." + name))
-                .findFirst();
+                .min(Comparator.comparing(ReplicaSection.STATE::equals));
     }
 
     private static List<String> paths(String prefix, ConfigObject section) {
