@@ -75,6 +75,7 @@ final class SnapshotServer {
                 release(one.getValue());
             }
             if (one.getValue().awaitsOffer && transfers.catalog.continued().isPresent()) {
+                one.getValue().nextOffer = now; // The last request got no offer, and the log moves on meanwhile.
                 offer(one.getKey());
             }
         }

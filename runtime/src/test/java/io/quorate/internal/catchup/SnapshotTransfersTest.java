@@ -375,6 +375,16 @@ class SnapshotTransfersTest {
                 .hasSize(6);
     }
 
+    /** Half a second later, a short log may no longer continue after the snapshot. */
+    @Test
+    void anAwaitedSnapshotIsOfferedInTheNextTick() {
+        net.node("n2").transfers.offer(NodeId.of("n1"));
+        net.node("n2").publish(100, CONTENT);
+        net.tick();
+        assertThat(net.log.stream().filter(sent -> sent.message() instanceof Offer))
+                .hasSize(1);
+    }
+
     @Test
     void whoHasNoneHasOneTaken() {
         net.runUntil("n2", "n1", () -> false, SECOND);
