@@ -163,7 +163,7 @@ class StoredOperationsTest {
         assertThatThrownBy(() -> Quorate.start(config.withoutPath("quorate.clients"), Coordination.MACHINE)
                         .close())
                 .isInstanceOf(ConfigurationException.class)
-                .hasMessageContainingAll(STATE, "is in memory; remove this setting");
+                .hasMessageContainingAll(STATE, "is in memory", "otherwise remove");
         assertThat(bank.log("n1")).doesNotExist();
         assertThat(bank.state("n1")).doesNotExist();
     }
