@@ -1,6 +1,5 @@
 package io.quorate.internal.config;
 
-import java.util.Comparator;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
@@ -10,6 +9,7 @@ import io.quorate.spi.plugin.Plugin.Role;
 import io.quorate.spi.support.Nearest;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

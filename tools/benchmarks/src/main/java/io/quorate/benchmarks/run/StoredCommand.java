@@ -55,7 +55,7 @@ final class StoredCommand implements Callable<Integer> {
             defaultValue = "omnipaxos")
     private String protocol;
 
-    @Option(names = "--seconds", description = "Seconds for a round of throughput; 3 by default.", defaultValue = "3")
+    @Option(names = "--seconds", description = "Seconds for a round of throughput; 12 by default.", defaultValue = "12")
     private double seconds;
 
     @Option(names = "--rounds", description = "Rounds of throughput, and kills; 3 by default.", defaultValue = "3")
@@ -63,8 +63,8 @@ final class StoredCommand implements Callable<Integer> {
 
     @Option(
             names = "--rate",
-            description = "Commands per second during restarts, the check and the join; 500 by default.",
-            defaultValue = "500")
+            description = "Commands per second during restarts, the check and the join; 100 by default.",
+            defaultValue = "100")
     private int rate;
 
     @Option(
