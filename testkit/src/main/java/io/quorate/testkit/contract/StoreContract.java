@@ -497,7 +497,7 @@ public abstract class StoreContract<S> {
         int difference = Arrays.mismatch(found, expected);
         assertThat(difference)
                 .withFailMessage(
-                        "%s differs from byte %d on; it has %d bytes, and should have %d",
+                        "%s differs from byte %s on; it has %s bytes, and should have %s",
                         what, difference, found.length, expected.length)
                 .isNegative();
     }

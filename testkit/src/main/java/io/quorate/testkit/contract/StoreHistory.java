@@ -144,7 +144,7 @@ final class StoreHistory<S> {
             Optional<byte[]> found = test.get(state, key);
             assertThat(Arrays.equals(found.orElse(null), expected.orElse(null)))
                     .withFailMessage(
-                            "%s, key %d must have %s from change %d, but has %s",
+                            "%s, key %s must have %s from change %s, but has %s",
                             when, key, describe(expected), commit, describe(found))
                     .isTrue();
         }
@@ -186,7 +186,7 @@ final class StoreHistory<S> {
         try (Store<S> store = test.open(directory)) {
             int commit = lastCommit(store, when);
             assertThat(commit)
-                    .as("the number of the last commit %s; %d were acknowledged", when, acknowledged)
+                    .as("the number of the last commit %s; %s were acknowledged", when, acknowledged)
                     .isBetween(acknowledged, acknowledged + 1);
             if (commit == LOADING) {
                 load(store, image);
