@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 
 /**
  * The threads of a replica. In production they are real threads. In the simulator they are queues in virtual time. Each
- * of the four lanes runs its tasks one after another, in order.
+ * of the lanes runs its tasks one after another, in order.
  */
 public interface Lanes {
     /**

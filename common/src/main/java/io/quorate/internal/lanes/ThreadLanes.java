@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs the four lanes, the callbacks and the subscribers on daemon threads. So an application can end even if it did not
+ * Runs the lanes, the callbacks and the subscribers on daemon threads. So an application can end even if it did not
  * close its replica.
  */
 public final class ThreadLanes implements Lanes {
