@@ -33,6 +33,7 @@ public final class BallotLeaderElection implements LeaderElection {
     private static final int REQUESTS_PER_ROUND = 4;
 
     private final Quorums quorums;
+    private final int peers;
     private final int roundTicks;
 
     private final Ballots ballots;
@@ -57,8 +58,9 @@ public final class BallotLeaderElection implements LeaderElection {
 
     BallotLeaderElection(ElectionSetup setup, BleSettings settings) {
         quorums = setup.configuration().quorums();
+        peers = setup.configuration().voterIds().size() - 1;
         // A single node has no peers to wait for.
-        roundTicks = setup.configuration().voterIds().size() == 1 ? 1 : settings.heartbeatTicks();
+        roundTicks = peers == 0 ? 1 : settings.heartbeatTicks();
         outbox = new ElectionOutbox(setup);
         ballots = new Ballots(setup, settings.priority());
         // A restarted node has heard no leader yet. If it claimed to be happy, a node that fails soon after each start
@@ -97,10 +99,22 @@ public final class BallotLeaderElection implements LeaderElection {
 
     /** Asks the silent peers again, so that a lost message is not taken for a failed node. */
     private void repeatRequest() {
-        int interval = (roundTicks + REQUESTS_PER_ROUND - 1) / REQUESTS_PER_ROUND;
-        if (asked && (roundTicks - ticksLeft) % interval == 0) {
+        if (asked && (roundTicks - ticksLeft) % repeatTicks() == 0) {
             outbox.sendToAllExcept(replies.keySet(), new HeartbeatRequest(round));
         }
+    }
+
+    private int repeatTicks() {
+        return (roundTicks + REQUESTS_PER_ROUND - 1) / REQUESTS_PER_ROUND;
+    }
+
+    @Override
+    public int idleTicks() {
+        if (peers == 0 && happy && accepting) {
+            return Integer.MAX_VALUE;
+        }
+        int untilRepeat = repeatTicks() - (roundTicks - ticksLeft) % repeatTicks();
+        return (replies.size() < peers ? Math.min(ticksLeft, untilRepeat) : ticksLeft) - 1;
     }
 
     @Override

@@ -319,11 +319,9 @@ final class ElectionMutantsTest {
                         "uses damaged ballots",
                         "\n                && ballots.plausible(reply.ballot(), reply.leader())",
                         ""),
+                bug("calls the tick of a repeated request idle", "replies.size() < peers ?", "replies.size() < 0 ?"),
                 bug("has no priority", "settings.priority()", "0"),
-                bug(
-                        "a single node waits for a round",
-                        "setup.configuration().voterIds().size() == 1 ? 1 : settings",
-                        "settings"));
+                bug("a single node waits for a round", "peers == 0 ? 1 : settings", "settings"));
     }
 
     /**

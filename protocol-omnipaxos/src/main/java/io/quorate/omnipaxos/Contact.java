@@ -41,6 +41,12 @@ final class Contact {
         return quiet >= (long) QUIET * interval && quiet % interval == 0;
     }
 
+    /** Returns the number of ticks before the next one in which a peer must be asked, or stops to count. */
+    int idleTicks(NodeId peer) {
+        long quiet = now - heard.get(peer);
+        return (int) Math.max((long) QUIET * interval - quiet, interval - quiet % interval) - 1;
+    }
+
     boolean hasQuorum() {
         return hasQuorum;
     }

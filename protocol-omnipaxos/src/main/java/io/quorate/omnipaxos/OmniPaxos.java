@@ -66,6 +66,12 @@ public final class OmniPaxos implements Protocol {
         follower.tick();
     }
 
+    @Override
+    public int idleTicks() {
+        int idle = Math.min(election.idleTicks(), follower.idleTicks());
+        return leader.isPresent() ? Math.min(idle, leader.get().idleTicks()) : idle;
+    }
+
     private boolean accepting() {
         return leader.isPresent() && leader.get().accepting();
     }

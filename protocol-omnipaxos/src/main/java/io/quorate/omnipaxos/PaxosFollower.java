@@ -289,6 +289,11 @@ final class PaxosFollower {
         }
     }
 
+    int idleTicks() {
+        boolean isDone = acceptor.inSync() && acceptor.storedLearned() >= acceptor.learned();
+        return isDone ? Integer.MAX_VALUE : settings.retransmitTicks() - ticks - 1;
+    }
+
     private void askAgain(NodeId leader) {
         out.send(
                 leader,

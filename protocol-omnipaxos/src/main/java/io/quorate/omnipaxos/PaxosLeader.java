@@ -405,6 +405,14 @@ final class PaxosLeader {
         reads.tick();
     }
 
+    int idleTicks() {
+        int idle = accepting() && reads.isEmpty() ? Integer.MAX_VALUE : 0;
+        for (Peer peer : peers.values()) {
+            idle = Math.min(idle, Math.min(peer.idleTicks(settings, acceptor.learned()), contact.idleTicks(peer.id())));
+        }
+        return idle;
+    }
+
     /** Repeats the message that the peer has not answered. Entries follow separately. */
     private void remind(Peer peer) {
         if (peer.stage() == Peer.Stage.PREPARING) {

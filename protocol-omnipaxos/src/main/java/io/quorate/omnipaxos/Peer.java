@@ -165,8 +165,7 @@ final class Peer {
      * follower, and the answer reports a gap.
      */
     boolean overdue(OmniPaxosSettings settings, long decidedMark) {
-        boolean waiting = stage != Stage.REPLICATING || match < next - 1 || decided < decidedMark;
-        quiet = waiting ? quiet + 1 : 0;
+        quiet = owesAnswer(decidedMark) ? quiet + 1 : 0;
         if (quiet < settings.retransmitTicks()) {
             return false;
         }
@@ -176,5 +175,14 @@ final class Peer {
         }
         told = -1;
         return true;
+    }
+
+    /** Returns the number of ticks before the one in which the peer is {@link #overdue}. */
+    int idleTicks(OmniPaxosSettings settings, long decidedMark) {
+        return owesAnswer(decidedMark) ? settings.retransmitTicks() - quiet - 1 : Integer.MAX_VALUE;
+    }
+
+    private boolean owesAnswer(long decidedMark) {
+        return stage != Stage.REPLICATING || match < next - 1 || decided < decidedMark;
     }
 }

@@ -36,6 +36,10 @@ final class PendingReads {
         this.settings = settings;
     }
 
+    boolean isEmpty() {
+        return waiting.isEmpty() && asked.isEmpty();
+    }
+
     boolean full() {
         return waiting.size() + asked.size() >= settings.maxPendingReads();
     }

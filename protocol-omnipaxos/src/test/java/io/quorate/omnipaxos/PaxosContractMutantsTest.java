@@ -54,6 +54,11 @@ final class PaxosContractMutantsTest {
     private static Stream<Mutant> promises() {
         return Stream.of(
                 bug(
+                        "calls the tick idle in which it asks a quiet follower",
+                        "Contact",
+                        "% interval) - 1",
+                        "% interval)"),
+                bug(
                         "promises before the write",
                         "PaxosFollower",
                         "out.sendWhenDurable(from, promise)",

@@ -31,6 +31,10 @@ final class ElectionTimer {
     }
 
     boolean expired(long now) {
-        return now - since >= length;
+        return now >= end();
+    }
+
+    long end() {
+        return since + length;
     }
 }

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * All nodes to which a leader sends its log: the members of the newest configuration, and for a while the removed ones.
@@ -71,6 +72,10 @@ final class Peers {
     Optional<NodeId> best() {
         return server.membership().otherVoters().stream()
                 .max(Comparator.comparingLong(voter -> get(voter).match()));
+    }
+
+    boolean any(Predicate<Progress> test) {
+        return all.values().stream().anyMatch(test);
     }
 
     void each(Consumer<Progress> action) {

@@ -110,6 +110,11 @@ final class Progress {
     }
 
     /** True if the peer gave no sign for an election timeout. Then it receives only heartbeats. */
+    /** True if the leader repeats a probe from time to time. */
+    boolean isProbed(long now) {
+        return !isSilent(now) && state != State.PIPELINE;
+    }
+
     private boolean isSilent(long now) {
         return now >= awake + settings.electionTicks();
     }

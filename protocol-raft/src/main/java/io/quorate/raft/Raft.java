@@ -59,6 +59,12 @@ final class Raft implements Protocol {
     }
 
     @Override
+    public int idleTicks() {
+        long due = Math.min(role.nextDue(), server.decidedDue());
+        return (int) Math.max(0, Math.min(Integer.MAX_VALUE, due - server.now() - 1));
+    }
+
+    @Override
     public void receive(NodeId from, Message received) {
         Invariant.check(received instanceof RaftMessage, () -> "not a message of Raft: " + received);
         RaftMessage message = (RaftMessage) received;

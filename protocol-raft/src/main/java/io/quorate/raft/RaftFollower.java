@@ -59,6 +59,11 @@ final class RaftFollower extends RaftRole {
     }
 
     @Override
+    long nextDue() {
+        return server.alone() ? server.now() : server.timer.end();
+    }
+
+    @Override
     RaftRole on(NodeId from, Append append) {
         server.heardLeader(from);
         round = Math.max(round, append.round());

@@ -91,12 +91,25 @@ final class RaftLeader extends RaftRole {
     }
 
     @Override
+    long nextDue() {
+        boolean isBusy = transfer.isPresent()
+                || server.membership().configuration().isJoint()
+                || peers.any(peer -> peer.isProbed(server.now()));
+        return isBusy ? server.now() : Math.min(nextHeartbeat, quorumEnd());
+    }
+
+    @Override
     boolean leadsWithQuorum() {
+        return server.now() < quorumEnd();
+    }
+
+    /** Returns the time from which the answers so far no longer count as a quorum. */
+    private long quorumEnd() {
         long heard = server.quorum()
                 .agreed(voter -> voter.equals(server.self)
                         ? server.now()
                         : peers.get(voter).contact());
-        return server.now() < heard + server.settings.electionTicks();
+        return heard + server.settings.electionTicks();
     }
 
     @Override

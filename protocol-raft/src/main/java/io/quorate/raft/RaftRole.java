@@ -33,6 +33,11 @@ abstract class RaftRole {
 
     abstract RaftRole tick();
 
+    /** Returns the time of the next tick in which this role may act without a message. Any earlier time is allowed. */
+    long nextDue() {
+        return server.now();
+    }
+
     /** Continues after a write of this node has reached the disk. */
     RaftRole persisted() {
         return this;

@@ -132,10 +132,15 @@ final class Server {
         if (!unwritten.isEmpty()) {
             timer.restart(now);
         }
-        if (decided > state.decided() && now - decidedAt >= settings.electionTicks()) {
+        if (now >= decidedDue()) {
             // Perhaps no other write follows for a long time. An election need not wait for this one.
             storeState();
         }
+    }
+
+    /** Returns the time at which the decided index is stored, if no other write has taken it along. */
+    long decidedDue() {
+        return decided > state.decided() ? decidedAt + settings.electionTicks() : Long.MAX_VALUE;
     }
 
     long now() {

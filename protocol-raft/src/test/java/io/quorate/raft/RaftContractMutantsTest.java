@@ -98,11 +98,12 @@ final class RaftContractMutantsTest {
 
     private static Stream<Mutant> elections() {
         return Stream.of(
+                bug("never steps down", "RaftLeader", "return server.now() < quorumEnd();", "return true;"),
                 bug(
-                        "never steps down",
-                        "RaftLeader",
-                        "return server.now() < heard + server.settings.electionTicks();",
-                        "return true;"),
+                        "calls the tick of its next heartbeat idle",
+                        "Raft",
+                        "due - server.now() - 1",
+                        "due - server.now()"),
                 bug(
                         "ignores a higher term of others",
                         "Raft",

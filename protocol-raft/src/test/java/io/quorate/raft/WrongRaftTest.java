@@ -54,7 +54,7 @@ class WrongRaftTest {
                     "if (!granted.contains(voter) && !refused.contains(voter)) {",
                     "{",
                     "refusalIsNoGrant"),
-            elections("RaftLeader.java", "< heard + server", "< heard + 2 * server", "checkQuorum"),
+            elections("RaftLeader.java", "return heard + server", "return heard + 2 * server", "checkQuorum"),
             elections("ElectionTimer.java", "2L * electionTicks - 1", "electionTicks", "timersSpread"),
             elections("Server.java", "leader.isEmpty() || leader.get().equals(node)", "true", "twoLeaders"),
             of("Candidate.java", "if (tally.refused()) {", "if (true) {", SlowDiskTest.class, "slowVoter"),

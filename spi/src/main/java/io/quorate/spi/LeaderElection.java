@@ -22,6 +22,16 @@ public interface LeaderElection {
     void tick();
 
     /**
+     * Returns the number of coming ticks in which this election sends nothing and keeps its leader, if it gets no other
+     * input. See {@link Protocol#idleTicks}.
+     *
+     * @return 0 or more; too few only cost processor time
+     */
+    default int idleTicks() {
+        return 0;
+    }
+
+    /**
      * Handles a message.
      *
      * @param from the sender, a voter of the configuration

@@ -23,6 +23,17 @@ public interface Protocol {
     void tick();
 
     /**
+     * Returns the number of coming ticks in which this core has nothing to do, if it gets no other input: its
+     * {@link Ready} stays empty, and its status stays the same. An idle replica sleeps through these ticks. When it wakes
+     * up, the core gets them together, before any other input. Called after {@link #ready}; changes nothing.
+     *
+     * @return 0 or more; too few only cost processor time
+     */
+    default int idleTicks() {
+        return 0;
+    }
+
+    /**
      * Handles a message.
      *
      * @param from the sender: a member of the configuration in force, with the recorded incarnation. If the message

@@ -106,7 +106,7 @@ public final class CoreCluster {
     public void tick(String node, int times) {
         for (int i = 0; i < times; i++) {
             driver.trace.add(node + " tick");
-            driver.step(node(node), Protocol::tick);
+            driver.tick(node(node));
         }
     }
 
@@ -118,7 +118,7 @@ public final class CoreCluster {
     public void tickAll(int times) {
         for (int i = 0; i < times; i++) {
             driver.trace.add("tick");
-            driver.nodes().stream().filter(CoreNode::running).forEach(node -> driver.step(node, Protocol::tick));
+            driver.nodes().stream().filter(CoreNode::running).forEach(driver::tick);
         }
     }
 

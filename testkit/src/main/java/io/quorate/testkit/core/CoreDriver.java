@@ -91,6 +91,7 @@ final class CoreDriver {
     }
 
     void start(CoreNode node) {
+        node.idle.end();
         guard(node, () -> {
             node.start();
             checks.started(node);
@@ -118,6 +119,7 @@ final class CoreDriver {
     }
 
     void step(CoreNode node, Consumer<Protocol> input) {
+        node.idle.end();
         guard(node, () -> input.accept(node.core()));
         afterInput(node);
     }
@@ -126,6 +128,12 @@ final class CoreDriver {
     void inputsPerTurn(int average) {
         List.copyOf(inTurn).forEach(this::endTurn);
         inputsPerTurn = average;
+    }
+
+    void tick(CoreNode node) {
+        node.idle.tick();
+        guard(node, () -> node.core().tick());
+        afterInput(node);
     }
 
     private void afterInput(CoreNode node) {
@@ -197,6 +205,7 @@ final class CoreDriver {
 
     void persistOldest(CoreNode node) {
         trace.add(node.id + " persists");
+        node.idle.end();
         guard(node, () -> {
             Ready written = node.persistOldest();
             checks.stillHeld(written.writes().truncateFrom(), nodes.values());
@@ -209,6 +218,7 @@ final class CoreDriver {
         guard(node, () -> {
             Ready ready = node.take(from -> checks.truncated(node, from));
             checks.after(node, ready, nodes.values());
+            node.idle.check(node.core(), ready);
             ready.behind().forEach(behind -> requireOther(node, behind.peer(), "calls behind:"));
             send(node, ready.send());
         });

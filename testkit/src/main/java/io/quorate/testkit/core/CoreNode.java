@@ -41,6 +41,7 @@ final class CoreNode {
     /** The decided entries of the cluster. Each snapshot consists of the first ones. */
     private final CoreLog agreed;
 
+    final IdlePromise idle = new IdlePromise();
     final CoreLog log = new CoreLog();
     final CoreLog disk = new CoreLog();
     private final Deque<Batch> queue = new ArrayDeque<>();

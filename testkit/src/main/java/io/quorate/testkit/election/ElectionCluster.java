@@ -73,12 +73,29 @@ public final class ElectionCluster {
 
         void tick() {
             election.observe(promise, accepting());
-            election.tick();
+            tickAsPromised();
             follow();
             if (led.equals(promise) && now % PREPARE_TICKS == 0) {
                 prepare();
             }
             election.drain().forEach(this::send);
+        }
+
+        /** Checks {@link LeaderElection#idleTicks}: an idle tick changes nothing, and the later ones stay idle. */
+        private void tickAsPromised() {
+            election.drain().forEach(this::send);
+            int idle = election.idleTicks();
+            Ballot before = election.leader();
+            election.tick();
+            boolean isKept = idle == 0
+                    || (idle > 0
+                            && election.drain().isEmpty()
+                            && election.leader().equals(before)
+                            && election.idleTicks() >= idle - 1);
+            if (!isKept) {
+                throw failure("returned " + idle + " from idleTicks(). Expected: the next tick sends nothing, keeps the"
+                        + " leader, and leaves the other idle ticks.");
+            }
         }
 
         void takeOver() {

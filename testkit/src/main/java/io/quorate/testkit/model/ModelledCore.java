@@ -201,6 +201,11 @@ public abstract class ModelledCore<S, V> implements Protocol {
     }
 
     @Override
+    public int idleTicks() {
+        return core.idleTicks();
+    }
+
+    @Override
     public void receive(NodeId from, Message message) {
         core.receive(from, message);
         follow(message);
