@@ -156,8 +156,7 @@ final class CallbackThreads implements Callbacks {
 
     /** Advances time by one tick. */
     synchronized void tick() {
-        boolean isIdle = runner == null && waiting.isEmpty();
-        ticksWithoutProgress = isIdle || begun != begunAtTick ? 0 : ticksWithoutProgress + 1;
+        ticksWithoutProgress = isIdle() || begun != begunAtTick ? 0 : ticksWithoutProgress + 1;
         begunAtTick = begun;
         if (runner != null) {
             runner.ticks++;
@@ -197,6 +196,11 @@ final class CallbackThreads implements Callbacks {
     }
 
     @Override
+    public synchronized boolean isIdle() {
+        return runner == null && waiting.isEmpty();
+    }
+
+    @Override
     public boolean isFull() {
         return isFull;
     }
@@ -226,7 +230,7 @@ final class CallbackThreads implements Callbacks {
      */
     synchronized boolean end() {
         startRunner();
-        boolean isIdle = runner == null && waiting.isEmpty();
+        boolean isIdle = isIdle();
         if (isIdle) {
             pool.shutdown();
         }

@@ -30,6 +30,15 @@ public interface Callbacks extends Executor {
     }
 
     /**
+     * True if no callback waits or runs, so that none needs the ticks that watch it.
+     *
+     * @return true also if blocked callbacks were left behind
+     */
+    default boolean isIdle() {
+        return true;
+    }
+
+    /**
      * Describes callbacks that have delayed the answers to clients for seconds.
      *
      * @return the text for an operator; empty if answers arrive in time

@@ -32,6 +32,10 @@ final class EventLoop implements Loop {
     /** Ends a turn; null before the start. */
     private IntConsumer endTurn;
 
+    private final TickSchedule schedule = new TickSchedule(System.nanoTime());
+    /** Receives the ticks of the present nap; null if there is none. */
+    private IntConsumer slept;
+
     private volatile Consumer<Throwable> onFailure = failure -> Guard.log("a task of the loop", failure);
     /** A failure of the transport that was not reported yet. */
     private Optional<Throwable> failure = Optional.empty();
@@ -80,6 +84,12 @@ final class EventLoop implements Loop {
     }
 
     @Override
+    public void nap(int ticks, IntConsumer slept) {
+        schedule.beginNap(ticks);
+        this.slept = slept;
+    }
+
+    @Override
     public boolean isCaller() {
         return Thread.currentThread() == thread;
     }
@@ -99,21 +109,36 @@ final class EventLoop implements Loop {
     }
 
     private void run() {
-        TickSchedule schedule = new TickSchedule(System.nanoTime());
         while (!ended) {
             rest(schedule.untilNext(System.nanoTime()));
-            boolean worked = takeTasks();
-            int ticks = schedule.take(System.nanoTime());
-            if (worked || ticks > 0) {
-                endTurn(ticks);
-            }
-            if (ticks > 0) {
-                lastTickNanos = System.nanoTime();
-                runTask(atEachTick);
+            if (slept == null) {
+                turn();
+            } else if (!tasks.isEmpty() || schedule.untilNext(System.nanoTime()) <= 0) {
+                endNap();
+                turn();
             }
         }
         gone = true;
         runRest();
+    }
+
+    private void endNap() {
+        IntConsumer receiver = slept;
+        slept = null;
+        lastTickNanos = System.nanoTime();
+        receiver.accept(schedule.endNap(lastTickNanos));
+    }
+
+    private void turn() {
+        boolean worked = takeTasks();
+        int ticks = schedule.take(System.nanoTime());
+        if (worked || ticks > 0) {
+            endTurn(ticks);
+        }
+        if (ticks > 0) {
+            lastTickNanos = System.nanoTime();
+            runTask(atEachTick);
+        }
     }
 
     private void endTurn(int ticks) {

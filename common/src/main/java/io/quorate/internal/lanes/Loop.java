@@ -36,11 +36,19 @@ public interface Loop extends Executor {
 
     /**
      * Adds a task like {@link #execute}, but does not wake the loop. The task runs in the next turn, which begins with the
-     * next tick at the latest.
+     * next tick at the latest, or with the end of a {@link #nap}.
      *
      * @param task the task
      */
     void executeInNextTurn(Runnable task);
+
+    /**
+     * Lets the next ticks pass without a turn, until {@link #execute} adds a task. Call this at the end of a turn.
+     *
+     * @param ticks the most ticks that may pass; 1 or more
+     * @param slept receives the number of ticks that have passed, before the tasks of the next turn. Must not throw
+     */
+    void nap(int ticks, IntConsumer slept);
 
     /**
      * True if the calling thread is the loop's own thread. Then the caller must not wait for a task.

@@ -3,6 +3,7 @@ package io.quorate.internal.lanes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.spi.Transport;
+import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -43,6 +44,30 @@ class ThreadLanesTest {
         assertThat(ticks.await(20, TimeUnit.SECONDS)).isTrue();
         assertThat(lanes.close(lanes::end)).isTrue();
         assertThat(ends.get()).isPositive();
+    }
+
+    @Test
+    void aTaskEndsANapAndComesAfterItsTicks() throws InterruptedException {
+        List<String> events = new CopyOnWriteArrayList<>();
+        CountDownLatch naps = new CountDownLatch(1);
+        lanes.loop().start(passed -> {
+            if (naps.getCount() > 0) {
+                lanes.loop().nap(Ticks.ofMillis(3_600_000), slept -> events.add("ticks"));
+                naps.countDown();
+            }
+        });
+        naps.await();
+        lanes.loop().execute(() -> events.add("task"));
+        assertThat(lanes.close(lanes::end)).isTrue();
+        assertThat(events).containsExactly("ticks", "task");
+    }
+
+    @Test
+    void aNapWithoutTasksEndsByItself() throws InterruptedException {
+        CountDownLatch naps = new CountDownLatch(2);
+        lanes.loop().start(passed -> lanes.loop().nap(2, slept -> naps.countDown()));
+        assertThat(naps.await(20, TimeUnit.SECONDS)).isTrue();
+        assertThat(lanes.close(lanes::end)).isTrue();
     }
 
     @Test

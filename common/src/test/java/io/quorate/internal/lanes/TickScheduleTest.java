@@ -25,6 +25,35 @@ class TickScheduleTest {
     }
 
     @Test
+    void aNapCountsTheTicksThatHavePassed() {
+        TickSchedule schedule = new TickSchedule(0);
+        schedule.beginNap(20);
+        assertThat(schedule.untilNext(0)).isEqualTo(210 * MILLI);
+        assertThat(schedule.endNap(10 * MILLI - 1)).isZero();
+        schedule.beginNap(20);
+        assertThat(schedule.endNap(155 * MILLI)).isEqualTo(15);
+        assertThat(schedule.take(155 * MILLI)).isZero();
+        assertThat(schedule.untilNext(155 * MILLI)).isEqualTo(5 * MILLI);
+    }
+
+    /** The inputs that have arrived meanwhile come before these ticks, and may prevent an election. */
+    @Test
+    void ticksAfterTheEndOfANapAreNoPartOfIt() {
+        TickSchedule schedule = new TickSchedule(0);
+        schedule.beginNap(20);
+        assertThat(schedule.endNap(230 * MILLI)).isEqualTo(20);
+        assertThat(schedule.take(230 * MILLI)).isEqualTo(3);
+    }
+
+    @Test
+    void aStallInANapCountsAsOneTick() {
+        TickSchedule schedule = new TickSchedule(0);
+        schedule.beginNap(20);
+        assertThat(schedule.endNap(310 * MILLI)).isZero();
+        assertThat(schedule.take(310 * MILLI)).isEqualTo(1);
+    }
+
+    @Test
     void aStallCountsAsOneTick() {
         TickSchedule schedule = new TickSchedule(0);
         assertThat(schedule.untilNext(0)).isEqualTo(10 * MILLI);

@@ -72,7 +72,7 @@ public final class DueTimers {
             round = clock.round();
             last = OptionalLong.empty();
         }
-        now.filter(time -> last.isEmpty() && isDue(time)).ifPresent(this::fire);
+        now.filter(time -> last.isEmpty() && isDue(time, 0)).ifPresent(this::fire);
     }
 
     /** True while due timers are in the log and not applied yet. Further ones may wait for them. */
@@ -85,8 +85,14 @@ public final class DueTimers {
         return next.running() != ClusterTime.NEVER.running();
     }
 
-    private boolean isDue(ClusterTime now) {
-        return next.running() <= now.running() || next.calendar() <= now.calendar();
+    /** True if this replica leads, and must fire a timer within some milliseconds. */
+    public boolean areDueWithin(long millis) {
+        return !next.equals(ClusterTime.NEVER)
+                && clock.now().filter(now -> isDue(now, millis)).isPresent();
+    }
+
+    private boolean isDue(ClusterTime now, long ahead) {
+        return next.running() <= now.running() + ahead || next.calendar() <= now.calendar() + ahead;
     }
 
     /** Finds due timers on the applier's lane. If the protocol refuses them, this is repeated after the next tick. */

@@ -39,6 +39,11 @@ public final class RateLimiter {
         return tokens > 0;
     }
 
+    /** True if no bytes were taken for some ticks. */
+    public boolean isIdle() {
+        return tokens == SAVED * bytesPerSecond;
+    }
+
     /**
      * Takes bytes.
      *

@@ -119,6 +119,10 @@ public final class ChangeDriver {
         return task.filter(current -> change.orElseThrow().isOpen());
     }
 
+    boolean isIdle() {
+        return open().isEmpty();
+    }
+
     private long number() {
         return ++number;
     }

@@ -115,6 +115,11 @@ public final class ConfigurationChanges {
         return takesPart() ? driver.waitsFor() : "";
     }
 
+    /** True if this replica drives no change, and does not hand over leadership. */
+    public boolean isIdle() {
+        return driver.isIdle() && release.isIdle();
+    }
+
     /**
      * Logs at the start if the members differ from the settings. Later changes are not logged, because the operator
      * made them.

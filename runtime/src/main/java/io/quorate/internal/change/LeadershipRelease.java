@@ -100,7 +100,7 @@ public final class LeadershipRelease {
     /** Advances time by one tick. */
     public void tick() {
         now++;
-        if (leaving.isEmpty() && reason.isEmpty()) {
+        if (isIdle()) {
             return;
         }
         Optional<NodeId> leader = replica.leader();
@@ -157,5 +157,9 @@ public final class LeadershipRelease {
 
     private long applied(Member voter) {
         return replica.peerReports().standing(voter).map(Standing::applied).orElse(-1L);
+    }
+
+    boolean isIdle() {
+        return leaving.isEmpty() && reason.isEmpty();
     }
 }

@@ -257,6 +257,11 @@ public final class ClientServer implements Reception {
         }
     }
 
+    /** True if no answer waits for the transport. */
+    public boolean isIdle() {
+        return unflushed.isEmpty();
+    }
+
     /** Passes the waiting answers to the transport. */
     public void flush() {
         // A client whose transport is full comes back into the queue, and must wait for the next call.

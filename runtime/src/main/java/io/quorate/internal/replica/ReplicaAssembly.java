@@ -2,6 +2,7 @@ package io.quorate.internal.replica;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.admin.AdminHandler;
 import io.quorate.internal.admin.BackupSource;
 import io.quorate.internal.apply.ApplierTasks;
@@ -66,10 +67,12 @@ import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeCodec;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 
 /**
@@ -125,6 +128,7 @@ final class ReplicaAssembly {
     final ClientServer clients;
     final ReplicaMetrics metrics;
     final Pacing pacing;
+    final Naps naps = new Naps(this::isIdle);
     final MessageRouter router;
 
     /** Creates all parts. None of them calls the replica before its first task. */
@@ -286,8 +290,9 @@ final class ReplicaAssembly {
     }
 
     private StateReports stateReports(ReplicaControl control) {
+        Executor soon = loop::executeInNextTurn; // No result of a comparison is worth a wake-up.
         return new StateReports(
-                me.node(), applier, lanes.applier(), loop, epoch, announcer, scheduler, versions, monitor, control);
+                me.node(), applier, lanes.applier(), soon, epoch, announcer, scheduler, versions, monitor, control);
     }
 
     private ClientServer clientServer(Application<?> application) {
@@ -303,6 +308,19 @@ final class ReplicaAssembly {
     private Pacing pacing() {
         return new Pacing(
                 me.node(), epoch, requests, writer, outbox, feeder, tasks, timers, subscriptions, entryServer);
+    }
+
+    /** True if the replica serves, and no part has work that the next tick would continue. */
+    private boolean isIdle() {
+        return requests.isIdle()
+                && feeder.applied() == feeder.decided()
+                && outbox.isEmpty()
+                && clients.isIdle()
+                && changes.isIdle()
+                && transfers.rate().isIdle()
+                && lanes.callbacks().isIdle()
+                && publisher.status().health().state() == Health.State.SERVING
+                && !timers.areDueWithin(2L * Naps.LONGEST_TICKS * Ticks.MILLIS);
     }
 
     private MessageRouter messageRouter(ReplicaControl control) {

@@ -59,6 +59,7 @@ import io.quorate.spi.support.Ticks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
 
 /**
  * Runs a replica on its loop: begins it, orders the steps of each turn, and ends it. {@link ReplicaAssembly} creates the
@@ -105,6 +106,8 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private final BusyLeader busyLeader;
     private final ReplicaMetrics metrics;
     private final Pacing pacing;
+    private final Naps naps;
+    private final IntConsumer slept = this::advance;
     private final StatusPublisher.Progress progress = new StatusPublisher.Progress();
 
     /** The epoch that this replica opens as soon as the other members accept its start. */
@@ -153,6 +156,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         this.busyLeader = assembly.busyLeader;
         this.metrics = assembly.metrics;
         this.pacing = assembly.pacing;
+        this.naps = assembly.naps;
         outbox.address(router.refreshHome());
         parts.lanes().loop().onFailure(this::halt);
     }
@@ -325,17 +329,26 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
 
     /** Advances time, and then carries out the effects of all inputs of the turn. */
     void endTurn(int ticks) {
+        advance(ticks);
         try {
-            for (int i = 0; i < ticks; i++) {
-                tick();
-            }
             carryOut();
         } catch (Throwable e) {
             halt(e);
         }
     }
 
+    private void advance(int ticks) {
+        try {
+            for (int i = 0; i < ticks; i++) {
+                tick();
+            }
+        } catch (Throwable e) {
+            halt(e);
+        }
+    }
+
     private void tick() {
+        naps.tick();
         writer.tick();
         outbox.tick();
         metrics.tick(writer.ticksUnderWay(), transfers.fetched());
@@ -397,6 +410,16 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
             publisher.forming(missing.get());
         }
         pacing.sendFrames();
+        if (epoch.active().isPresent()) {
+            napIfIdle(epoch.get());
+        }
+    }
+
+    private void napIfIdle(EpochRun now) {
+        int ticks = naps.afterTurn(now.protocol, now.status());
+        if (ticks > 0) {
+            parts.lanes().loop().nap(ticks, slept);
+        }
     }
 
     /**

@@ -36,6 +36,11 @@ public record ClientRequests<S>(
         questions.tick();
     }
 
+    /** True if no command or read is open. Questions do not count, because they wait for commands. */
+    public boolean isIdle() {
+        return proposals.open().bytes().now() == 0 && reads.open() == 0 && sessions.isIdle();
+    }
+
     /** Answers commands and reads at once while there is a reason why this node is no member yet. */
     public void outside(Optional<String> reason) {
         proposals.outside(reason);

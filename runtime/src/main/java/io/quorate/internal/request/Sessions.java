@@ -212,6 +212,10 @@ public final class Sessions<S> {
         }
     }
 
+    boolean isIdle() {
+        return open.isEmpty();
+    }
+
     /**
      * Ends all entries, because no entry of this replica can be decided.
      *

@@ -337,6 +337,11 @@ public final class Outbox {
         }
     }
 
+    /** True if no message waits. */
+    public boolean isEmpty() {
+        return unsent.isEmpty();
+    }
+
     /** Sends all collected messages. */
     public void flush() {
         while (!unsent.isEmpty()) {

@@ -19,6 +19,12 @@ public final class SimLoop extends SimThread implements Loop {
     private boolean tickIsDue;
     private boolean running;
 
+    /** Receives the ticks of the present nap; null if there is none. */
+    private IntConsumer slept;
+
+    private int napTicks;
+    private int sleptTicks;
+
     public SimLoop(SimScheduler scheduler, Randomness random) {
         super(scheduler);
         this.random = random;
@@ -57,6 +63,12 @@ public final class SimLoop extends SimThread implements Loop {
 
     /** True, because there is only one real thread. It must never wait. */
     @Override
+    public void nap(int ticks, IntConsumer slept) {
+        napTicks = ticks;
+        this.slept = slept;
+    }
+
+    @Override
     public boolean isCaller() {
         return true;
     }
@@ -71,10 +83,25 @@ public final class SimLoop extends SimThread implements Loop {
     }
 
     private void timer() {
-        if (!dead) {
+        if (dead) {
+            return;
+        }
+        if (sleptTicks < napTicks) {
+            sleptTicks++;
+            scheduler.after(tickMicros, this::timer);
+        } else {
             tickIsDue = true;
             wake();
         }
+    }
+
+    private void endNap() {
+        if (slept != null) {
+            slept.accept(sleptTicks);
+        }
+        slept = null;
+        napTicks = 0;
+        sleptTicks = 0;
     }
 
     private void turn() {
@@ -83,6 +110,7 @@ public final class SimLoop extends SimThread implements Loop {
         }
         turnIsComing = false;
         running = true;
+        endNap();
         for (int i = 0; i < TASKS_PER_TURN && !tasks.isEmpty(); i++) {
             run(tasks.remove());
         }

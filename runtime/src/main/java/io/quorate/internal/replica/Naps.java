@@ -1,0 +1,53 @@
+package io.quorate.internal.replica;
+
+import io.quorate.spi.Protocol;
+import io.quorate.spi.Status;
+import io.quorate.spi.support.Ticks;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Decides for how many ticks an idle replica may sleep. A wake-up for each tick would be most of its work.
+ *
+ * <p>The core names the ticks that it does not need, so its heartbeats and elections are never late. The runtime's
+ * regular work, such as its reports to other members, may be late by {@link #LONGEST_TICKS}. Any input ends a nap.
+ * Owned by the loop.
+ */
+final class Naps {
+
+    /** Short against the seconds after which other members miss a report. */
+    static final int LONGEST_TICKS = Ticks.ofMillis(200);
+
+    /** The time without work before the first nap. Work that follows other work with a short delay is then done. */
+    static final int CALM_TICKS = Ticks.ofMillis(1_000);
+
+    private final BooleanSupplier isIdle;
+
+    /** The end of the log and the round at the end of the last turn. */
+    private long last;
+
+    private long round;
+
+    private int calmTicks;
+
+    /** Creates the rules for a replica that tells if it has no work apart from that of its core. */
+    Naps(BooleanSupplier isIdle) {
+        this.isIdle = isIdle;
+    }
+
+    /** Advances time by one tick. */
+    void tick() {
+        calmTicks = Math.min(CALM_TICKS, calmTicks + 1);
+    }
+
+    /** Returns the number of ticks that the loop may sleep after a turn, perhaps 0. */
+    int afterTurn(Protocol core, Status status) {
+        boolean isSettled = status.decided() == status.last() && status.durable() == status.last();
+        boolean isSame = status.last() == last && status.round().number() == round;
+        if (!isSettled || !isSame || !isIdle.getAsBoolean()) {
+            calmTicks = 0;
+        }
+        last = status.last();
+        round = status.round().number();
+        return calmTicks < CALM_TICKS ? 0 : Math.min(LONGEST_TICKS, core.idleTicks());
+    }
+}
