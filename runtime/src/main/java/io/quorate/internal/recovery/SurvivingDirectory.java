@@ -130,6 +130,13 @@ public final class SurvivingDirectory implements AutoCloseable {
         return directory.settings().stateDirectory();
     }
 
+    /** True if only the database has the effects of the entries before the log, because there is no snapshot. */
+    public boolean needsDatabase() {
+        return log.base().index() > 0
+                && found.snapshots().own().isEmpty()
+                && found.snapshots().fetched().isEmpty();
+    }
+
     /**
      * Returns the name of the cluster.
      *

@@ -78,7 +78,7 @@ final class RecoverCommand implements Callable<Integer> {
                 survivors.add(
                         SurvivingDirectory.open(Main.builder(spec.commandLine()).directory(configuration)));
             }
-            return new AnswerPrinter(spec.commandLine(), json).print(recover(survivors));
+            return new AnswerPrinter(spec.commandLine(), json).print(choose(survivors));
         } finally {
             for (SurvivingDirectory survivor : survivors) {
                 survivor.close();
@@ -86,8 +86,21 @@ final class RecoverCommand implements Callable<Integer> {
         }
     }
 
-    private Answer recover(List<SurvivingDirectory> survivors) throws IOException {
+    private Answer choose(List<SurvivingDirectory> survivors) throws IOException {
         SurvivingDirectory newest = SurvivingDirectory.newest(survivors);
+        Optional<Path> database = newest.stateDirectory();
+        if (database.isPresent() && newest.needsDatabase() && DatabaseDirectory.isEmpty(database.get())) {
+            return Answer.failed(
+                    Outcome.REFUSED,
+                    newest.node() + " has the newest log, but cannot start without its database, and " + database.get()
+                            + " is missing or empty. Nothing has changed. Check quorate.state.directory, and that its"
+                            + " disk is mounted. If the database is lost, run this command without the file of "
+                            + newest.node() + ", or restore a backup if no other node is left");
+        }
+        return recover(newest, survivors);
+    }
+
+    private Answer recover(SurvivingDirectory newest, List<SurvivingDirectory> survivors) throws IOException {
         long decided = survivors.stream()
                 .mapToLong(SurvivingDirectory::heardDecided)
                 .max()
@@ -123,8 +136,18 @@ final class RecoverCommand implements Callable<Integer> {
                         + ".\nStart " + newest.node()
                         + ". Then start the other nodes with empty directories"
                         + (newest.stateDirectory().isPresent() ? " for log and database" : "") + ", and add them:\n  "
-                        + AdminHint.at(newest.address(), "reconfigure --voters " + voters),
+                        + AdminHint.at(newest.address(), "reconfigure --voters " + voters) + caution(newest),
                 values);
+    }
+
+    /** Only a start and an export show that a database is whole. Until then, another node may have the only good one. */
+    private static String caution(SurvivingDirectory newest) {
+        return newest.stateDirectory().isEmpty()
+                ? ""
+                : "\nDelete no directory yet: move those of the other nodes aside, and keep them until the nodes are added."
+                        + " If the database of " + newest.node() + " turns out to be lost or damaged, stop all nodes, move"
+                        + " the directories back, and run this command again without the file of " + newest.node()
+                        + ". Never start " + newest.node() + " with its present directories after that";
     }
 
     /** Describes the entries that a recovery keeps and loses. */

@@ -6,12 +6,10 @@ import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.recovery.RestoredDirectory;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -94,14 +92,9 @@ final class RestoreCommand implements Callable<Integer> {
 
     /** The node would refuse an earlier database, but only at its start, after the backup was copied. */
     private static void checkIsEmpty(Path database) throws IOException {
-        if (Files.isDirectory(database)) {
-            try (Stream<Path> files = Files.list(database)) {
-                UsageException.check(
-                        files.map(one -> one.getFileName().toString())
-                                .allMatch(name -> name.startsWith(".") || name.equals("lost+found")),
-                        "the directory of the database is not empty: " + database + ". The node loads the backup into"
-                                + " a new database, so name an empty directory in quorate.state.directory");
-            }
-        }
+        UsageException.check(
+                DatabaseDirectory.isEmpty(database),
+                "the directory of the database is not empty: " + database + ". The node loads the backup into"
+                        + " a new database, so name an empty directory in quorate.state.directory");
     }
 }

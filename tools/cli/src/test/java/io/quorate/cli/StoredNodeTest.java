@@ -1,6 +1,7 @@
 package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
 import io.quorate.api.Command;
@@ -18,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -123,6 +125,58 @@ class StoredNodeTest {
         assertThat(answer).contains("needs its database in " + directory, "empty directories for log and database");
         try (Replica<AtomicLong> alone = Quorate.start(answer.contains("n1 is the only") ? one : other, converting)) {
             assertThat(increment(alone)).isEqualTo(number + 1);
+        }
+    }
+
+    @Test
+    void aRecoveryLosesNothingIfTheNewestNodeHasLostItsDatabase() throws IOException {
+        Map<String, Path> files = Map.of("n1", file("orders", "n1", "db-n1"), "n2", file("orders", "n2", "db-n2"));
+        long number;
+        try (Replica<AtomicLong> n1 = Quorate.start(files.get("n1"), STORED);
+                Replica<AtomicLong> n2 = Quorate.start(files.get("n2"), STORED)) {
+            shortenLog(n1);
+            number = shortenLog(n2);
+        }
+        String newest = ends(ExitCode.OK, "recover", "--dry-run", "-c", files.get("n1"), "-c", files.get("n2"))
+                        .contains("n1 of cluster")
+                ? "n1"
+                : "n2";
+        Path other = files.get(newest.equals("n1") ? "n2" : "n1");
+        Object[] recover = {"recover", "--yes", "-c", files.get("n1"), "-c", files.get("n2")};
+        Path database = directory.resolve("db-" + newest);
+
+        Files.move(database, directory.resolve("lost"));
+        assertThat(ends(ExitCode.FAILED, recover)).contains(database + " is missing or empty", "without the file of");
+        Files.createDirectories(database.resolve("lost+found"));
+        assertThat(ends(ExitCode.FAILED, recover)).contains("is missing or empty");
+
+        // Only the store can tell that these files are no database.
+        Files.createFile(database.resolve("lock"));
+        assertThat(ends(ExitCode.OK, recover))
+                .contains("Delete no directory yet", "run this command again without the file of " + newest);
+        assertThatThrownBy(() -> Quorate.start(files.get(newest), STORED)).hasMessageContaining("is missing or empty");
+        ends(ExitCode.OK, "recover", "--yes", "-c", other);
+        try (Replica<AtomicLong> alone = Quorate.start(other, STORED)) {
+            assertThat(increment(alone)).isEqualTo(number + 1);
+        }
+    }
+
+    @Test
+    void aRecoveryNeedsNoDatabaseIfTheLogCanRebuildIt() throws IOException {
+        Path one = file("orders", "n1", "db1");
+        Path other = file("orders", "n2", "db2");
+        for (Path file : List.of(one, other)) {
+            Files.writeString(file, Files.readString(file).replace("entries = 2", "entries = 1000"));
+        }
+        try (Replica<AtomicLong> n1 = Quorate.start(one, STORED);
+                Replica<AtomicLong> n2 = Quorate.start(other, STORED)) {
+            increment(n2);
+            increment(n1);
+        }
+        Files.move(directory.resolve("db1"), directory.resolve("lost"));
+        ends(ExitCode.OK, "recover", "--yes", "-c", one);
+        try (Replica<AtomicLong> alone = Quorate.start(one, STORED)) {
+            assertThat(increment(alone)).isEqualTo(3);
         }
     }
 
