@@ -7,6 +7,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,11 @@ final class NotesStore implements Store<NotesStore.Notes> {
     final Path directory;
     /** The lines that the store had when it was opened. */
     final List<String> found;
+
+    Runnable atFreeze = () -> {};
+    int openViews;
+    /** The number of views that were open when the store was closed. */
+    int viewsAtClose;
 
     private final Path file;
     private final Notes notes = new Notes();
@@ -110,7 +116,19 @@ final class NotesStore implements Store<NotesStore.Notes> {
     @Override
     public Frozen freeze() {
         byte[] content = bytes(text());
-        return out -> out.write(content);
+        openViews++;
+        atFreeze.run();
+        return new Frozen() {
+            @Override
+            public void save(OutputStream out) throws IOException {
+                out.write(content);
+            }
+
+            @Override
+            public void close() {
+                openViews--;
+            }
+        };
     }
 
     @Override
@@ -126,5 +144,6 @@ final class NotesStore implements Store<NotesStore.Notes> {
     @Override
     public void close() {
         isClosed = true;
+        viewsAtClose = openViews;
     }
 }

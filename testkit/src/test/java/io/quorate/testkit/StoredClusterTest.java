@@ -5,16 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Replica;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.testkit.NotesStore.Notes;
+import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import io.quorate.testkit.toy.ToyFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests {@link TestCluster} with a stored state, and the move of an application from memory into a store. */
@@ -95,6 +98,27 @@ class StoredClusterTest {
         cluster.restart("n3");
         assertThat(lines(cluster, "n3")).hasSize(3 * LONGEST_LOG).isEqualTo(lines(cluster, "n1"));
         assertThat(cluster.replica("n3").status().snapshot()).isPositive();
+    }
+
+    @Test
+    void aViewIsClosedBeforeItsStoreWhenANodeCrashes() {
+        SimCluster cluster = new SimCluster(SimSetup.of(new ToyFactory(), 1), Optional.of(stores.machine()));
+        for (int round = 0; round < 8; round++) {
+            Replica<?> replica = cluster.replica("n3").orElseThrow();
+            assertThat(cluster.runUntil(() -> replica.status().canServe(), 10_000))
+                    .isTrue();
+            assertThat(cluster.runUntil(replica.session()::isDone, 5_000)).isTrue(); // Gives the snapshot a new entry.
+            NotesStore store = stores.all.get(stores.all.size() - 1);
+            store.atFreeze = () -> cluster.at(cluster.nowMillis(), () -> {
+                assertThat(store.openViews).isOne();
+                cluster.crash("n3");
+            });
+            cluster.snapshot("n3");
+            assertThat(cluster.runUntil(() -> !cluster.isUp("n3"), 5_000)).isTrue();
+            assertThat(stores.stillOpen()).isEqualTo(2);
+            assertThat(store.viewsAtClose).as("open views in round %d", round).isZero();
+            cluster.restart("n3");
+        }
     }
 
     @Test

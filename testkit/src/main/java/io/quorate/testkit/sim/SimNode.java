@@ -404,6 +404,10 @@ final class SimNode {
             world.trace.add(4, () -> id + " crashes");
             world.claims.disturbed();
             files.ifPresent(real -> real.die(now.random));
+            if (database.exists()) {
+                // The waiting exports close their views. A native database may crash the JVM if it is closed first.
+                now.lanes.snapshots().end();
+            }
             now.lanes.kill(now.random, !now.clocks.isAhead());
             now.replica.abandonStore();
             disk.crash(now.random);
