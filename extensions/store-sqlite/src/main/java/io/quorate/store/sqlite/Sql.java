@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Runs SQL on the state of a replica. Use it only within the command, read or query that has received it.
+ * Runs SQL on the state of a replica. Use it only within the command, read or query that has received it. Other
+ * use is not detected while the replica runs, and throws an {@link IllegalStateException} after it is closed.
  *
  * <p>Each call runs one statement, with one value for each {@code ?}. A value is null, a {@code Long}, {@code Integer},
  * {@code Double}, {@code Boolean}, {@code String} or {@code byte[]}. The type of a row is one of these types for a single

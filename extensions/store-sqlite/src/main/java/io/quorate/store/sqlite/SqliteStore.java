@@ -70,6 +70,7 @@ public final class SqliteStore implements Store<Sql> {
         database.run("pragma wal_checkpoint(passive)");
         functions.install(database);
         transaction = new Transaction(database, readLimit);
+        resources.push(transaction::close);
         commands = new Sql(transaction, false);
         reads = commands.forReads();
     }

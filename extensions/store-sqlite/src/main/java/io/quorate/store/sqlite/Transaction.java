@@ -15,6 +15,9 @@ import org.sqlite.core.Codes;
 /**
  * The open transaction, in which the SQL of the application runs. It remembers the first failure and runs nothing after
  * it: SQLite may have rolled back, and would then commit each further statement at once.
+ *
+ * <p>A replica uses it from one thread at a time. The lock is for an {@link Sql} that has leaked to another thread, which
+ * must not disturb a statement, a commit or an import.
  */
 final class Transaction {
     private static final int CACHED_STATEMENTS = 256;
@@ -37,6 +40,7 @@ final class Transaction {
     private final SQLiteUpdateListener rowIds = (type, schema, table, rowId) -> noteRow(rowId);
 
     private boolean isOpen;
+    private boolean isClosed;
     private boolean isReading;
     private long readBegin;
     private boolean hasLargestRowId;
@@ -86,7 +90,7 @@ final class Transaction {
     }
 
     /** Runs work that ends the transaction, and begins the next one. */
-    void end(Work work) throws IOException {
+    synchronized void end(Work work) throws IOException {
         check();
         try {
             work.run();
@@ -111,7 +115,7 @@ final class Transaction {
     }
 
     /** Throws the first failure, if there was one. */
-    void check() throws IOException {
+    synchronized void check() throws IOException {
         if (failure == null && !isOpen) {
             failure = new UncheckedIOException(new IOException("the transaction of SQLite has ended"));
         }
@@ -125,8 +129,17 @@ final class Transaction {
         }
     }
 
+    /** Waits for a running statement, and refuses all later ones. */
+    synchronized void close() {
+        isClosed = true;
+    }
+
     /** Runs a statement of the application. */
-    <T> T run(boolean isRead, String sql, Object[] values, Reader<T> reader) {
+    synchronized <T> T run(boolean isRead, String sql, Object[] values, Reader<T> reader) {
+        if (isClosed) {
+            throw new IllegalStateException(
+                    "the SQLite database is closed. Use Sql only within a command, a query or a read");
+        }
         try {
             check();
         } catch (IOException e) {

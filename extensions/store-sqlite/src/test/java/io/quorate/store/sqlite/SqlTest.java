@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -96,6 +98,35 @@ class SqlTest extends OpenStore {
         store.commit(POSITION);
         reopen();
         assertThat(db.list(Long.class, "select id from t")).containsExactly(1L);
+    }
+
+    @Test
+    void aLeakedSqlIsRefusedAfterTheClose() throws IOException {
+        store.close();
+        for (Sql leaked : List.of(db, reads)) {
+            assertThatIllegalStateException()
+                    .isThrownBy(() -> leaked.one(Long.class, "select 1"))
+                    .withMessageContaining("is closed. Use Sql only within a command");
+        }
+    }
+
+    @Test
+    @Timeout(30)
+    void aLeakedSqlDoesNotRunWithinAStatementOfACommand() throws Exception {
+        try (Database database = Database.writing(directory.resolve("other.db"))) {
+            Transaction transaction = new Transaction(database, Duration.ofSeconds(30));
+            var answer = new FutureTask<>(() -> new Sql(transaction, true).one(Long.class, "select 1"));
+            Thread other = new Thread(answer);
+            boolean hasRunWithin = transaction.run(false, "select 2", new Object[0], statement -> {
+                other.start();
+                while (!answer.isDone() && other.getState() != Thread.State.BLOCKED) {
+                    Thread.onSpinWait();
+                }
+                return answer.isDone();
+            });
+            assertThat(answer.get()).isEqualTo(1);
+            assertThat(hasRunWithin).isFalse();
+        }
     }
 
     @Test
