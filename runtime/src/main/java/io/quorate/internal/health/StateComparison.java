@@ -3,6 +3,8 @@ package io.quorate.internal.health;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -112,15 +114,23 @@ final class StateComparison {
         }
     }
 
-    /** Returns the digests that members have reported for an entry that requested a check. */
-    SortedMap<NodeId, String> at(long index, Configuration configuration) {
+    /** True if all members have reported a digest for an entry that requested a check, comparable or not. */
+    boolean haveAllReported(long index, Configuration configuration) {
         Map<NodeId, Snapshot> reported = snapshots.getOrDefault(index, Map.of());
+        return configuration.members().stream()
+                .map(member -> reported.get(member.id()))
+                .allMatch(state -> state != null && SnapshotScheduler.isDigest(state));
+    }
+
+    /** Returns the digests that members have reported with a mark, and an empty text for all other members. */
+    SortedMap<NodeId, String> at(Mark mark, Configuration configuration) {
+        Map<NodeId, Snapshot> reported = snapshots.getOrDefault(mark.index(), Map.of());
         TreeMap<NodeId, String> digests = new TreeMap<>();
         for (Member member : configuration.members()) {
             digests.put(
                     member.id(),
                     Optional.ofNullable(reported.get(member.id()))
-                            .filter(state -> state.mark().round() == 0)
+                            .filter(state -> state.mark().equals(mark))
                             .map(state -> String.format(Locale.ROOT, "%08x", state.checksum()))
                             .orElse(""));
         }
@@ -216,7 +226,8 @@ final class StateComparison {
                         () -> differences(states)
                                 .map(
                                         text -> "the state of " + self + " differs from that of " + text
-                                                + ": apply or save of the state machine is not deterministic, or the nodes run different releases"));
+                                                + ": apply or save of the state machine is not deterministic, or the nodes run different releases,"
+                                                + " or a database is damaged or was changed by another program"));
     }
 
     /** Returns the last index up to which all contradicting logs are equal. */

@@ -15,6 +15,7 @@ import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
+import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
@@ -163,7 +164,8 @@ public final class StateReports {
 
     /**
      * Returns the digests of the members' states at an index, when all have reported them, or after 10 seconds in which
-     * no member has read its database. A member without a report has an empty text.
+     * no member has read its database. A member without a report has an empty text. So has one with a database if this
+     * replica has its state in memory, and the reverse.
      */
     public CompletionStage<SortedMap<NodeId, String>> check(long index) {
         CompletableFuture<SortedMap<NodeId, String>> result = new CompletableFuture<>();
@@ -172,9 +174,10 @@ public final class StateReports {
     }
 
     private boolean answer(Check check, EpochRun current) {
-        SortedMap<NodeId, String> found = comparison.at(check.index, current.configuration());
+        Mark mark = new Mark(check.index, scheduler.digestRound());
         boolean isLate = now >= Math.max(check.since, lastExport) + CHECK_TICKS;
-        return (!found.containsValue("") || isLate) && check.result.complete(found);
+        return (isLate || comparison.haveAllReported(check.index, current.configuration()))
+                && check.result.complete(comparison.at(mark, current.configuration()));
     }
 
     /** Computes a digest of the log, unless the applier's lane has not computed the last one yet. */

@@ -297,6 +297,16 @@ public final class SnapshotScheduler {
                 store -> store.digests.begin(done), () -> writer.digest().ifPresent(done));
     }
 
+    /** Returns the round in the marks of this replica's digests. It tells a database from a state in memory. */
+    public long digestRound() {
+        return stored.isPresent() ? StoreDigests.ROUND : 0;
+    }
+
+    /** True for the result of {@link #digest} on any replica, and false for a real snapshot. */
+    public static boolean isDigest(Snapshot reported) {
+        return reported.mark().round() == 0 || reported.mark().round() == StoreDigests.ROUND;
+    }
+
     /** Returns the snapshot that other replicas may have, too. Those of stores end at any index, so they do not count. */
     public Optional<Snapshot> comparable() {
         return stored.isPresent() ? Optional.empty() : catalog.newest();

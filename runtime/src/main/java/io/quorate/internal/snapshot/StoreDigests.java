@@ -1,6 +1,7 @@
 package io.quorate.internal.snapshot;
 
 import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.internal.data.Plausible;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
@@ -23,6 +24,12 @@ import java.util.zip.CheckedOutputStream;
  * still waits, so that a replica which catches up does not read its database once for each old check.
  */
 final class StoreDigests {
+    /**
+     * The round in the mark of a digest. That of a state in memory has round 0. Members of all releases compare only equal
+     * marks, so they find no false difference during a conversion.
+     */
+    static final long ROUND = Plausible.MAX_NUMBER;
+
     private static final GuardedLogger LOG = new GuardedLogger(StoreDigests.class);
 
     private final Applier applier;
@@ -65,7 +72,7 @@ final class StoreDigests {
     }
 
     private void compute(Check check) {
-        Mark mark = check.preface.head().mark();
+        Mark mark = new Mark(check.preface.head().mark().index(), ROUND);
         CheckedOutputStream checked = new CheckedOutputStream(OutputStream.nullOutputStream(), new CRC32C());
         try {
             OutputStream out = new BufferedOutputStream(checked, 1 << 16);

@@ -90,8 +90,10 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
             case DONE -> "all states are equal";
             case DIFFERENT ->
                 "states differ: apply or save of the state machine is not deterministic, or the nodes run different"
-                        + " releases";
-            default -> "not all members have answered: the others are down, lagging, or taking a snapshot; try again";
+                        + " releases, or a database is damaged or was changed by another program";
+            default ->
+                "not all members have answered: the others are down, lagging, or taking a snapshot; try again."
+                        + " During a move to a database, members with the other kind of state count as not answering";
         };
         return new Answer(outcome, false, table + verdict + "\n", Map.of("index", check.index(), "digests", digests));
     }

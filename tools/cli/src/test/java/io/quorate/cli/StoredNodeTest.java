@@ -181,6 +181,43 @@ class StoredNodeTest {
     }
 
     @Test
+    void aCheckDoesNotCompareADatabaseWithAStateInMemory() throws IOException {
+        Path unconverted = file("orders", "n2", "unused");
+        // A state in memory gives no digest while it takes a snapshot.
+        Files.writeString(unconverted, Files.readString(unconverted).replaceAll("(state.directory|snapshots ).*", ""));
+        StateMachine<AtomicLong> converting = StateMachine.stored(NumberStore::new)
+                .convertingFrom(StateMachine.of(Counter::new), (old, number) -> number.set(old.count));
+        try (Replica<AtomicLong> n1 = Quorate.start(file("orders", "n1", "db1"), converting);
+                Replica<Counter> n2 = Quorate.start(unconverted, StateMachine.of(Counter::new))) {
+            Awaitility.await("service")
+                    .atMost(AdminNodes.PATIENCE)
+                    .until(() -> n1.status().canServe() && n2.status().canServe());
+            assertThat(ends(ExitCode.UNKNOWN, "admin", "--connect", first, "check"))
+                    .containsPattern("n2 +no answer")
+                    .contains("a move to a database");
+            assertThat(ends(ExitCode.UNKNOWN, "admin", "--connect", second, "check"))
+                    .containsPattern("n1 +no answer");
+            assertThat(n1.health().detail() + n2.health().detail()).doesNotContain("differs");
+        }
+    }
+
+    @Test
+    void aCheckNamesADamagedDatabaseAsACauseOfADifference() throws IOException {
+        try (Replica<AtomicLong> n1 = Quorate.start(file("orders", "n1", "db1"), STORED);
+                Replica<AtomicLong> n2 = Quorate.start(file("orders", "n2", "db2"), STORED)) {
+            increment(n1);
+            increment(n2);
+            ends(ExitCode.OK, "admin", "--connect", first, "check");
+            n2.read(number -> number.addAndGet(100)).join().orThrow();
+            assertThat(ends(ExitCode.FAILED, "admin", "--connect", first, "check"))
+                    .contains("states differ", "a database is damaged");
+            Awaitility.await("the alarm")
+                    .atMost(AdminNodes.PATIENCE)
+                    .until(() -> n1.health().detail().contains("a database is damaged"));
+        }
+    }
+
+    @Test
     void aBackupIsRestoredOnlyBesideAnEmptyDatabase() throws IOException {
         Path backup = directory.resolve("orders.backup");
         long number;
