@@ -110,6 +110,15 @@ class RefusedSqlTest extends OpenStore {
     }
 
     @Test
+    void aWrongTypeUndoesItsWholeStatementIfTheColumnIsNotNull() {
+        run(db, "create table u(n integer not null) strict", "insert into u values (1), (2)");
+        assertThatThrownBy(() -> db.update("insert into u values (3), ('x')")).isInstanceOf(ConstraintException.class);
+        assertThatThrownBy(() -> db.update("update u set n = n * ?", Long.MAX_VALUE))
+                .isInstanceOf(ConstraintException.class);
+        assertThat(db.list(Long.class, "select n from u")).containsExactly(1L, 2L);
+    }
+
+    @Test
     void theLargestRowIdIsRefused() throws IOException {
         assertRefused("at random", """
                 insert into t(rowid) values (9223372036854775807)
