@@ -19,6 +19,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link TestCluster} with a stored state, and the move of an application from memory into a store. */
 class StoredClusterTest {
@@ -141,6 +143,47 @@ class StoredClusterTest {
         }
         NODES.forEach(stored::restart);
         assertThat(NODES).allSatisfy(node -> assertThat(lines(stored, node)).isEqualTo(expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 12, 3 * LONGEST_LOG})
+    void aReturnToMemoryAndASecondMoveNeitherLoseNorRepeatACommand(int writesInMemory) {
+        TestCluster<Lines> cluster = start(IN_MEMORY);
+        List<String> expected = new ArrayList<>(List.of("in a snapshot", "in the store"));
+        cluster.replica("n1").propose(new Write("in a snapshot")).join().orThrow();
+        cluster.restartFromSnapshot("n3");
+        StateMachine<Notes> release = converting(stores);
+        TestCluster<Notes> stored = cluster.as(release);
+        stored.restart("n3", release);
+        stored.replica("n3").propose(new NotesStore.Write("in the store")).join().orThrow();
+
+        cluster.restart("n3", IN_MEMORY);
+        for (int i = 0; i < writesInMemory; i++) {
+            expected.add("line " + i);
+            assertThat(cluster.replica("n3").propose(new Write("line " + i)).join().orThrow())
+                    .isEqualTo(expected.size());
+        }
+        cluster.replica("n3").snapshot().join();
+
+        stored.restart("n3", release);
+        assertThat(stores.all.get(1).found).containsExactly("in a snapshot", "in the store");
+        assertThat(lines(stored, "n3")).isEqualTo(expected);
+    }
+
+    @Test
+    void aReturnToMemoryIsRefusedOnceTheLogHasLostItsBeginning() {
+        TestCluster<Lines> cluster = start(IN_MEMORY);
+        cluster.replica("n1").propose(new Write("in a snapshot")).join().orThrow();
+        cluster.restartFromSnapshot("n1");
+        StateMachine<Notes> release = converting(stores);
+        TestCluster<Notes> stored = cluster.as(release);
+        stored.restart("n1", release);
+        outrun(stored);
+        assertThatThrownBy(() -> cluster.restart("n1", IN_MEMORY))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("If a database has them, start the release that uses it");
+        stored.restart("n1", release);
+        assertThat(lines(stored, "n1")).hasSize(1 + 3 * LONGEST_LOG);
     }
 
     @Test

@@ -139,7 +139,8 @@ public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fet
             }
             return Optional.of("the log begins after entry " + base + ", but "
                     + (newest == 0 ? "there is no valid snapshot" : "the newest valid snapshot ends at entry " + newest)
-                    + ": entries " + (newest + 1) + " to " + base + " are missing on this node. " + REPLACE);
+                    + ": entries " + (newest + 1) + " to " + base + " are missing on this node. If a database has them,"
+                    + " start the release that uses it, with its state.directory. " + REPLACE);
         }
         if (own.isPresent() && own.get().mark().index() > last) {
             return Optional.of(

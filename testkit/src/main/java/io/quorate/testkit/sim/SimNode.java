@@ -352,9 +352,17 @@ final class SimNode {
                 && start.subject() == StartException.Subject.TYPES;
     }
 
+    /** True if a release with its state in memory lacks entries that only the database has. */
+    private boolean missesDatabase(Throwable cause) {
+        return database.exists()
+                && application.filter(machine -> machine.store().isEmpty()).isPresent()
+                && cause instanceof StartException start
+                && start.subject() == StartException.Subject.STORAGE;
+    }
+
     /** Restarts the process like a supervisor, unless its storage is damaged. */
     private void notStarted(Randomness random, RuntimeException e) {
-        if (refusesTypes(e)) {
+        if (refusesTypes(e) || missesDatabase(e)) {
             throw e;
         }
         if (isImage && e instanceof StartException start && start.subject() == StartException.Subject.REFUSED) {
