@@ -5,17 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Replica;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.testkit.NotesStore.Notes;
+import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import io.quorate.testkit.toy.ToyFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link TestCluster} with a stored state, and the move of an application from memory into a store. */
 class StoredClusterTest {
@@ -98,6 +103,27 @@ class StoredClusterTest {
     }
 
     @Test
+    void aViewIsClosedBeforeItsStoreWhenANodeCrashes() {
+        SimCluster cluster = new SimCluster(SimSetup.of(new ToyFactory(), 1), Optional.of(stores.machine()));
+        for (int round = 0; round < 8; round++) {
+            Replica<?> replica = cluster.replica("n3").orElseThrow();
+            assertThat(cluster.runUntil(() -> replica.status().canServe(), 10_000))
+                    .isTrue();
+            assertThat(cluster.runUntil(replica.session()::isDone, 5_000)).isTrue(); // Gives the snapshot a new entry.
+            NotesStore store = stores.all.get(stores.all.size() - 1);
+            store.atFreeze = () -> cluster.at(cluster.nowMillis(), () -> {
+                assertThat(store.openViews).isOne();
+                cluster.crash("n3");
+            });
+            cluster.snapshot("n3");
+            assertThat(cluster.runUntil(() -> !cluster.isUp("n3"), 5_000)).isTrue();
+            assertThat(stores.stillOpen()).isEqualTo(2);
+            assertThat(store.viewsAtClose).as("open views in round %d", round).isZero();
+            cluster.restart("n3");
+        }
+    }
+
+    @Test
     void nodesMoveFromMemoryIntoStoresOneByOne() {
         TestCluster<Lines> cluster = start(IN_MEMORY);
         cluster.replica("n1").propose(new Write("in a snapshot")).join();
@@ -117,6 +143,47 @@ class StoredClusterTest {
         }
         NODES.forEach(stored::restart);
         assertThat(NODES).allSatisfy(node -> assertThat(lines(stored, node)).isEqualTo(expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 12, 3 * LONGEST_LOG})
+    void aReturnToMemoryAndASecondMoveNeitherLoseNorRepeatACommand(int writesInMemory) {
+        TestCluster<Lines> cluster = start(IN_MEMORY);
+        List<String> expected = new ArrayList<>(List.of("in a snapshot", "in the store"));
+        cluster.replica("n1").propose(new Write("in a snapshot")).join().orThrow();
+        cluster.restartFromSnapshot("n3");
+        StateMachine<Notes> release = converting(stores);
+        TestCluster<Notes> stored = cluster.as(release);
+        stored.restart("n3", release);
+        stored.replica("n3").propose(new NotesStore.Write("in the store")).join().orThrow();
+
+        cluster.restart("n3", IN_MEMORY);
+        for (int i = 0; i < writesInMemory; i++) {
+            expected.add("line " + i);
+            assertThat(cluster.replica("n3").propose(new Write("line " + i)).join().orThrow())
+                    .isEqualTo(expected.size());
+        }
+        cluster.replica("n3").snapshot().join();
+
+        stored.restart("n3", release);
+        assertThat(stores.all.get(1).found).containsExactly("in a snapshot", "in the store");
+        assertThat(lines(stored, "n3")).isEqualTo(expected);
+    }
+
+    @Test
+    void aReturnToMemoryIsRefusedOnceTheLogHasLostItsBeginning() {
+        TestCluster<Lines> cluster = start(IN_MEMORY);
+        cluster.replica("n1").propose(new Write("in a snapshot")).join().orThrow();
+        cluster.restartFromSnapshot("n1");
+        StateMachine<Notes> release = converting(stores);
+        TestCluster<Notes> stored = cluster.as(release);
+        stored.restart("n1", release);
+        outrun(stored);
+        assertThatThrownBy(() -> cluster.restart("n1", IN_MEMORY))
+                .isInstanceOf(StartException.class)
+                .hasMessageContaining("If a database has them, start the release that uses it");
+        stored.restart("n1", release);
+        assertThat(lines(stored, "n1")).hasSize(1 + 3 * LONGEST_LOG);
     }
 
     @Test

@@ -352,9 +352,17 @@ final class SimNode {
                 && start.subject() == StartException.Subject.TYPES;
     }
 
+    /** True if a release with its state in memory lacks entries that only the database has. */
+    private boolean missesDatabase(Throwable cause) {
+        return database.exists()
+                && application.filter(machine -> machine.store().isEmpty()).isPresent()
+                && cause instanceof StartException start
+                && start.subject() == StartException.Subject.STORAGE;
+    }
+
     /** Restarts the process like a supervisor, unless its storage is damaged. */
     private void notStarted(Randomness random, RuntimeException e) {
-        if (refusesTypes(e)) {
+        if (refusesTypes(e) || missesDatabase(e)) {
             throw e;
         }
         if (isImage && e instanceof StartException start && start.subject() == StartException.Subject.REFUSED) {
@@ -404,6 +412,10 @@ final class SimNode {
             world.trace.add(4, () -> id + " crashes");
             world.claims.disturbed();
             files.ifPresent(real -> real.die(now.random));
+            if (database.exists()) {
+                // The waiting exports close their views. A native database may crash the JVM if it is closed first.
+                now.lanes.snapshots().end();
+            }
             now.lanes.kill(now.random, !now.clocks.isAhead());
             now.replica.abandonStore();
             disk.crash(now.random);
