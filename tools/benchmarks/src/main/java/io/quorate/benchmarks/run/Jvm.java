@@ -20,6 +20,9 @@ final class Jvm {
      */
     private static final String DIRECT = "-XX:MaxDirectMemorySize=512m";
 
+    /** Ends a JVM whose heap is full. It says so on standard error, because standard output belongs to the parent. */
+    private static final List<String> FULL_HEAP = List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr");
+
     private Jvm() {}
 
     /** Returns the command line of a trial or of one of its replicas. The caller adds more options. */
@@ -27,6 +30,7 @@ final class Jvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap, "-XX:+UseSerialGC", "-XX:-UsePerfData", DIRECT));
+        command.addAll(FULL_HEAP);
         command.add("--enable-native-access=ALL-UNNAMED");
         OPENED.forEach(opened -> command.add("--add-opens=" + opened + "=ALL-UNNAMED"));
         String log = System.getProperty("quorate.log");

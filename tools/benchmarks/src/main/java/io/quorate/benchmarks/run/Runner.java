@@ -1,9 +1,11 @@
 package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.trial.Load;
+import io.quorate.benchmarks.trial.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -16,6 +18,14 @@ import java.util.stream.Collectors;
  */
 final class Runner {
     private static final long SEED = 7;
+
+    /**
+     * The time of a trial beyond its warm-up and loads. It exceeds the trial's own timeouts together (for a leader, an
+     * answer, equal states and closing), which give more exact reasons.
+     */
+    private static final Duration GRACE = Duration.ofMinutes(3);
+
+    private static final long FREE_BYTES = 1L << 30;
 
     private final Settings settings;
     private final List<String> candidates;
@@ -34,7 +44,12 @@ final class Runner {
      * @param heap the heap of each process
      * @param directory the directory for logs
      */
-    record Settings(int rounds, long millis, long warmupMillis, String heap, Path directory) {}
+    record Settings(int rounds, long millis, long warmupMillis, String heap, Path directory) {
+        Watchdog.Limits limits(int loads) {
+            Duration planned = Trial.duration(Duration.ofMillis(warmupMillis), Duration.ofMillis(millis), loads);
+            return new Watchdog.Limits(planned.plus(GRACE), FREE_BYTES, System::nanoTime);
+        }
+    }
 
     /** A cell and its loads. */
     record Work(Cell cell, List<Load> loads) {}
@@ -70,7 +85,8 @@ final class Runner {
     private void trial(int number, Work work, String candidate) throws IOException {
         String what = candidate + ", " + work.cell + ", round " + number;
         progress.begin(what);
-        TrialProcess trial = TrialProcess.run(command(work, candidate), place(), progress::load);
+        TrialProcess trial =
+                TrialProcess.run(command(work, candidate), place(), settings.limits(work.loads.size()), progress::load);
         trial.measured().forEach(measurement -> rounds.add(new Round(number, work.cell, candidate, measurement)));
         trial.voids().forEach(reason -> voids.add(what + ", " + reason));
         progress.end(trial.voids());
@@ -88,8 +104,8 @@ final class Runner {
                 Work work = new Work(cell, List.of(SyncCheck.LOAD));
                 Files.createDirectories(settings.directory);
                 Path report = settings.directory.toAbsolutePath().resolve("syncs.txt");
-                TrialProcess trial =
-                        TrialProcess.run(SyncCheck.traced(report, command(work, candidate)), place(), label -> {});
+                TrialProcess trial = TrialProcess.run(
+                        SyncCheck.traced(report, command(work, candidate)), place(), settings.limits(1), label -> {});
                 String problem = !trial.counts()
                         ? trial.voids().get(0)
                         : SyncCheck.problem(Files.readString(report), trial.commands())

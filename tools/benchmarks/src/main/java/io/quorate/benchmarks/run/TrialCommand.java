@@ -24,6 +24,11 @@ final class TrialCommand implements Callable<Integer> {
     static final String DONE = "done";
     static final String COMMANDS = "commands";
     static final String VOID = "void";
+    static final String STEP = "step";
+    static final String PROCESS = "process";
+
+    /** The step after the results, or after the reason for which there are none. */
+    static final String CLOSING = "closing the replicas";
 
     @Option(names = "--candidate", required = true)
     private String candidate;
@@ -52,6 +57,9 @@ final class TrialCommand implements Callable<Integer> {
     @Option(names = "--warmup-millis", defaultValue = "5000")
     private long warmupMillis;
 
+    @Option(names = "--close-millis", defaultValue = "10000")
+    private long closeMillis;
+
     @Option(names = "--node", description = "run only this replica", defaultValue = "0")
     private int node;
 
@@ -62,45 +70,90 @@ final class TrialCommand implements Callable<Integer> {
     private String heap;
 
     @Override
-    public Integer call() throws Exception {
+    public Integer call() {
         PrintStream out = System.out;
         // Candidates print to standard output, too. Their text must not be parsed as results.
         System.setOut(System.err);
+        int exitCode = 0;
+        try {
+            run(out);
+        } catch (Exception | Error e) {
+            e.printStackTrace(System.err);
+            exitCode = 1;
+        }
+        out.flush();
+        ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+        // Some candidates leave threads running.
+        Runtime.getRuntime().halt(exitCode);
+        return exitCode;
+    }
+
+    private void run(PrintStream out) throws Exception {
         if (node > 0) {
             NodeSpec spec = new NodeSpec(node, ports, directory, !memory);
-            NodeProcess.serve(Candidates.named(candidate).start(spec), out);
+            NodeProcess.serve(sized().start(spec), out);
         } else {
             Thread.currentThread().setName("client");
             measure(out);
         }
-        out.flush();
-        // Some candidates leave threads running.
-        Runtime.getRuntime().halt(0);
-        return 0;
     }
 
     private void measure(PrintStream out) throws Exception {
-        Candidate named = Candidates.named(candidate);
+        Candidate named = sized();
         Candidate started = processes ? new RemoteCandidate(named, this::nodeCommand) : named;
-        try (Cluster cluster = LocalCluster.start(started, replicas, directory, !memory)) {
-            Trial trial = new Trial(
-                    cluster,
-                    payload,
-                    TimeUnit.MILLISECONDS.toNanos(warmupMillis),
-                    TimeUnit.MILLISECONDS.toNanos(millis));
-            Trial.Results results =
-                    trial.run(loads.stream().map(Load::parse).toList(), words -> out.println(DONE + ": " + words));
-            results.measured().forEach(measurement -> out.println(MEASURED + ": " + measurement.line()));
-            results.voids().forEach((load, why) -> out.println(VOID + ": " + load.label() + ": " + why));
-            out.println(COMMANDS + ": " + results.commands());
+        step(out, "starting the replicas");
+        Cluster cluster;
+        try {
+            cluster = LocalCluster.start(started, replicas, directory, !memory);
         } catch (IllegalStateException e) {
             out.println(VOID + ": " + e.getMessage());
+            step(out, CLOSING);
+            return;
         }
+        try {
+            report(cluster, out);
+        } catch (IllegalStateException e) {
+            out.println(VOID + ": " + e.getMessage());
+            // The stack trace shows the parent process whether a lack of memory was the cause.
+            e.printStackTrace(System.err);
+        }
+        step(out, CLOSING);
+        close(cluster);
+    }
+
+    private Candidate sized() {
+        return Candidates.named(candidate).forPayload(payload);
+    }
+
+    private void report(Cluster cluster, PrintStream out) {
+        Trial trial = new Trial(
+                cluster, payload, TimeUnit.MILLISECONDS.toNanos(warmupMillis), TimeUnit.MILLISECONDS.toNanos(millis));
+        Trial.Results results = trial.run(
+                loads.stream().map(Load::parse).toList(),
+                words -> out.println(DONE + ": " + words),
+                words -> step(out, words));
+        results.measured().forEach(measurement -> out.println(MEASURED + ": " + measurement.line()));
+        results.voids().forEach((load, why) -> out.println(VOID + ": " + load.label() + ": " + why));
+        out.println(COMMANDS + ": " + results.commands());
+    }
+
+    /** Tells the parent process what the trial does now, and which processes to kill if this one dies. */
+    private static void step(PrintStream out, String words) {
+        ProcessHandle.current().descendants().forEach(process -> out.println(PROCESS + ": " + process.pid()));
+        out.println(STEP + ": " + words);
+    }
+
+    /** Gives up after a while and lets this process end by itself, so that strace still writes its counts. */
+    private void close(Cluster cluster) throws InterruptedException {
+        Thread closing = new Thread(cluster::close, "closing");
+        closing.start();
+        closing.join(closeMillis);
     }
 
     private List<String> nodeCommand(NodeSpec spec) {
         List<String> command = Jvm.trial(heap, candidate, spec.directory(), spec.durable());
         command.add("--node=" + spec.number());
+        command.add("--payload=" + payload);
         command.add("--ports=" + spec.ports().stream().map(String::valueOf).collect(Collectors.joining(",")));
         return command;
     }

@@ -3,14 +3,13 @@ package io.quorate.benchmarks.run;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import io.quorate.benchmarks.trial.Measurement;
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -19,44 +18,54 @@ final class TrialProcess {
     /** The texts of the results, by their kind: the words before the first colon. */
     private final Map<String, List<String>> results = new TreeMap<>();
 
+    private String step = "starting its JVM";
+
     private TrialProcess() {}
 
     /**
-     * Runs a trial to its end.
+     * Runs a trial until it ends or exceeds a limit. None of its processes is left afterwards.
      *
      * @param command its command line
      * @param place the trial's directory; emptied before the trial, deleted after it
+     * @param limits the limits of the trial
      * @param progress called with the result of each load as soon as it is done
      * @return the results
      * @throws IOException if the process cannot be started or the directory cannot be created
      */
-    static TrialProcess run(List<String> command, Path place, Consumer<String> progress) throws IOException {
+    static TrialProcess run(List<String> command, Path place, Watchdog.Limits limits, Consumer<String> progress)
+            throws IOException {
         delete(place);
         Files.createDirectories(place);
         TrialProcess trial = new TrialProcess();
-        Process process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(
-                        place.resolveSibling("trials.log").toFile()))
-                .start();
-        try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                String[] words = line.split(": ", 2);
-                if (words[0].equals(TrialCommand.DONE)) {
-                    progress.accept(words[1]);
-                } else if (words.length == 2) {
-                    trial.results
-                            .computeIfAbsent(words[0], kind -> new ArrayList<>())
-                            .add(words[1]);
+        Watchdog watchdog = new Watchdog(new ProcessBuilder(command).start(), limits);
+        Optional<Watchdog.Stop> stop = watchdog.watch(place.resolveSibling("trials.log"), line -> {
+            String[] words = line.split(": ", 2);
+            if (words.length == 2) {
+                switch (words[0]) {
+                    case TrialCommand.DONE -> progress.accept(words[1]);
+                    case TrialCommand.STEP -> trial.step = words[1];
+                    case TrialCommand.PROCESS -> watchdog.adopt(Long.parseLong(words[1]));
+                    default -> trial.add(words[0], words[1]);
                 }
             }
-            process.waitFor();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            process.destroy();
-        }
+        });
+        trial.judge(stop);
         delete(place);
         return trial;
+    }
+
+    private void add(String kind, String text) {
+        results.computeIfAbsent(kind, absent -> new ArrayList<>()).add(text);
+    }
+
+    /** A trial that was already closing keeps its results or its reason, unless it ran out of memory. */
+    private void judge(Optional<Watchdog.Stop> stop) {
+        boolean reported = counts() || step.equals(TrialCommand.CLOSING);
+        if (!reported || stop.filter(Watchdog.Stop::outOfMemory).isPresent()) {
+            String reason = stop.map(Watchdog.Stop::reason).orElse("the process ended early");
+            results.clear();
+            add(TrialCommand.VOID, "while " + step + ", " + reason + "; see trials.log in the directory of the logs");
+        }
     }
 
     private List<String> texts(String kind) {
@@ -82,9 +91,7 @@ final class TrialProcess {
 
     /** Returns the reasons for which the whole trial or some of its loads are void. */
     List<String> voids() {
-        return counts() || results.containsKey(TrialCommand.VOID)
-                ? texts(TrialCommand.VOID)
-                : List.of("the process ended early; see trials.log in the directory of the logs");
+        return texts(TrialCommand.VOID);
     }
 
     /** Deletes a directory with its content, if it exists. */

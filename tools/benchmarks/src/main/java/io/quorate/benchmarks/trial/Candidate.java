@@ -15,6 +15,16 @@ public interface Candidate {
     String name();
 
     /**
+     * Adapts settings that count entries where the memory or the disk limits bytes.
+     *
+     * @param payload bytes per command
+     * @return the candidate with the settings for commands of this size
+     */
+    default Candidate forPayload(int payload) {
+        return this;
+    }
+
+    /**
      * Starts one replica. The replica may still have no leader when this method returns.
      *
      * @param spec the replica's number, ports and directory

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.trial;
 
+import com.google.common.base.Throwables;
+
 /** Receives the result of one command. Any thread may call it, so it must return quickly. */
 @FunctionalInterface
 public interface Completion {
@@ -28,6 +30,10 @@ public interface Completion {
         if (failure == null) {
             done(true);
         } else {
+            if (Throwables.getRootCause(failure) instanceof OutOfMemoryError error) {
+                // The parent process ends the trial when it reads this.
+                System.err.println(error);
+            }
             failed(failure);
         }
     }

@@ -37,6 +37,7 @@ public final class Driver {
     private long failed;
     private volatile String firstFailure = "";
     private Run run;
+    private boolean unanswered;
 
     /**
      * Changes the target. May only be called between two runs.
@@ -159,6 +160,11 @@ public final class Driver {
         return failed;
     }
 
+    /** True if a run has given up waiting for an answer. */
+    boolean unanswered() {
+        return unanswered;
+    }
+
     /**
      * Returns the first failure since the last call, and clears it.
      *
@@ -254,12 +260,13 @@ public final class Driver {
         while (run.room() < room) {
             sleeping = true;
             if (run.room() < room) {
-                LockSupport.parkNanos(this, LOST_NANOS);
+                LockSupport.parkNanos(this, patience - clock.getAsLong());
             }
             sleeping = false;
             if (run.room() < room && clock.getAsLong() - patience > 0) {
                 failed += run.begun - run.ended.getAndSet(run.begun);
                 remember("no answer for a minute");
+                unanswered = true;
                 return false;
             }
         }

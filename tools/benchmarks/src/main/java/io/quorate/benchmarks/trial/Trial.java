@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.trial;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,9 @@ import java.util.function.Consumer;
  *
  * <p>If a command of a load fails, only that load is void. The whole trial is void if the replicas end in different
  * states or have lost an acknowledged command. The figures of void loads and trials are never reported.
+ *
+ * <p>A command without an answer costs a minute, so no further commands are sent after it. The loads before it still
+ * count.
  */
 public final class Trial {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -46,15 +50,27 @@ public final class Trial {
      * @param nanos the duration of each load
      */
     public Trial(Cluster cluster, int payload, long warmupNanos, long nanos) {
-        this(cluster, payload, warmupNanos, nanos, PATIENCE_NANOS);
+        this(cluster, new Driver(cluster.target(), payload), warmupNanos, nanos, PATIENCE_NANOS);
     }
 
-    Trial(Cluster cluster, int payload, long warmupNanos, long nanos, long patienceNanos) {
+    Trial(Cluster cluster, Driver driver, long warmupNanos, long nanos, long patienceNanos) {
         this.patienceNanos = patienceNanos;
         this.cluster = cluster;
-        this.driver = new Driver(cluster.target(), payload);
+        this.driver = driver;
         this.warmupNanos = warmupNanos;
         this.nanos = nanos;
+    }
+
+    /**
+     * Returns the time in which a trial sends commands.
+     *
+     * @param warmup the warm-up time before the first load
+     * @param each the duration of each load
+     * @param loads the number of loads
+     * @return the time of all loads and warm-ups
+     */
+    public static Duration duration(Duration warmup, Duration each, int loads) {
+        return warmup.plus(each.plus(warmup.dividedBy(WARMUP_STEPS)).multipliedBy(loads));
     }
 
     /**
@@ -66,10 +82,25 @@ public final class Trial {
      * @throws IllegalStateException if the whole trial is void; the message is the reason
      */
     public Results run(List<Load> loads, Consumer<String> progress) {
+        return run(loads, progress, step -> {});
+    }
+
+    /**
+     * Runs all loads like {@link #run(List, Consumer)}, and announces each step.
+     *
+     * @param loads the loads
+     * @param progress called with a short text after each load
+     * @param steps called before each step, with words such as {@code warming up}
+     * @return the results
+     */
+    public Results run(List<Load> loads, Consumer<String> progress, Consumer<String> steps) {
+        steps.accept("warming up");
         warmUp(loads);
         for (Load load : possible(loads)) {
+            steps.accept("measuring " + load.label());
             progress.accept(measure(load));
         }
+        steps.accept("comparing the states of the replicas");
         check();
         return new Results(measured, voids, driver.sent());
     }
@@ -80,6 +111,9 @@ public final class Trial {
                 loads.stream().filter(load -> load.kind() == Load.Kind.CLOSED).toList();
         for (int i = 0; i < WARMUP_STEPS; i++) {
             run(closed.isEmpty() ? Load.closed(1) : closed.get(i % closed.size()), warmupNanos / WARMUP_STEPS);
+            if (driver.unanswered()) {
+                throw new IllegalStateException("while warming up, commands got no answer for a minute");
+            }
         }
     }
 
@@ -91,25 +125,34 @@ public final class Trial {
     }
 
     private String measure(Load load) {
+        if (driver.unanswered()) {
+            return discard(load, "not run, because an earlier load got no answer");
+        }
         if (load.kind() == Load.Kind.OPEN && most == 0) {
-            voids.put(load, "the rate is unknown, because no closed loop was valid");
-            return load.label() + " void";
+            return discard(load, "the rate is unknown, because no closed loop was valid");
         }
         long sent = driver.sent();
         long failed = driver.failed();
         driver.takeFailure();
         driver.aimAt(cluster.target());
         run(load, warmupNanos / WARMUP_STEPS);
+        if (driver.unanswered()) {
+            return discard(load, reason(driver.failed() - failed, driver.sent() - sent));
+        }
         Map<Counter, Long> before = cluster.counts();
         Driver.Outcome outcome = run(load, nanos);
         Measurement measurement = Measurement.of(load, outcome, Meters.between(before, cluster.counts()));
         if (driver.failed() > failed) {
-            voids.put(load, reason(driver.failed() - failed, driver.sent() - sent));
-            return load.label() + " void";
+            return discard(load, reason(driver.failed() - failed, driver.sent() - sent));
         }
         most = load.kind() == Load.Kind.CLOSED ? Math.max(most, outcome.perSecond()) : most;
         measured.add(measurement);
         return String.format(Locale.ROOT, "%s %,.0f/s", load.label(), outcome.perSecond());
+    }
+
+    private String discard(Load load, String reason) {
+        voids.put(load, reason);
+        return load.label() + " void";
     }
 
     private String reason(long failed, long sent) {

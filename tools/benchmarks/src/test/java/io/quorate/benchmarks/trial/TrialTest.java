@@ -9,11 +9,14 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 class TrialTest {
     private static final long SHORT = TimeUnit.MILLISECONDS.toNanos(10);
+    private static final long WARMUP = 12 * SHORT;
+    private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
     /** Applies every command at once. A test may change the commands that reach the second replica. */
     private static final class Pair implements Cluster {
@@ -27,6 +30,8 @@ class TrialTest {
         private Target leader;
         private boolean busy;
         private boolean forgetful;
+        private boolean silent;
+        private int lost;
 
         Pair(UnaryOperator<byte[]> way) {
             this.way = way;
@@ -38,6 +43,10 @@ class TrialTest {
             leader = new Target() {
                 @Override
                 public void submit(byte[] command, Completion completion) {
+                    if (silent) {
+                        lost++;
+                        return;
+                    }
                     outstanding.add(() -> {
                         if (equals(leader)) {
                             apply(command, completion);
@@ -85,7 +94,37 @@ class TrialTest {
     }
 
     private static Trial.Results run(Cluster cluster, Load... loads) {
-        return new Trial(cluster, 32, SHORT, SHORT, SHORT).run(List.of(loads), words -> {});
+        return new Trial(cluster, new Driver(cluster.target(), 32), SHORT, SHORT, SHORT)
+                .run(List.of(loads), words -> {});
+    }
+
+    /** Runs three loads on a cluster that falls silent at a step. From then on, a minute passes at each look. */
+    private static Trial.Results runUntilSilent(Pair cluster, String step) {
+        long[] skipped = new long[1];
+        LongSupplier clock = () -> System.nanoTime() + (skipped[0] += cluster.lost > 0 ? MINUTE : 0);
+        return new Trial(cluster, new Driver(cluster.target(), 32, clock, nanos -> {}), WARMUP, SHORT, SHORT)
+                .run(
+                        List.of(Load.closed(1), Load.closed(2), Load.closed(3)),
+                        words -> {},
+                        words -> cluster.silent |= words.equals(step));
+    }
+
+    @Test
+    void aWarmUpWithoutAnswersEndsTheTrialAtOnce() {
+        Pair cluster = new Pair(command -> command);
+        assertThatThrownBy(() -> runUntilSilent(cluster, "warming up"))
+                .hasMessage("while warming up, commands got no answer for a minute");
+        assertThat(cluster.lost).isEqualTo(1);
+    }
+
+    @Test
+    void aLoadWithoutAnswersIsTheLastOneAndEarlierLoadsCount() {
+        Pair cluster = new Pair(command -> command);
+        Trial.Results results = runUntilSilent(cluster, "measuring W=2");
+        assertThat(cluster.lost).isEqualTo(2);
+        assertThat(results.measured()).extracting(Measurement::load).containsExactly(Load.closed(1));
+        assertThat(results.voids().get(Load.closed(2))).contains("no answer for a minute");
+        assertThat(results.voids().get(Load.closed(3))).startsWith("not run");
     }
 
     @Test
