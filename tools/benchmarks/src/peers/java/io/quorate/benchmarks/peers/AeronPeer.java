@@ -40,6 +40,22 @@ import org.agrona.concurrent.UnsafeBuffer;
  * back off when idle, because two processors are too few for busy loops.
  */
 public final class AeronPeer implements Candidate {
+    private final Payload payload;
+
+    /** Creates the candidate with its settings for small commands. */
+    public AeronPeer() {
+        this(Payload.SMALL);
+    }
+
+    private AeronPeer(Payload payload) {
+        this.payload = payload;
+    }
+
+    @Override
+    public Candidate forPayload(int bytes) {
+        return new AeronPeer(new Payload(bytes));
+    }
+
     @Override
     public String name() {
         return "aeron-cluster";
@@ -47,7 +63,7 @@ public final class AeronPeer implements Candidate {
 
     @Override
     public Node start(NodeSpec spec) {
-        return new Member(spec);
+        return new Member(spec, payload);
     }
 
     private static IdleStrategy idle() {
@@ -69,10 +85,12 @@ public final class AeronPeer implements Candidate {
         private AeronCluster client;
         private volatile boolean closed;
 
-        Member(NodeSpec spec) {
+        Member(NodeSpec spec, Payload payload) {
             this.spec = spec;
             int level = spec.durable() ? 1 : 0;
-            String aeron = "/dev/shm/quorate-bench-aeron-" + port(spec, spec.number(), 0);
+            // Each trial of a run uses the same name, and so deletes what a killed one has left.
+            String aeron = "/dev/shm/quorate-bench-aeron-"
+                    + Integer.toHexString(spec.directory().toAbsolutePath().hashCode());
             AeronArchive.Context local = new AeronArchive.Context()
                     .lock(NoOpLock.INSTANCE)
                     .controlRequestChannel("aeron:ipc")
@@ -86,6 +104,9 @@ public final class AeronPeer implements Candidate {
                     .dirDeleteOnShutdown(true)
                     .ipcTermBufferLength(8 << 20)
                     .publicationTermBufferLength(8 << 20);
+            if (payload.large()) {
+                widen(media);
+            }
             Archive.Context archive = new Archive.Context()
                     .aeronDirectoryName(aeron)
                     .archiveDir(spec.directory().resolve("archive").toFile())
@@ -115,6 +136,14 @@ public final class AeronPeer implements Candidate {
                     .clusterDir(spec.directory().resolve("cluster").toFile())
                     .idleStrategySupplier(AeronPeer::idle)
                     .clusteredService(service));
+        }
+
+        /** Sets the MTU, the socket buffers and the window of {@code high-throughput-archive.properties} in Aeron. */
+        private static void widen(MediaDriver.Context media) {
+            media.mtuLength(8 << 10)
+                    .socketSndbufLength(2 << 20)
+                    .socketRcvbufLength(2 << 20)
+                    .initialWindowLength(2 << 20);
         }
 
         private static String members(NodeSpec spec) {

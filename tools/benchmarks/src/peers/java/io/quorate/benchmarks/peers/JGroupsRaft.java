@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -19,6 +20,7 @@ import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.MERGE3;
+import org.jgroups.protocols.MFC;
 import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UFC;
@@ -35,9 +37,26 @@ import org.jgroups.protocols.raft.RAFT;
 import org.jgroups.raft.Options;
 import org.jgroups.raft.RaftHandle;
 import org.jgroups.raft.StateMachine;
+import org.jgroups.stack.Protocol;
 
 /** Jgroups-raft over TCP with its file log. {@code log_use_fsync} is on; its default is off. */
 public final class JGroupsRaft implements Candidate {
+    private final Payload payload;
+
+    /** Creates the candidate with its settings for small commands. */
+    public JGroupsRaft() {
+        this(Payload.SMALL);
+    }
+
+    private JGroupsRaft(Payload payload) {
+        this.payload = payload;
+    }
+
+    @Override
+    public Candidate forPayload(int bytes) {
+        return new JGroupsRaft(new Payload(bytes));
+    }
+
     @Override
     public String name() {
         return "jgroups-raft";
@@ -45,18 +64,19 @@ public final class JGroupsRaft implements Candidate {
 
     @Override
     public Node start(NodeSpec spec) throws Exception {
-        return new Member(spec);
+        return new Member(spec, payload);
     }
 
     private static final class Member implements Node, StateMachine {
         private static final int MOST_WAITING = 1 << 16;
+        private static final int CACHE_BYTES = 16 << 20;
         private static final Options NO_RESULT = Options.create(true);
 
         private final HashState state = new HashState();
         private final JChannel channel;
         private final RaftHandle raft;
 
-        Member(NodeSpec spec) throws Exception {
+        Member(NodeSpec spec, Payload payload) throws Exception {
             TCP tcp = new TCP();
             tcp.setBindAddress(InetAddress.getLoopbackAddress());
             tcp.setBindPort(spec.port());
@@ -77,7 +97,7 @@ public final class JGroupsRaft implements Candidate {
                     .logUseFsync(spec.durable());
             // By default, jgroups-raft refuses a command if 9,182 others are waiting. The other candidates let it wait.
             protocol.setValue("processing_queue_max_size", MOST_WAITING);
-            channel = new JChannel(
+            List<Protocol> stack = new ArrayList<>(List.of(
                     tcp,
                     ping,
                     new MERGE3(),
@@ -88,14 +108,29 @@ public final class JGroupsRaft implements Candidate {
                     new STABLE(),
                     new NO_DUPES(),
                     new GMS(),
-                    new UFC(),
-                    new FRAG4(),
-                    new ELECTION(),
-                    protocol);
+                    new UFC()));
+            if (payload.large()) {
+                limitLog(protocol, payload);
+                // Flow control for the leader's multicasts, as in conf/raft.xml of jgroups-raft.
+                stack.add(new MFC());
+            }
+            stack.addAll(List.of(new FRAG4(), new ELECTION(), protocol));
+            channel = new JChannel(stack);
             raft = new RaftHandle(channel, this);
             raft.raftId("n" + spec.number());
             channel.name("n" + spec.number());
             channel.connect("bench");
+        }
+
+        /**
+         * Raises {@code max_log_size} (manual, "Snapshotting and state transfer") above the bytes in flight. With its
+         * default of 1 MB, the first batch causes a snapshot before any entry is committed. The file log then loses the
+         * positions of its entries, and fails every further append. The log cache counts entries, 1,024 by default
+         * ({@code RAFT.maxLogCacheSize}).
+         */
+        private static void limitLog(RAFT protocol, Payload payload) {
+            protocol.maxLogSize(Payload.LOG_BYTES);
+            protocol.maxLogCacheSize(Math.min(protocol.maxLogCacheSize(), payload.entriesIn(CACHE_BYTES)));
         }
 
         @Override

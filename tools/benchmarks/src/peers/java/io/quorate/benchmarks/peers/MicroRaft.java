@@ -37,6 +37,22 @@ public final class MicroRaft implements Candidate {
     /** All running nodes by port. Clusters in the same process use different ports. */
     private static final Map<Integer, RaftNode> RUNNING = new ConcurrentHashMap<>();
 
+    private final Payload payload;
+
+    /** Creates the candidate with its settings for small commands. */
+    public MicroRaft() {
+        this(Payload.SMALL);
+    }
+
+    private MicroRaft(Payload payload) {
+        this.payload = payload;
+    }
+
+    @Override
+    public Candidate forPayload(int bytes) {
+        return new MicroRaft(new Payload(bytes));
+    }
+
     @Override
     public String name() {
         return "microraft";
@@ -44,7 +60,16 @@ public final class MicroRaft implements Candidate {
 
     @Override
     public Node start(NodeSpec spec) throws IOException {
-        return new Member(spec);
+        return new Member(spec, payload);
+    }
+
+    /** Javadoc of {@link RaftConfig}: entries stay on the heap until the next snapshot, and so do pending ones. */
+    private static RaftConfig config(Payload payload) {
+        int fitting = payload.entriesIn(Payload.LOG_BYTES);
+        return RaftConfig.newBuilder()
+                .setCommitCountToTakeSnapshot(Math.min(ENTRIES_PER_SNAPSHOT, fitting))
+                .setMaxPendingLogEntryCount(Math.min(PENDING, fitting))
+                .build();
     }
 
     private record Endpoint(Integer port) implements RaftEndpoint {
@@ -107,7 +132,7 @@ public final class MicroRaft implements Candidate {
         private final RaftNode node;
         private volatile boolean leads;
 
-        Member(NodeSpec spec) throws IOException {
+        Member(NodeSpec spec, Payload payload) throws IOException {
             this.spec = spec;
             this.store = new MicroRaftStore(spec.directory().resolve("log"), spec.durable());
             List<RaftEndpoint> members = IntStream.rangeClosed(1, spec.nodes())
@@ -117,10 +142,7 @@ public final class MicroRaft implements Candidate {
                     .setGroupId("bench")
                     .setLocalEndpoint(members.get(spec.number() - 1))
                     .setInitialGroupMembers(members)
-                    .setConfig(RaftConfig.newBuilder()
-                            .setCommitCountToTakeSnapshot(ENTRIES_PER_SNAPSHOT)
-                            .setMaxPendingLogEntryCount(PENDING)
-                            .build())
+                    .setConfig(config(payload))
                     .setTransport(new HandOver())
                     .setStateMachine(machine)
                     .setStore(store)

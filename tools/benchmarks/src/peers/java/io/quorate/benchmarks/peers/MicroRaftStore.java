@@ -13,15 +13,16 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
  * A minimal durable store. It writes records with checksums to one preallocated file, and syncs when MicroRaft asks for
- * it. Nothing reads the file.
+ * it. It reuses a region of the file when a snapshot has replaced all its records. Nothing reads the file.
  */
 final class MicroRaftStore implements RaftStore, AutoCloseable {
-    private static final int AHEAD_BYTES = 64 << 20;
+    private static final int REGION_BYTES = 64 << 20;
     private static final int HEAD_BYTES = 24;
     private static final byte ENTRY = 1;
     private static final byte OTHER = 2;
@@ -31,6 +32,12 @@ final class MicroRaftStore implements RaftStore, AutoCloseable {
     private final boolean durable;
     private final CRC32C crc = new CRC32C();
     private ByteBuffer buffer = ByteBuffer.allocateDirect(1 << 20);
+    /** The highest index in each region. A region with a term or with the members is never reused. */
+    private final List<Long> highest = new ArrayList<>();
+
+    private long highestBuffered;
+    private long truncated;
+    private int region;
     private long end;
     private long zeroed;
 
@@ -42,10 +49,11 @@ final class MicroRaftStore implements RaftStore, AutoCloseable {
 
     private void fill() throws IOException {
         ByteBuffer zeros = ByteBuffer.allocateDirect(1 << 20);
-        for (long to = zeroed + AHEAD_BYTES; zeroed < to; zeroed += zeros.capacity()) {
+        for (long to = zeroed + REGION_BYTES; zeroed < to; zeroed += zeros.capacity()) {
             file.write(zeros.clear(), zeroed);
         }
         file.force(true);
+        highest.add(0L);
     }
 
     private void put(byte kind, long index, int term, byte[] bytes) throws IOException {
@@ -55,6 +63,7 @@ final class MicroRaftStore implements RaftStore, AutoCloseable {
         if (buffer.remaining() < HEAD_BYTES + bytes.length) {
             buffer = ByteBuffer.allocateDirect(HEAD_BYTES + bytes.length);
         }
+        highestBuffered = Math.max(highestBuffered, index == 0 ? Long.MAX_VALUE : index);
         crc.reset();
         crc.update(bytes);
         buffer.putInt(bytes.length).put(kind).putLong(index).putInt(term).putInt((int) crc.getValue());
@@ -63,13 +72,26 @@ final class MicroRaftStore implements RaftStore, AutoCloseable {
 
     private void write() throws IOException {
         buffer.flip();
-        if (end + buffer.remaining() > zeroed) {
-            fill();
+        if (end + buffer.remaining() > (region + 1L) * REGION_BYTES) {
+            nextRegion();
         }
+        highest.set(region, Math.max(highest.get(region), highestBuffered));
+        highestBuffered = 0;
         while (buffer.hasRemaining()) {
             end += file.write(buffer, end);
         }
         buffer.clear();
+    }
+
+    private void nextRegion() throws IOException {
+        region = 0;
+        while (region < highest.size() && highest.get(region) >= truncated) {
+            region++;
+        }
+        if (region == highest.size()) {
+            fill();
+        }
+        end = (long) region * REGION_BYTES;
     }
 
     private static byte[] bytes(Object operation) {
@@ -118,7 +140,7 @@ final class MicroRaftStore implements RaftStore, AutoCloseable {
 
     @Override
     public void truncateLogEntriesUntil(long index) {
-        // Space is never reclaimed, because a trial is short.
+        truncated = index;
     }
 
     @Override
@@ -128,7 +150,7 @@ final class MicroRaftStore implements RaftStore, AutoCloseable {
 
     @Override
     public void deleteSnapshotChunks(long index, int count) {
-        // Space is never reclaimed, because a trial is short.
+        // Their space is reused with their region.
     }
 
     @Override

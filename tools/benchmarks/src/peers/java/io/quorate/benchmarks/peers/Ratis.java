@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.peers;
 
-import java.util.concurrent.CompletionStage;
 import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Completion;
 import io.quorate.benchmarks.trial.Counter;
@@ -10,10 +9,12 @@ import io.quorate.benchmarks.trial.NodeSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -28,8 +29,14 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.apache.ratis.util.SizeInBytes;
 
@@ -39,8 +46,25 @@ import org.apache.ratis.util.SizeInBytes;
  */
 public final class Ratis implements Candidate {
     private static final int SEGMENT_BYTES = 64 << 20;
+    private static final int CACHED_SEGMENT_BYTES = 16 << 20;
     private static final int OUTSTANDING_BYTES = 256 << 20;
     static final int OUTSTANDING = 65_536;
+
+    private final Payload payload;
+
+    /** Creates the candidate with its settings for small commands. */
+    public Ratis() {
+        this(Payload.SMALL);
+    }
+
+    Ratis(Payload payload) {
+        this.payload = payload;
+    }
+
+    @Override
+    public Candidate forPayload(int bytes) {
+        return new Ratis(new Payload(bytes));
+    }
 
     @Override
     public String name() {
@@ -49,10 +73,10 @@ public final class Ratis implements Candidate {
 
     @Override
     public Node start(NodeSpec spec) throws IOException {
-        return new Member(spec);
+        return new Member(spec, payload);
     }
 
-    private static RaftProperties properties(NodeSpec spec) {
+    private static RaftProperties properties(NodeSpec spec, Payload payload) {
         RaftProperties properties = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(properties, List.of(spec.directory().toFile()));
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
@@ -61,7 +85,21 @@ public final class Ratis implements Candidate {
         RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(SEGMENT_BYTES));
         RaftServerConfigKeys.Write.setElementLimit(properties, OUTSTANDING);
         RaftServerConfigKeys.Write.setByteLimit(properties, SizeInBytes.valueOf(OUTSTANDING_BYTES));
+        if (payload.large()) {
+            limitLog(properties, payload);
+        }
         return properties;
+    }
+
+    /**
+     * Sets the limits from the sections on the log and on snapshots of Ratis' {@code configurations.md}. By default,
+     * each replica caches 200 MB of whole segments on the heap, and takes no snapshots.
+     */
+    private static void limitLog(RaftProperties properties, Payload payload) {
+        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SizeInBytes.valueOf(CACHED_SEGMENT_BYTES));
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(properties, 1);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(properties, true);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(properties, payload.entriesIn(Payload.LOG_BYTES));
     }
 
     static RaftGroup group(NodeSpec spec) {
@@ -88,6 +126,28 @@ public final class Ratis implements Candidate {
 
     private static final class Machine extends BaseStateMachine {
         private final HashState state = new HashState();
+        private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
+
+        @Override
+        public void initialize(RaftServer server, RaftGroupId group, RaftStorage storage) throws IOException {
+            super.initialize(server, group, storage);
+            snapshots.init(storage);
+        }
+
+        @Override
+        public StateMachineStorage getStateMachineStorage() {
+            return snapshots;
+        }
+
+        /** No replica loads a snapshot, because Ratis purges only entries that all of them have committed. */
+        @Override
+        public long takeSnapshot() throws IOException {
+            TermIndex last = getLastAppliedTermIndex();
+            Path file = snapshots.getSnapshotFile(last.getTerm(), last.getIndex()).toPath();
+            StateFile.write(file, state.state());
+            snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file, null), last));
+            return last.getIndex();
+        }
 
         @Override
         public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
@@ -106,14 +166,14 @@ public final class Ratis implements Candidate {
         private final RaftServer server;
         private long calls;
 
-        Member(NodeSpec spec) throws IOException {
+        Member(NodeSpec spec, Payload payload) throws IOException {
             RaftGroup members = group(spec);
             group = members.getGroupId();
             self = RaftPeerId.valueOf("n" + spec.number());
             server = RaftServer.newBuilder()
                     .setServerId(self)
                     .setGroup(members)
-                    .setProperties(properties(spec))
+                    .setProperties(properties(spec, payload))
                     .setStateMachine(machine)
                     .build();
             server.start();

@@ -20,7 +20,21 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
  * Quorate's client does. Its limit of 100 outstanding commands is raised.
  */
 public final class RemoteRatis implements Candidate {
-    private final Ratis servers = new Ratis();
+    private final Ratis servers;
+
+    /** Creates the candidate with its settings for small commands. */
+    public RemoteRatis() {
+        this(Payload.SMALL);
+    }
+
+    private RemoteRatis(Payload payload) {
+        this.servers = new Ratis(payload);
+    }
+
+    @Override
+    public Candidate forPayload(int bytes) {
+        return new RemoteRatis(new Payload(bytes));
+    }
 
     @Override
     public String name() {
