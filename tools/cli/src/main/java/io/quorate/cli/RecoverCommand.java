@@ -145,7 +145,8 @@ final class RecoverCommand implements Callable<Integer> {
         return newest.stateDirectory().isEmpty()
                 ? ""
                 : "\nDelete no directory yet: move those of the other nodes aside, and keep them until the nodes are added."
-                        + " If the database of " + newest.node() + " turns out to be lost or damaged, stop all nodes, move"
+                        + " If the database of " + newest.node()
+                        + " turns out to be lost or damaged, stop all nodes, move"
                         + " the directories back, and run this command again without the file of " + newest.node()
                         + ". Never start " + newest.node() + " with its present directories after that";
     }

@@ -27,6 +27,7 @@ import picocli.CommandLine.Option;
             SnapshotCommand.class,
             SubscribersCommand.class,
             LocksCommand.class,
+            IdleCommand.class,
             StoredCommand.class,
             MicroCommand.class
         })

@@ -1,8 +1,10 @@
 package io.quorate.benchmarks.run;
 
+import io.quorate.benchmarks.trial.NodeSpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Builds the command line of a child JVM. All candidates get the same options. */
 final class Jvm {
@@ -21,7 +23,8 @@ final class Jvm {
     private static final String DIRECT = "-XX:MaxDirectMemorySize=512m";
 
     /** Ends a JVM whose heap is full. It says so on standard error, because standard output belongs to the parent. */
-    private static final List<String> FULL_HEAP = List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr");
+    private static final List<String> FULL_HEAP =
+            List.of("-XX:+ExitOnOutOfMemoryError", "-XX:+DisplayVMOutputToStderr");
 
     private Jvm() {}
 
@@ -42,6 +45,14 @@ final class Jvm {
         if (!durable) {
             command.add("--memory");
         }
+        return command;
+    }
+
+    /** Returns the command line of one replica. */
+    static List<String> node(String heap, String candidate, NodeSpec spec) {
+        List<String> command = trial(heap, candidate, spec.directory(), spec.durable());
+        command.add("--node=" + spec.number());
+        command.add("--ports=" + spec.ports().stream().map(String::valueOf).collect(Collectors.joining(",")));
         return command;
     }
 }

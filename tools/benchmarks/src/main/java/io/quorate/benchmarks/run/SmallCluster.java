@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** The options of commands that measure three replicas in this process. */
+/** The options of commands that measure three replicas. */
 final class SmallCluster {
     @Option(
             names = "--protocol",

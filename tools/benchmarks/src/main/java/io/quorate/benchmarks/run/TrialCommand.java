@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -151,10 +150,8 @@ final class TrialCommand implements Callable<Integer> {
     }
 
     private List<String> nodeCommand(NodeSpec spec) {
-        List<String> command = Jvm.trial(heap, candidate, spec.directory(), spec.durable());
-        command.add("--node=" + spec.number());
+        List<String> command = Jvm.node(heap, candidate, spec);
         command.add("--payload=" + payload);
-        command.add("--ports=" + spec.ports().stream().map(String::valueOf).collect(Collectors.joining(",")));
         return command;
     }
 }
