@@ -222,12 +222,10 @@ final class StateComparison {
                 .map(text -> "the decided log of " + self + " contradicts that of " + text
                         + "; keep all directories, and compare the entries of both: quorate log entries DIR --from "
                         + (firstEqual() + 1))
-                .or(
-                        () -> differences(states)
-                                .map(
-                                        text -> "the state of " + self + " differs from that of " + text
-                                                + ": apply or save of the state machine is not deterministic, or the nodes run different releases,"
-                                                + " or a database is damaged or was changed by another program"));
+                .or(() -> differences(states)
+                        .map(text -> "the state of " + self + " differs from that of " + text
+                                + ": apply or save of the state machine is not deterministic, or the nodes run different releases,"
+                                + " or a database is damaged or was changed by another program"));
     }
 
     /** Returns the last index up to which all contradicting logs are equal. */

@@ -21,7 +21,7 @@ public final class LogCache {
      * Enough for the entries that followers and the state machine still need. More would slow the garbage collector.
      */
     private static final long MOST_RECENT_BYTES = 1 << 20;
-    /** Up to this number of blocks, the garbage collector is not slowed, unless the blocks are very large. */
+    /** A few large blocks stay until they are applied, because the state machine would get a copy from the pages. */
     private static final int FEW_BLOCKS = 64;
 
     private static final long MOST_FEW_BYTES = 8 << 20;
@@ -34,6 +34,7 @@ public final class LogCache {
     private long bytes;
     private volatile long mostBytes;
     private long last;
+    private long applied;
 
     /**
      * Creates a cache for a recovered log.
@@ -115,13 +116,26 @@ public final class LogCache {
      * @param written the last index up to which the log on disk equals this one
      */
     public void evict(long written) {
-        while (bytes > (blocks.size() > FEW_BLOCKS ? recentBytes : fewBytes) && lastOf(0) <= written) {
+        while (bytes > recentBytes && lastOf(0) <= written && !oldestAwaitsApplier()) {
             long first = blocks.index(0);
             EntryBlock block = blocks.removeFirst();
             bytes -= block.size();
             pages.add(first, block, maxBytes - bytes);
         }
         pages.keep(maxBytes - bytes);
+    }
+
+    private boolean oldestAwaitsApplier() {
+        return lastOf(0) > applied && blocks.size() <= FEW_BLOCKS && bytes <= fewBytes;
+    }
+
+    /**
+     * Notes the progress of the state machine. Applied entries need not stay in their blocks.
+     *
+     * @param index the last applied index
+     */
+    public void applied(long index) {
+        applied = index;
     }
 
     /**

@@ -512,6 +512,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     public void applied(AppliedChunk chunk) {
         feeder.done();
         long index = feeder.applied();
+        assembly.log.cache().applied(index);
         versions.applied(chunk.version());
         requests.reads().applied(index);
         requests.clock().applied(index, chunk.time());

@@ -8,6 +8,7 @@ import io.quorate.internal.Blocks;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.support.Invariant;
+import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -128,7 +129,7 @@ class LogCacheTest {
     }
 
     @Test
-    void fewBlocksAreKeptAsTheyAreEvenIfTheyAreLarge() {
+    void fewLargeBlocksAreKeptAsTheyAreUntilTheyAreApplied() {
         LogCache large = new LogCache(0, 16 << 20);
         LogCache many = new LogCache(0, 16 << 20);
         EntryBlock first = block(1, "x".repeat(100 << 10));
@@ -145,6 +146,13 @@ class LogCacheTest {
         assertThat(large.read(1, 1, 1).orElseThrow().bytes().array())
                 .isSameAs(first.bytes().array());
         assertThat(many.read(1, 1, 1).orElseThrow().bytes().array())
+                .isNotSameAs(first.bytes().array());
+
+        large.applied(1);
+        large.evict(60);
+        assertThat(large.read(1, 1, 1).orElseThrow().bytes())
+                .isEqualTo(first.bytes())
+                .extracting(ByteBuffer::array)
                 .isNotSameAs(first.bytes().array());
     }
 
