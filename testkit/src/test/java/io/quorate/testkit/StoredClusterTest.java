@@ -155,12 +155,18 @@ class StoredClusterTest {
         StateMachine<Notes> release = converting(stores);
         TestCluster<Notes> stored = cluster.as(release);
         stored.restart("n3", release);
-        stored.replica("n3").propose(new NotesStore.Write("in the store")).join().orThrow();
+        stored.replica("n3")
+                .propose(new NotesStore.Write("in the store"))
+                .join()
+                .orThrow();
 
         cluster.restart("n3", IN_MEMORY);
         for (int i = 0; i < writesInMemory; i++) {
             expected.add("line " + i);
-            assertThat(cluster.replica("n3").propose(new Write("line " + i)).join().orThrow())
+            assertThat(cluster.replica("n3")
+                            .propose(new Write("line " + i))
+                            .join()
+                            .orThrow())
                     .isEqualTo(expected.size());
         }
         cluster.replica("n3").snapshot().join();
