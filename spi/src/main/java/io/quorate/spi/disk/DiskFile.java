@@ -2,6 +2,7 @@ package io.quorate.spi.disk;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 
 /** An open file of a {@link Disk}. Only one thread at a time may use it. */
 public interface DiskFile extends AutoCloseable {
@@ -29,6 +30,18 @@ public interface DiskFile extends AutoCloseable {
     default void appendDurably(ByteBuffer bytes, long at) throws IOException {
         write(bytes, at);
         force();
+    }
+
+    /**
+     * Appends several parts like {@link #appendDurably}, if this file can do that without the cache of the operating system.
+     *
+     * @param parts each from position to limit; their positions do not change
+     * @param at the offset in the file
+     * @return false if the caller must write all parts in another way; some of their bytes may be written already
+     * @throws IOException if durability is not certain, or if the file is no longer in its directory
+     */
+    default boolean appendDirectly(List<ByteBuffer> parts, long at) throws IOException {
+        return false;
     }
 
     /**

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -20,9 +21,6 @@ import java.util.Set;
  * with zeros.
  */
 final class DirectAppender implements AutoCloseable {
-    /** The size of the longest append. */
-    static final int MOST_BYTES = 256 << 10;
-
     private static final int PAGE = DiskFile.PAGE;
     private static final byte[] PADDING = new byte[PAGE];
     private static final long UNKNOWN = -1;
@@ -30,20 +28,17 @@ final class DirectAppender implements AutoCloseable {
     private static final Set<String> SYNCING = Set.of("ext4", "xfs", "btrfs");
 
     private final FileChannel channel;
-    private final ByteBuffer buffer;
+    private final AlignedBuffer memory;
     private final long size;
     /** The end of the last append. The buffer begins with the bytes of its last page. */
     private long end = UNKNOWN;
+    /** The place of the buffer in the file, during an append. */
+    private long offset;
 
-    private DirectAppender(FileChannel channel, ByteBuffer buffer) throws IOException {
+    private DirectAppender(FileChannel channel, AlignedBuffer memory) throws IOException {
         this.channel = channel;
-        this.buffer = buffer;
+        this.memory = memory;
         this.size = channel.size();
-    }
-
-    /** Allocates a buffer for one appender at a time. */
-    static ByteBuffer newBuffer() {
-        return ByteBuffer.allocateDirect(MOST_BYTES + 2 * PAGE).alignedSlice(PAGE);
     }
 
     /**
@@ -51,11 +46,11 @@ final class DirectAppender implements AutoCloseable {
      *
      * @throws IOException if this system cannot write the file directly
      */
-    static DirectAppender open(Path file, ByteBuffer buffer) throws IOException {
+    static DirectAppender open(Path file, AlignedBuffer memory) throws IOException {
         FileChannel channel = directChannel(file);
         try {
-            channel.read(buffer.clear().limit(PAGE), 0);
-            return new DirectAppender(channel, buffer);
+            channel.read(memory.pages().clear().limit(PAGE), 0);
+            return new DirectAppender(channel, memory);
         } catch (IOException e) {
             channel.close();
             throw e;
@@ -82,35 +77,76 @@ final class DirectAppender implements AutoCloseable {
     }
 
     /**
-     * Writes bytes and makes them durable. Their position does not change.
+     * Writes bytes and makes them durable, with one call for each full buffer. The positions of the parts do not change.
      *
-     * @return false if the caller must write them through the cache: they are too many, they reach the last page of the
-     *     file, or the system took only a part
+     * @return false if the caller must write them through the cache: they reach the last page of the file, there is too
+     *     little memory, or the system took only a part
      */
-    boolean append(ByteBuffer bytes, long at) throws IOException {
-        int earlier = (int) (at % PAGE);
-        int used = earlier + bytes.remaining();
-        int padded = (used + PAGE - 1) / PAGE * PAGE;
-        long begin = at - earlier;
-        boolean avoidsMark = begin + padded + PAGE <= size; // The mark in the last page is written through the cache.
-        if (bytes.remaining() > MOST_BYTES || !avoidsMark) {
-            return false;
+    boolean append(List<ByteBuffer> parts, long at) throws IOException {
+        long last = at;
+        for (int i = 0; i < parts.size(); i++) {
+            last += parts.get(i).remaining();
         }
+        boolean avoidsMark = padded(last) + PAGE <= size; // The mark in the last page is written through the cache.
+        boolean isDone = avoidsMark && memory.reserve(last - at) && begin(at) && add(parts) && finish();
+        end = isDone ? last : UNKNOWN;
+        return isDone;
+    }
+
+    private static long padded(long bytes) {
+        return (bytes + PAGE - 1) / PAGE * PAGE;
+    }
+
+    /** Lets the buffer begin with the earlier bytes of a page. */
+    private boolean begin(long at) throws IOException {
+        ByteBuffer buffer = memory.pages();
+        int earlier = (int) (at % PAGE);
         boolean hasEarlier = at == end || earlier == 0;
         end = UNKNOWN; // Until this write has succeeded.
-        if (!hasEarlier && channel.read(buffer.clear().limit(PAGE), begin) < PAGE) {
+        offset = at - earlier;
+        if (!hasEarlier && channel.read(buffer.clear().limit(PAGE), offset) < PAGE) {
             return false;
         }
-        buffer.clear().put(earlier, bytes, bytes.position(), bytes.remaining());
-        buffer.put(used, PADDING, 0, padded - used);
-        if (channel.write(buffer.limit(padded), begin) < padded) {
-            return false;
+        buffer.clear().position(earlier);
+        return true;
+    }
+
+    /** Copies parts to the buffer, and writes it whenever it is full. */
+    private boolean add(List<ByteBuffer> parts) throws IOException {
+        ByteBuffer buffer = memory.pages();
+        for (int i = 0; i < parts.size(); i++) {
+            ByteBuffer part = parts.get(i);
+            int from = part.position();
+            while (from < part.limit()) {
+                if (!buffer.hasRemaining() && !write()) {
+                    return false;
+                }
+                int count = Math.min(buffer.remaining(), part.limit() - from);
+                buffer.put(buffer.position(), part, from, count).position(buffer.position() + count);
+                from += count;
+            }
         }
-        if (used > PAGE) { // Keep the last page for the next append.
+        return true;
+    }
+
+    /** Writes the rest, and keeps its last page for the next append. */
+    private boolean finish() throws IOException {
+        ByteBuffer buffer = memory.pages();
+        int used = buffer.position();
+        buffer.put(PADDING, 0, (int) padded(used) - used);
+        boolean isWritten = write();
+        if (used > PAGE) {
             buffer.put(0, buffer, used - used % PAGE, used % PAGE);
         }
-        end = begin + used;
-        return true;
+        return isWritten;
+    }
+
+    private boolean write() throws IOException {
+        ByteBuffer buffer = memory.pages().flip();
+        offset += channel.write(buffer, offset);
+        boolean isWhole = !buffer.hasRemaining();
+        buffer.clear();
+        return isWhole;
     }
 
     /** Notes a write through the cache, because it may change the bytes that the next append repeats. */
@@ -118,8 +154,8 @@ final class DirectAppender implements AutoCloseable {
         end = at < end ? UNKNOWN : end;
     }
 
-    ByteBuffer buffer() {
-        return buffer;
+    AlignedBuffer buffer() {
+        return memory;
     }
 
     @Override

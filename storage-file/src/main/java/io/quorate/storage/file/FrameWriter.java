@@ -19,7 +19,7 @@ final class FrameWriter {
 
     /** Creates a buffer that is not larger than a segment. */
     FrameWriter(long segmentBytes) {
-        buffer = ByteBuffer.allocateDirect((int) Math.min(DirectAppender.MOST_BYTES, segmentBytes));
+        buffer = ByteBuffer.allocateDirect((int) Math.min(AlignedBuffer.FIRST_BYTES, segmentBytes));
     }
 
     /** Returns the size of the frame for a write. */
@@ -35,6 +35,9 @@ final class FrameWriter {
     FrameHeader appendDurably(DiskFile file, SegmentHeader segment, long at, long sequence, LogWrite write)
             throws IOException {
         FrameHeader head = encode(segment, at, sequence, write);
+        if (head.size() > buffer.capacity() && appendedDirectly(file, at)) {
+            return head;
+        }
         long rest = copyBody(file, at);
         boolean fitsInBuffer = rest == at;
         if (fitsInBuffer) {
@@ -44,6 +47,17 @@ final class FrameWriter {
             file.force();
         }
         return head;
+    }
+
+    /** Offers a large frame to the file in its parts. After a refusal, the buffer and the parts are as before. */
+    private boolean appendedDirectly(DiskFile file, long at) throws IOException {
+        List<ByteBuffer> frame = new ArrayList<>(parts);
+        frame.add(0, buffer.slice(0, buffer.position()));
+        boolean isDone = file.appendDirectly(frame, at);
+        if (isDone) {
+            parts.clear();
+        }
+        return isDone;
     }
 
     /** Writes a {@link LogWrite} as one frame. Does not sync. */

@@ -43,7 +43,7 @@ public final class RealDisk implements Disk {
     private final boolean isPosix;
     private final LongSupplier nanos;
     /** The buffer of a closed {@link DirectAppender}. Only a garbage collection would free it, so it is reused. */
-    private final AtomicReference<ByteBuffer> unusedBuffer = new AtomicReference<>();
+    private final AtomicReference<AlignedBuffer> unusedBuffer = new AtomicReference<>();
     /** False if the settings forbid direct writes, or if the system has refused them. */
     private volatile boolean writesDirectly;
 
@@ -223,14 +223,21 @@ public final class RealDisk implements Disk {
 
         @Override
         public void appendDurably(ByteBuffer bytes, long at) throws IOException {
+            if (!appendDirectly(List.of(bytes), at)) {
+                DiskFile.super.appendDurably(bytes, at);
+            }
+        }
+
+        @Override
+        public boolean appendDirectly(List<ByteBuffer> parts, long at) throws IOException {
             if (direct == null && writesDirectly) {
                 openDirectly();
             }
-            if (direct != null && direct.append(bytes, at)) {
-                checkNotReplacedIfDue();
-            } else {
-                DiskFile.super.appendDurably(bytes, at);
+            if (direct == null || !direct.append(parts, at)) {
+                return false;
             }
+            checkNotReplacedIfDue();
+            return true;
         }
 
         @Override
@@ -241,7 +248,7 @@ public final class RealDisk implements Disk {
         private void openDirectly() throws IOException {
             try {
                 direct = DirectAppender.open(
-                        path, Objects.requireNonNullElseGet(unusedBuffer.getAndSet(null), DirectAppender::newBuffer));
+                        path, Objects.requireNonNullElseGet(unusedBuffer.getAndSet(null), AlignedBuffer::new));
             } catch (IOException e) {
                 writesDirectly = false;
                 LOG.info(

@@ -19,8 +19,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -165,6 +167,65 @@ final class RealDiskTest {
                 .isEqualTo(-1);
     }
 
+    /** Each size needs a larger buffer than the one before, or just fills it. Then some need several writes. */
+    @Test
+    void largeAppendsAreDirectAndKeepTheEarlierBytesOfTheirPage() throws IOException {
+        int most = AlignedBuffer.MOST_BYTES;
+        byte[] expected = new byte[8 * most];
+        try (DiskFile file = new RealDisk(root).create("a")) {
+            file.write(ByteBuffer.wrap(expected), 0);
+            new Random(1).nextBytes(expected);
+            int at = DiskFile.PAGE - 1;
+            file.appendDurably(ByteBuffer.wrap(expected, 0, at), 0);
+            Linux.assume("direct writes", file.appendsDirectly());
+            for (int count : new int[] {most / 8, most / 8 + 1, most, 7, most + 3 * DiskFile.PAGE, 3 * most, 7}) {
+                List<ByteBuffer> parts =
+                        List.of(ByteBuffer.wrap(expected, at, 3), ByteBuffer.wrap(expected, at + 3, count - 3));
+                assertThat(file.appendDirectly(parts, at)).as("%d bytes", count).isTrue();
+                assertThat(parts.get(1).remaining()).isEqualTo(count - 3);
+                at += count;
+            }
+            assertThat(Arrays.mismatch(Files.readAllBytes(root.resolve("a")), 0, at, expected, 0, at))
+                    .isEqualTo(-1);
+        }
+    }
+
+    /** The frames are written directly, or through the cache if they begin a segment. */
+    @Test
+    void largeFramesAreFoundAfterARestart() throws IOException {
+        FileSettings settings = new FileSettings(directory, 8 << 20, 0, true);
+        List<String> entries = IntStream.of(1, 300, 700, 1, 1_500, 3_000, 4_097, 1, 900, 260)
+                .mapToObj(kib -> Integer.toString(kib).repeat(kib << 10).substring(0, kib << 10))
+                .toList();
+        try (FileLogStorage storage = new FileLogStorage(settings)) {
+            storage.recover();
+            for (int i = 0; i < entries.size(); i++) {
+                storage.write(LogWriteOf.entries(i + 1, entries.get(i)));
+            }
+        }
+        try (FileLogStorage storage = new FileLogStorage(settings)) {
+            assertThat(storage.recover().log().last()).isEqualTo(entries.size());
+            for (int i = 0; i < entries.size(); i++) {
+                assertThat(storage.read(i + 1, i + 1, 1).payload(0)).isEqualTo(ISO_8859_1.encode(entries.get(i)));
+            }
+        }
+    }
+
+    @Test
+    void aLackOfDirectMemoryLeavesLargeAppendsToTheCache() {
+        AtomicLong attempts = new AtomicLong();
+        AlignedBuffer buffer = new AlignedBuffer(bytes -> {
+            if (attempts.incrementAndGet() > 1) {
+                throw new OutOfMemoryError();
+            }
+            return ByteBuffer.allocateDirect(bytes);
+        });
+        assertThat(buffer.reserve(AlignedBuffer.FIRST_BYTES + 1)).isFalse();
+        assertThat(buffer.reserve(AlignedBuffer.FIRST_BYTES + 1)).isFalse();
+        assertThat(buffer.reserve(AlignedBuffer.FIRST_BYTES)).isTrue();
+        assertThat(attempts).hasValue(2);
+    }
+
     /** Since Linux 6.6, tmpfs accepts O_DIRECT. It stands for FUSE here, which a test cannot mount. */
     @Test
     void anUnknownFileSystemGetsNoDirectWrites() throws IOException {
@@ -182,7 +243,7 @@ final class RealDiskTest {
 
     private static int sizeOfAppend(Random random, int at) {
         if (at < 1 << 20 && random.nextInt(20) == 0) {
-            return DirectAppender.MOST_BYTES + random.nextInt(2);
+            return AlignedBuffer.FIRST_BYTES + random.nextInt(2);
         }
         return random.nextInt(5) == 0
                 ? DiskFile.PAGE - at % DiskFile.PAGE
