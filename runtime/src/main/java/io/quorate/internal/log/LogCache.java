@@ -166,8 +166,7 @@ public final class LogCache {
     }
 
     /**
-     * Returns the bytes of entries, as many as fit into a budget. Returns fewer entries if only the first ones are in
-     * the pages.
+     * Returns the bytes of entries, as many as fit into a budget.
      *
      * @param from the index of the first entry
      * @param to the index of the last entry
@@ -213,7 +212,9 @@ public final class LogCache {
         if (to > last) {
             return List.of();
         } else if (blocks.isEmpty() || from < blocks.index(0)) {
-            return pages.read(from, to, budget).stream().toList();
+            return pages.read(from, to, budget)
+                    .map(older -> continued(older, from + older.count(), to, budget - older.size()))
+                    .orElse(List.of());
         }
         int block = blocks.floor(from);
         EntryBlock first = fitting(blocks.value(block), (int) (from - blocks.index(block)), to - from + 1, budget);
@@ -228,6 +229,18 @@ public final class LogCache {
             parts.add(part);
             room -= part.size();
             next += part.count();
+        }
+        return parts;
+    }
+
+    /** Continues entries from the pages with those from the blocks. Shorter messages would leave gaps. */
+    private List<EntryBlock> continued(EntryBlock older, long next, long to, long room) {
+        List<EntryBlock> parts = new ArrayList<>(List.of(older));
+        if (next <= to
+                && !blocks.isEmpty()
+                && next == blocks.index(0)
+                && blocks.value(0).size(0, 1) <= room) {
+            parts.addAll(parts(next, to, room));
         }
         return parts;
     }

@@ -12,6 +12,7 @@ import io.quorate.spi.Transport;
 import io.quorate.spi.wire.MessageCodec;
 import io.quorate.spi.wire.WireOutput;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +27,9 @@ import java.util.function.LongSupplier;
  *
  * <p>Entries get their bytes when a message is added, not when it leaves. Otherwise, a truncation could replace the
  * entries of a message that waits for the disk.
+ *
+ * <p>Entries from memory never overtake those from disk. The receiver would reject them, and a lagging follower of a busy
+ * leader would get the same entries again and again, and never catch up.
  *
  * <p>A busy leader would send two frames for each batch: its entries, and later the decision. So
  * {@linkplain Message#isDeferrable deferrable} messages get at most one frame of their own in each tick, unless clients
@@ -78,6 +82,10 @@ public final class Outbox {
         boolean isUrgent;
         /** The first tick in which a frame may leave that is not urgent. */
         long notBefore;
+        /** The messages with entries that follow the newest one that is read from disk; null if none is read. */
+        List<Outgoing> afterRead;
+        /** The number of reads that have begun. */
+        int reads;
 
         Route(Recipient to, Channel channel) {
             this.to = to;
@@ -209,7 +217,15 @@ public final class Outbox {
      * @param outgoing a message whose entries are not in memory
      */
     public void sendCold(Outgoing outgoing) {
-        bytes.cold(outgoing.message().entries(), maxMessageBytes, entries -> sendAttached(with(outgoing, entries)));
+        Route route = route(recipient(outgoing.to()), outgoing.channel());
+        List<Outgoing> later = new ArrayList<>();
+        route.afterRead = later;
+        int read = ++route.reads;
+        bytes.cold(outgoing.message().entries(), maxMessageBytes, entries -> {
+            route.afterRead = read == route.reads ? null : route.afterRead;
+            sendInThisTurn(with(outgoing, entries));
+            later.forEach(this::sendInThisTurn);
+        });
     }
 
     private static Outgoing with(Outgoing outgoing, EntryRange entries) {
@@ -220,11 +236,22 @@ public final class Outbox {
     }
 
     /**
-     * Adds a message to the next frame for its receiver.
+     * Adds a message to the next frame for its receiver. One with entries waits for earlier entries from disk.
      *
      * @param outgoing a message with the bytes of its entries
      */
     public void sendAttached(Outgoing outgoing) {
+        List<Outgoing> waiting = outgoing.message().entries().isEmpty()
+                ? null
+                : route(recipient(outgoing.to()), outgoing.channel()).afterRead;
+        if (waiting == null) {
+            sendInThisTurn(outgoing);
+        } else {
+            waiting.add(outgoing);
+        }
+    }
+
+    private void sendInThisTurn(Outgoing outgoing) {
         if (closed) {
             return;
         }

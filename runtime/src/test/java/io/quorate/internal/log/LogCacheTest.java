@@ -73,9 +73,7 @@ class LogCacheTest {
         assertThat(small.read(1, 1, 1)).isPresent();
         small.evict(2);
         assertThat(small.read(1, 1, 1)).as("on disk, and beyond the limit").isEmpty();
-        assertThat(Blocks.payloads(small.read(2, 3, 1_000).orElseThrow()))
-                .as("old and new are not joined")
-                .containsExactly("b");
+        assertThat(Blocks.payloads(small.read(2, 3, 1_000).orElseThrow())).containsExactly("b", "c");
         assertThat(Blocks.payloads(small.readOn(3, 3, 1).orElseThrow())).containsExactly("c");
     }
 
@@ -111,6 +109,21 @@ class LogCacheTest {
         small.evict(4);
         assertThat(Blocks.payloads(small.read(2, 3, 1_000).orElseThrow())).containsExactly("a", "x");
         assertThat(small.bytes()).isEqualTo(2 * size + large.size());
+    }
+
+    @Test
+    void aReadContinuesFromWhatWasPutAwayToTheNewestBlocks() {
+        int size = block(1, "a").size();
+        LogCache small = new LogCache(0, 8L * size);
+        for (int i = 1; i <= 7; i++) {
+            small.append(i, block(i, Integer.toString(i)));
+        }
+        small.evict(7);
+        for (int count = 1; count <= 6; count++) {
+            assertThat(small.read(2, 7, (long) count * size).orElseThrow().count())
+                    .isEqualTo(count);
+        }
+        assertThat(Blocks.payloads(small.read(2, 6, 1_000).orElseThrow())).containsExactly("2", "3", "4", "5", "6");
     }
 
     @Test
