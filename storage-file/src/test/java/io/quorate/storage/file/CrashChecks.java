@@ -37,6 +37,21 @@ final class CrashChecks {
         });
     }
 
+    /** Checks the same for a frame that is larger than the buffer of the writer. */
+    static int afterACrashInALargeFrame(int seed) throws Exception {
+        SimRun run = new SimRun(disk(seed), 2L * AlignedBuffer.FIRST_BYTES);
+        for (String entry : List.of("before", "x".repeat(AlignedBuffer.FIRST_BYTES + seed), "after")) {
+            run.write(LogWriteOf.entries(run.state(), entry));
+        }
+        return CrashImages.forEach(
+                Map.of(),
+                run.disk.journal(),
+                seed,
+                (done, image) -> assertThat(run.legalAfter(done).contains(SimRun.recover(image)))
+                        .as("seed %d, crash after %d operations", seed, done)
+                        .isTrue());
+    }
+
     /** Checks that a second crash during recovery changes nothing and that the reported data remains. */
     static int afterACrashDuringRecovery(int seed) throws Exception {
         SimRun run = new SimRun(disk(seed));

@@ -33,6 +33,11 @@ final class CrashTest {
     }
 
     @Test
+    void aFrameThatIsSyncedInPiecesSurvivesACrashWholeOrNotAtAll() throws Exception {
+        seeds(CrashChecks::afterACrashInALargeFrame, "after a crash in a large frame", 50);
+    }
+
+    @Test
     void aCrashDuringRecoveryChangesNothingAndWhatRecoveryReportedStays() throws Exception {
         seeds(CrashChecks::afterACrashDuringRecovery, "after a crash during recovery", 1000);
     }

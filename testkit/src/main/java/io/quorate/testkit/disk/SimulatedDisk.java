@@ -105,6 +105,8 @@ public final class SimulatedDisk implements Disk {
 
     private static final int SECTOR = 512;
 
+    private static final int DIRECT_PIECE = 128 << 10;
+
     private final Map<String, SimFile> files = new TreeMap<>();
     private final List<Op> journal = new ArrayList<>();
     private Fault fault = op -> {};
@@ -345,6 +347,21 @@ public final class SimulatedDisk implements Disk {
             } else {
                 DiskFile.super.appendDurably(from, at);
             }
+        }
+
+        /** Syncs the bytes in pieces, as a real disk does with very many. */
+        @Override
+        public boolean appendDirectly(List<ByteBuffer> parts, long at) throws IOException {
+            ByteBuffer all = ByteBuffer.allocate(
+                    parts.stream().mapToInt(ByteBuffer::remaining).sum());
+            parts.forEach(part -> all.put(part.duplicate()));
+            if (!direct || at + all.limit() + 2L * SECTOR > size) {
+                return false;
+            }
+            for (int from = 0; from < all.limit(); from += DIRECT_PIECE) {
+                appendDurably(all.slice(from, Math.min(DIRECT_PIECE, all.limit() - from)), at + from);
+            }
+            return true;
         }
 
         @Override
