@@ -28,7 +28,7 @@ import java.util.regex.Pattern;
  * be enough: the JVM exits only for a full heap, not for direct memory, and candidates catch and log these errors.
  */
 final class Watchdog {
-    private static final Pattern OUT_OF_MEMORY = Pattern.compile("OutOf(Direct)?MemoryError(: .*|$)");
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile("\\bOutOf(Direct)?MemoryError(: .*|$)");
     private static final Duration POLL = Duration.ofMillis(250);
     /** The time for killed processes to end, and for their last output. */
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(10);

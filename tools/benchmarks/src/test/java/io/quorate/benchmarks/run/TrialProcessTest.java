@@ -105,6 +105,13 @@ class TrialProcessTest {
         assertThat(trial.voids()).singleElement().asString().contains("out of memory", "no room");
     }
 
+    @Test
+    void anOptionOfTheJvmIsNoLackOfMemory() throws IOException {
+        TrialProcess trial = script(
+                "echo 'Picked up JAVA_TOOL_OPTIONS: -XX:+HeapDumpOnOutOfMemoryError' >&2", limits(() -> false, 0));
+        assertThat(trial.voids()).singleElement().asString().contains("ended early");
+    }
+
     private TrialProcess planted(Fault fault, boolean processes, BooleanSupplier expired) throws IOException {
         Path classes = directory.resolve("classes");
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
