@@ -109,12 +109,12 @@ final class Progress {
         };
     }
 
-    /** True if the peer gave no sign for an election timeout. Then it receives only heartbeats. */
     /** True if the leader repeats a probe from time to time. */
     boolean isProbed(long now) {
         return !isSilent(now) && state != State.PIPELINE;
     }
 
+    /** True if the peer gave no sign for an election timeout. Then it receives only heartbeats. */
     private boolean isSilent(long now) {
         return now >= awake + settings.electionTicks();
     }

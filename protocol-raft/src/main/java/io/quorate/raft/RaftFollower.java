@@ -58,9 +58,10 @@ final class RaftFollower extends RaftRole {
         return this;
     }
 
+    /** Names half of the remaining time. A pause of the machine within a nap counts, and must not use up the timeout. */
     @Override
     long nextDue() {
-        return server.alone() ? server.now() : server.timer.end();
+        return server.alone() ? server.now() : (server.now() + server.timer.end() + 1) / 2;
     }
 
     @Override

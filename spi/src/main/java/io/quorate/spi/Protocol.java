@@ -25,7 +25,7 @@ public interface Protocol {
     /**
      * Returns the number of coming ticks in which this core has nothing to do, if it gets no other input: its
      * {@link Ready} stays empty, and its status stays the same. An idle replica sleeps through these ticks. When it wakes
-     * up, the core gets them together, before any other input. Called after {@link #ready}; changes nothing.
+     * up, the core gets them at once, before the input that woke it. The runtime may propose between them. Called after {@link #ready}; changes nothing.
      *
      * @return 0 or more; too few only cost processor time
      */

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when logical time advances. Slightly late ticks are repeated, so that ticks keep up with real time on a busy
  * machine. After a stall, all missed ticks count as one. Otherwise this process would start an election only because it
- * had stood still.
+ * had stood still. Within a nap, a stall cannot be told from sleep, so it is measured from the end of the nap.
  */
 final class TickSchedule {
     private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(Ticks.MILLIS);

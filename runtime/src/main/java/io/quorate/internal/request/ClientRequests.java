@@ -36,9 +36,9 @@ public record ClientRequests<S>(
         questions.tick();
     }
 
-    /** True if no command or read is open. Questions do not count, because they wait for commands. */
+    /** True if no command or read is open, and no question is new. */
     public boolean isIdle() {
-        return proposals.open().bytes().now() == 0 && reads.open() == 0 && sessions.isIdle();
+        return proposals.open().bytes().now() == 0 && reads.open() == 0 && sessions.isIdle() && questions.isIdle();
     }
 
     /** Answers commands and reads at once while there is a reason why this node is no member yet. */

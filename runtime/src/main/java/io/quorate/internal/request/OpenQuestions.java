@@ -30,6 +30,9 @@ public final class OpenQuestions {
         }
     }
 
+    /** A question is new until the end of its turn, which may bring a tick. */
+    private static final int NEW_TICKS = 1;
+
     private final int most;
     private final Executor applier;
     private final NavigableMap<Long, Question<?>> waiting = new ConcurrentSkipListMap<>();
@@ -46,6 +49,7 @@ public final class OpenQuestions {
 
     private Optional<String> closed = Optional.empty();
     private long last;
+    private int ticksSinceLast = Integer.MAX_VALUE;
 
     /**
      * Creates an object without questions.
@@ -84,6 +88,7 @@ public final class OpenQuestions {
                     most + " questions wait for an answer already; the limit is limits.waiting-reads"));
         } else {
             long number = ++last;
+            ticksSinceLast = 0;
             group.put(number, added);
             size.incrementAndGet();
             CompletionStage<A> end = answer;
@@ -115,6 +120,7 @@ public final class OpenQuestions {
 
     /** Advances time by one tick. */
     void tick() {
+        ticksSinceLast = Math.min(ticksSinceLast, NEW_TICKS) + 1;
         isPaused.set(false);
         if (isNews && !isDue) {
             isDue = true;
@@ -123,6 +129,11 @@ public final class OpenQuestions {
                 askPatient();
             });
         }
+    }
+
+    /** True if no question is new. The callback of a new one may block, and only ticks notice that. Old ones wait for commands. */
+    boolean isIdle() {
+        return ticksSinceLast > NEW_TICKS;
     }
 
     /** True if no question waits. */

@@ -38,6 +38,16 @@ class OpenQuestionsTest {
     }
 
     @Test
+    void aNewQuestionKeepsTheReplicaAwakeButAWaitingOneDoesNot() {
+        assertThat(questions.isIdle()).isTrue();
+        assertThat(atLeast(1)).isNotDone();
+        questions.tick();
+        assertThat(questions.isIdle()).isFalse();
+        questions.tick();
+        assertThat(questions.isIdle()).isTrue();
+    }
+
+    @Test
     void aQuestionThatThrowsEndsAlone() {
         CompletableFuture<Integer> broken = new CompletableFuture<>();
         CompletableFuture<Integer> good = atLeast(1);

@@ -61,13 +61,13 @@ public final class SimLoop extends SimThread implements Loop {
         }
     }
 
-    /** True, because there is only one real thread. It must never wait. */
     @Override
     public void nap(int ticks, IntConsumer slept) {
         napTicks = ticks;
         this.slept = slept;
     }
 
+    /** True, because there is only one real thread. It must never wait. */
     @Override
     public boolean isCaller() {
         return true;
