@@ -10,6 +10,7 @@ import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.cli.UsageException;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,7 +20,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Measures replicas that have nothing to do. */
 @Command(
@@ -27,6 +30,9 @@ import picocli.CommandLine.Option;
         description = "Starts three replicas in processes of their own, sends no commands, and measures the processor"
                 + " time and the wake-ups of each whole process.")
 final class IdleCommand implements Callable<Integer> {
+
+    @Spec
+    private CommandSpec spec;
 
     @Mixin
     private SmallCluster cluster;
@@ -73,12 +79,13 @@ final class IdleCommand implements Callable<Integer> {
         List<Map<Counter, Long>> before = processes.counts();
         pause(seconds);
         List<Map<Counter, Long>> after = processes.counts();
+        PrintWriter out = spec.commandLine().getOut();
         for (int i = 0; i < after.size(); i++) {
             Map<Counter, Long> used = Meters.between(before.get(i), after.get(i));
             String wakeUps = used.containsKey(Counter.WAKE_UPS)
                     ? String.format(Locale.ROOT, ", %.0f wake-ups per second", used.get(Counter.WAKE_UPS) / seconds)
                     : "";
-            System.out.printf(
+            out.printf(
                     Locale.ROOT,
                     "n%d, %s: %.2f %% of a core%s%n",
                     i + 1,
@@ -86,6 +93,7 @@ final class IdleCommand implements Callable<Integer> {
                     used.get(Counter.CPU_NANOS) / 1e7 / seconds,
                     wakeUps);
         }
+        out.flush();
     }
 
     private static void pause(double seconds) {
