@@ -1,8 +1,11 @@
 package io.quorate.storage.file;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import io.quorate.spi.disk.DiskFile;
+import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
 import java.util.function.IntFunction;
+import java.util.function.LongSupplier;
 
 /** The memory for direct writes, which must begin at a page. It grows with the writes, so a log of small ones needs little. */
 final class AlignedBuffer {
@@ -13,19 +16,36 @@ final class AlignedBuffer {
 
     private static final int PAGE = DiskFile.PAGE;
 
+    /** The buffer grows to this fraction of the JVM's direct memory at most. The transport and the application need the rest. */
+    private static final int SHARES = 32;
+
     private final IntFunction<ByteBuffer> memory;
+    private final LongSupplier limit;
     private ByteBuffer pages;
     private int size = FIRST_BYTES;
     private boolean canGrow = true;
 
     AlignedBuffer() {
-        this(ByteBuffer::allocateDirect);
+        this(ByteBuffer::allocateDirect, AlignedBuffer::limitOfJvm);
     }
 
-    /** Creates a buffer with a source of direct memory. */
-    AlignedBuffer(IntFunction<ByteBuffer> memory) {
+    /** Creates a buffer with a source of direct memory, and with its limit. */
+    AlignedBuffer(IntFunction<ByteBuffer> memory, LongSupplier limit) {
+        this.limit = limit;
         this.memory = memory;
         this.pages = allocate(size);
+    }
+
+    /** Returns 0 if the limit is unknown. */
+    private static long limitOfJvm() {
+        try {
+            long bytes = Long.parseLong(ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption("MaxDirectMemorySize")
+                    .getValue());
+            return bytes > 0 ? bytes : Runtime.getRuntime().maxMemory();
+        } catch (LinkageError | RuntimeException e) {
+            return 0; // A reduced Java runtime, or another JVM than HotSpot.
+        }
     }
 
     /** One further page is for the bytes before an append, and up to two are lost to the alignment. */
@@ -46,14 +66,22 @@ final class AlignedBuffer {
     boolean reserve(long append) {
         int bytes = (int) Math.min(append, MOST_BYTES);
         if (bytes > size && canGrow) {
-            int larger = Integer.highestOneBit(bytes - 1) << 1;
-            try {
-                pages = allocate(larger).put(0, pages.clear(), 0, PAGE);
-                size = larger;
-            } catch (OutOfMemoryError e) {
-                canGrow = false; // Each further attempt would collect garbage and wait.
-            }
+            canGrow = growTo(Integer.highestOneBit(bytes - 1) << 1);
         }
         return bytes <= size;
+    }
+
+    /** Returns false if there is no room. Further attempts would be slow, so there are none. */
+    private boolean growTo(int bytes) {
+        if (bytes > limit.getAsLong() / SHARES) {
+            return false;
+        }
+        try {
+            pages = allocate(bytes).put(0, pages.clear(), 0, PAGE);
+            size = bytes;
+            return true;
+        } catch (OutOfMemoryError e) {
+            return false;
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.storage.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ final class CrashTest {
     }
 
     @Test
+    @Tag("search")
     void aFrameThatIsSyncedInPiecesSurvivesACrashWholeOrNotAtAll() throws Exception {
         seeds(CrashChecks::afterACrashInALargeFrame, "after a crash in a large frame", 50);
     }

@@ -212,14 +212,23 @@ final class RealDiskTest {
     }
 
     @Test
+    void theBufferTakesOnlyASmallPartOfTheDirectMemory() {
+        AlignedBuffer buffer = new AlignedBuffer(ByteBuffer::allocateDirect, () -> 20 << 20);
+        assertThat(buffer.reserve(512 << 10)).isTrue();
+        assertThat(buffer.reserve((512 << 10) + 1)).isFalse();
+    }
+
+    @Test
     void aLackOfDirectMemoryLeavesLargeAppendsToTheCache() {
         AtomicLong attempts = new AtomicLong();
-        AlignedBuffer buffer = new AlignedBuffer(bytes -> {
-            if (attempts.incrementAndGet() > 1) {
-                throw new OutOfMemoryError();
-            }
-            return ByteBuffer.allocateDirect(bytes);
-        });
+        AlignedBuffer buffer = new AlignedBuffer(
+                bytes -> {
+                    if (attempts.incrementAndGet() > 1) {
+                        throw new OutOfMemoryError();
+                    }
+                    return ByteBuffer.allocateDirect(bytes);
+                },
+                () -> Long.MAX_VALUE);
         assertThat(buffer.reserve(AlignedBuffer.FIRST_BYTES + 1)).isFalse();
         assertThat(buffer.reserve(AlignedBuffer.FIRST_BYTES + 1)).isFalse();
         assertThat(buffer.reserve(AlignedBuffer.FIRST_BYTES)).isTrue();
