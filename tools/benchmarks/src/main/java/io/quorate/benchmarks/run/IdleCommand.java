@@ -67,19 +67,21 @@ final class IdleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        Mistakes.checkSeconds(seconds);
+        UsageException.check(seconds >= 1, "--seconds must be 1 or more, not " + seconds);
         UsageException.check(warmup >= 0, "--warmup must be 0 or more, not " + warmup);
         return cluster.measure(Processes::start, this::measure);
     }
 
     private void measure(Processes processes) {
         Cluster.awaitLeader(() -> processes.nodes.stream().filter(Node::leads).findFirst());
+        PrintWriter out = spec.commandLine().getOut();
+        out.printf(Locale.ROOT, "waiting for %.0f s, and then measuring for %.0f s%n", warmup, seconds);
+        out.flush();
         processes.counts(); // The first reading loads classes.
         pause(warmup);
         List<Map<Counter, Long>> before = processes.counts();
         pause(seconds);
         List<Map<Counter, Long>> after = processes.counts();
-        PrintWriter out = spec.commandLine().getOut();
         for (int i = 0; i < after.size(); i++) {
             Map<Counter, Long> used = Meters.between(before.get(i), after.get(i));
             String wakeUps = used.containsKey(Counter.WAKE_UPS)

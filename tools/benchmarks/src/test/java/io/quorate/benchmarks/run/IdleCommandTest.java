@@ -19,9 +19,9 @@ class IdleCommandTest {
         StringWriter out = new StringWriter();
         int exitCode = Main.commandLine(BenchCommand.class)
                 .setOut(new PrintWriter(out))
-                .execute("bench", "idle", "--warmup=0", "--seconds=0.1", "--directory=" + directory);
+                .execute("bench", "idle", "--warmup=0", "--seconds=1", "--directory=" + directory);
         assertThat(exitCode).as("%s", out).isZero();
-        assertThat(out.toString().lines())
+        assertThat(out.toString().lines().skip(1))
                 .hasSize(3)
                 .allMatch(line -> line.matches("n[123], (leader|follower): [0-9.]+ % of a core.*"));
         assertThat(directory).isEmptyDirectory();
