@@ -185,7 +185,7 @@ public final class DirectoryCheck {
     public void received(Hello from, OfStart message) {
         if (message instanceof Entering) {
             guard.entering(from);
-            Entered answer = new Entered(from.start().id(), canDecide(guard.speaking()));
+            Entered answer = new Entered(from.start().id(), hearsQuorum());
             outbox.answerBothWays(from, types.message(), answer);
         } else if (message instanceof Entered entered
                 && entered.start() == me.start().id()
@@ -195,6 +195,15 @@ public final class DirectoryCheck {
         } else if (message instanceof Refused refusal) {
             refused(from, refusal);
         }
+    }
+
+    /** While this replica starts, too, no release is known to be right. Then only voters with fitting types count. */
+    private boolean hearsQuorum() {
+        Set<DirectoryId> speaking = new HashSet<>(guard.speaking());
+        if (!admission.isOpen()) {
+            speaking.removeIf(other -> !types.agreesWith(other.node()));
+        }
+        return canDecide(speaking);
     }
 
     private void refused(Hello by, Refused refusal) {

@@ -208,6 +208,11 @@ public final class TypeAgreement {
         return conflicts.containsKey(node);
     }
 
+    /** True if a node has told its types, and they have not conflicted with this release. */
+    boolean agreesWith(NodeId node) {
+        return heard.containsKey(node) && !conflictsWith(node);
+    }
+
     /** True if this release conflicts with that of any node. */
     boolean hasConflict() {
         return !conflicts.isEmpty();

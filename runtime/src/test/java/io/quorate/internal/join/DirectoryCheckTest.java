@@ -64,6 +64,10 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
     private final Outbox outbox =
             new Outbox(this, new EntryLoader(null, null), channel -> RuntimeCodec.CODEC, 1_000, () -> 0);
     private final CurrentEpoch epoch = new CurrentEpoch();
+    private final LogWriter writer =
+            new LogWriter(new FakeStorage(), 0, new Tasks(), loop, System::nanoTime, this::halt);
+    private final TypeAgreement types = new TypeAgreement(
+            N1.node(), new RememberedTypes(Shape.NONE, Shape.NONE), 1 << 10, writer::writeTypes, this::halt);
     private final DirectoryCheck check = check();
 
     DirectoryCheckTest() {
@@ -75,9 +79,6 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
         EntryServer entries = new EntryServer(null, 1_000, null, outbox::tell, lagging -> {});
         PeerConnections connections = new PeerConnections(
                 N1.node(), this, loop, epoch, new PeerReports(), entries, new AddressSearch(Map.of()));
-        LogWriter writer = new LogWriter(new FakeStorage(), 0, new Tasks(), loop, System::nanoTime, this::halt);
-        TypeAgreement types = new TypeAgreement(
-                N1.node(), new RememberedTypes(Shape.NONE, Shape.NONE), 1 << 10, writer::writeTypes, this::halt);
         return new DirectoryCheck(
                 N1, Map.of(), List.of(), epoch, outbox, writer, connections, connected, types, this, joined::add);
     }
@@ -173,6 +174,13 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
         connect(N2);
         sent.clear();
         check.heard(N2, 1);
+        check.received(N2, new Entering());
+        assertThat(sent)
+                .as("before it knows the types of n2")
+                .endsWith("reply to n2 " + new Entered(N2.start().id(), false));
+
+        sent.clear();
+        types.received(N2.node(), types.message());
         check.received(N2, new Entering());
         assertThat(sent)
                 .containsExactly(

@@ -46,7 +46,11 @@ class ChangedTypesTest {
     }
 
     private void form(Protocols protocol, int nodes, StateMachine<Account> release) {
-        cluster = new SimCluster(SimSetup.of(protocol.factory(), 1).withNodes(nodes), Optional.of(release));
+        form(SimSetup.of(protocol.factory(), 1).withNodes(nodes), release);
+    }
+
+    private void form(SimSetup setup, StateMachine<Account> release) {
+        cluster = new SimCluster(setup, Optional.of(release));
         until(() -> cluster.names().stream().allMatch(this::serves));
     }
 
@@ -128,7 +132,13 @@ class ChangedTypesTest {
     @ParameterizedTest
     @EnumSource
     void ofReleasesThatStartTogetherOnlyThatWithAQuorumTakesPart(Protocols protocol) {
-        form(protocol, 5, FIRST);
+        for (long seed = 1; seed <= 10; seed++) { // The order of the first answers matters.
+            form(SimSetup.of(protocol.factory(), seed).withNodes(5), FIRST);
+            startTwoReleases();
+        }
+    }
+
+    private void startTwoReleases() {
         cluster.names().forEach(cluster::crash);
         List.of("n1", "n2").forEach(node -> restart(node, WRONG));
         List.of("n3", "n4").forEach(node -> restart(node, RIGHT));
