@@ -1,6 +1,7 @@
 package io.quorate.system.compatibility;
 
 import io.quorate.system.Repository;
+import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,23 +21,49 @@ public final class Baseline {
     /** The JUnit tag of the tests that need a baseline. */
     public static final String TAG = "compatibility";
 
-    /** The commits that were released, oldest first. A new release adds one line. */
+    /** The name and the commit of each release, oldest first. A new release adds one line. */
     private static final String RELEASES = """
-            8957476f
+            0.1.0 8957476f
+            0.2.0 23984f7f
             """;
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
     private static final Map<String, Baseline> KNOWN = new ConcurrentHashMap<>();
 
+    private final String name;
     private final String commit;
 
-    private Baseline(String commit) {
+    private Baseline(String name, String commit) {
+        this.name = name;
         this.commit = commit;
     }
 
     /** Returns the releases, oldest first. Builds nothing. */
     public static List<Baseline> all() {
-        return RELEASES.lines().map(Baseline::of).toList();
+        return RELEASES.lines()
+                .map(line -> line.split(" ")[1])
+                .map(Baseline::of)
+                .toList();
+    }
+
+    /** Returns the release with a name such as {@code 0.1.0}. Builds nothing. */
+    public static Baseline named(String release) {
+        return all().stream()
+                .filter(baseline -> baseline.name.equals(release))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "There is no release '" + release + "'. The releases are " + all() + "."));
+    }
+
+    /** Returns a release and all later ones, for a check of something that earlier releases lack. */
+    public static List<Baseline> since(String release) {
+        List<Baseline> all = all();
+        return all.subList(all.indexOf(named(release)), all.size());
+    }
+
+    /** Returns the releases for a slow check: all at the deep level, and otherwise the newest. */
+    public static List<Baseline> atThisLevel() {
+        return Level.newestOrAll(all());
     }
 
     /** Returns any commit of this repository, named by its hash. Builds nothing. */
@@ -45,7 +72,20 @@ public final class Baseline {
             throw new IllegalArgumentException(
                     "'" + commit + "' is not the hash of a commit. A branch or a tag could move after it is cached.");
         }
-        return KNOWN.computeIfAbsent(commit, Baseline::new);
+        return KNOWN.computeIfAbsent(commit, hash -> new Baseline(nameOf(hash), hash));
+    }
+
+    private static String nameOf(String commit) {
+        return RELEASES.lines()
+                .filter(line -> line.endsWith(" " + commit))
+                .map(line -> line.split(" ")[0])
+                .findFirst()
+                .orElse(commit);
+    }
+
+    /** Returns the name of the release, or the hash of a commit that is no release. */
+    public String name() {
+        return name;
     }
 
     public String commit() {
@@ -102,7 +142,7 @@ public final class Baseline {
 
     @Override
     public String toString() {
-        return commit;
+        return name;
     }
 
     private List<String> lines(String file) {

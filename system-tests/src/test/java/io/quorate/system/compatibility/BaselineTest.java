@@ -66,6 +66,15 @@ class BaselineTest {
     }
 
     @Test
+    void aReleaseIsKnownByItsNameAndByItsCommit() {
+        assertThat(Baseline.named("0.1.0").commit()).isEqualTo("8957476f");
+        assertThat(Baseline.of("23984f7f")).isSameAs(Baseline.named("0.2.0")).hasToString("0.2.0");
+        assertThat(Baseline.of(COMMIT)).hasToString(COMMIT);
+        assertThat(Baseline.since("0.2.0")).startsWith(Baseline.named("0.2.0"));
+        assertThatThrownBy(() -> Baseline.named("0.0.1")).hasMessageContaining("The releases are [0.1.0, 0.2.0");
+    }
+
+    @Test
     void aNameThatCanMoveIsNotABaseline() {
         assertThatThrownBy(() -> Baseline.of("main")).isInstanceOf(IllegalArgumentException.class);
     }

@@ -25,7 +25,7 @@ class KvUpgradeTest {
 
     @Test
     void theDataStaysAndTransactionsWaitForTheLastNode(@TempDir Path directory) throws IOException {
-        List<Path> release = Baseline.all().get(0).classPathWithExamples();
+        List<Path> release = Baseline.named("0.1.0").classPathWithExamples();
         try (KvCluster cluster = new KvCluster(directory, "omnipaxos")) {
             for (String node : KvCluster.NODES) {
                 cluster.start(node, release);

@@ -33,7 +33,7 @@ record Build(String name, Path program, List<Path> libraries) {
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
 
     static Build of(Baseline release) {
-        return new Build(release.commit(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
+        return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
     }
 
     /** Returns the present build with the program of this one. */

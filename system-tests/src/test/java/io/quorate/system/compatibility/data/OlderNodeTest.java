@@ -35,7 +35,7 @@ class OlderNodeTest {
 
     @Test
     void aNodeOfTheFirstReleaseRefusesAClientWhichThenAdvisesAnUpgrade() throws IOException {
-        Build release = Build.of(Baseline.all().get(0));
+        Build release = Build.of(Baseline.named("0.1.0"));
         try (HostProcess process = new HostProcess(release, directory.resolve("nodes.log"))) {
             process.assertRuns(release);
 

@@ -27,7 +27,7 @@ class ReleasedDataTest {
     private record Written(StoredContent inSnapshot, List<Line> linesOfBackup, StoredContent inLog, List<Line> lines) {}
 
     static Stream<Arguments> releasesAndProtocols() {
-        return Baseline.all().stream()
+        return Baseline.atThisLevel().stream()
                 .flatMap(release -> Cluster.PROTOCOLS.stream().map(protocol -> Arguments.of(release, protocol)));
     }
 

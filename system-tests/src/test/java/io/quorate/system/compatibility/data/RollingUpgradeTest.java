@@ -44,7 +44,7 @@ class RollingUpgradeTest {
     }
 
     @ParameterizedTest(name = "from {0}")
-    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
     void aClusterUnderLoadIsUpgradedNodeByNodeAndLosesNoWrite(Baseline baseline) throws IOException {
         Build release = Build.of(baseline);
         List<HostProcess> old = launch(release);

@@ -32,7 +32,7 @@ class OfferedItemsTest {
     @ParameterizedTest
     @MethodSource("io.quorate.system.compatibility.Baseline#all")
     void theListKeepsEveryItemOfARelease(Baseline release) throws IOException {
-        list().requireKept(new ItemList(release.committedLines(ItemList.FILE)), release.commit());
+        list().requireKept(new ItemList(release.committedLines(ItemList.FILE)), release.name());
     }
 
     @Test
