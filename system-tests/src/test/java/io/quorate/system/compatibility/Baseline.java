@@ -135,6 +135,12 @@ public final class Baseline {
         return History.PRESENT.firstLines(commit, fileName);
     }
 
+    /** Writes the files of this commit into an existing directory. Builds nothing, but needs the history. */
+    public void unpack(Path directory) throws IOException {
+        requireHistory();
+        new BaselineBuild(commit).unpack(directory);
+    }
+
     /** Skips or fails the calling test unless the git history has this commit. */
     public void requireHistory() {
         History.PRESENT.require(commit);

@@ -58,7 +58,7 @@ final class BaselineBuild {
         }
     }
 
-    private void unpack(Path sources) throws IOException {
+    void unpack(Path sources) throws IOException {
         Path zip = sources.resolve("sources.zip");
         History.PRESENT.archive(commit, zip);
         try (FileSystem archive = FileSystems.newFileSystem(zip);

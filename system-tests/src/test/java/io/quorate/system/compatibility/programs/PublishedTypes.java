@@ -1,5 +1,7 @@
 package io.quorate.system.compatibility.programs;
 
+import io.quorate.system.compatibility.Baseline;
+import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -22,7 +24,7 @@ import java.util.stream.Stream;
  * The types that programs may use: the public ones outside {@code internal}, those that the documents offer, and all
  * that their signatures lead to.
  */
-final class PublishedTypes {
+public final class PublishedTypes {
     /** The internal types that the documents offer to programs. */
     private static final Set<String> DOCUMENTED =
             Set.of("io.quorate.internal.admin.AdminClient", "io.quorate.internal.change.ChangeRequest");
@@ -49,6 +51,13 @@ final class PublishedTypes {
         }
     }
 
+    /** Returns the binary names of the types that a release published. */
+    public static Set<String> namesIn(Baseline release) throws IOException {
+        try (Build build = Build.of(release)) {
+            return Set.copyOf(new PublishedTypes(build).types.keySet());
+        }
+    }
+
     List<Class<?>> all() {
         return List.copyOf(types.values());
     }
@@ -63,7 +72,7 @@ final class PublishedTypes {
         return !types.containsKey(name) && build.classFile(name).isPresent();
     }
 
-    static boolean isForCli(String type, String member) {
+    public static boolean isForCli(String type, String member) {
         return FOR_CLI.contains(type + "." + member);
     }
 
