@@ -11,7 +11,6 @@ import io.quorate.spi.plugin.Dialer.Conversation;
 import io.quorate.spi.plugin.Dialer.RefusedException;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -26,6 +25,9 @@ import java.util.function.Consumer;
 /**
  * Administers a cluster through any one of its nodes. The client needs only the address of this node. Each call opens a
  * new connection, and blocks until it ends or its time limit is over. All methods may be called by any thread.
+ *
+ * <p>If the address accepts a connection but the handshake is too slow, a call connects again within its time limit. It
+ * sends its request only once, and does not wait after a refusal or if nothing accepts the connection.
  *
  * <p>A change continues without its client. If the connection is lost or the time limit is over, the result is
  * {@link Result.Unknown}. All calls throw {@link RefusedException} if the node refuses. They throw {@link LostException}
@@ -44,9 +46,6 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
             super(message, cause);
         }
     }
-
-    private static final Duration LONGEST_DIAL = Duration.ofSeconds(5);
-    private static final int ATTEMPTS = 3;
 
     /**
      * Returns the node's view of itself and of the other nodes.
@@ -169,23 +168,11 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         }
     }
 
-    /**
-     * Connects again if a connection ends early. A program that has just started still loads classes, which takes
-     * seconds on an overloaded machine, and the node closes silent connections earlier. Each attempt is faster than the
-     * previous one.
-     */
+    /** Only the handshake and the question for the status are repeated, never the request that follows them. */
     private Visit connect() throws IOException {
         long deadline = System.nanoTime() + patience.toNanos();
-        for (int left = ATTEMPTS - 1; ; left--) {
-            try {
-                return new Visit(deadline);
-            } catch (EOFException | LostException e) {
-                boolean endedEarly = e instanceof EOFException || e.getCause() instanceof EOFException;
-                if (!endedEarly || left == 0) {
-                    throw e;
-                }
-            }
-        }
+        return new ConnectionAttempts(System::nanoTime, deadline)
+                .repeat(limit -> new Visit(dialer.dial(address, limit), deadline));
     }
 
     /** A connection on which the node has already answered a question. Only then is it safe to request a change. */
@@ -194,9 +181,9 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         private long deadline;
         private final NodeView view;
 
-        Visit(long deadline) throws IOException {
+        Visit(Conversation conversation, long deadline) throws IOException {
             this.deadline = deadline;
-            this.conversation = dialer.dial(address, patience.compareTo(LONGEST_DIAL) < 0 ? patience : LONGEST_DIAL);
+            this.conversation = conversation;
             try {
                 this.view = ask(new AdminRequest.Status(), NodeView.class, progress -> {});
             } catch (IOException e) {

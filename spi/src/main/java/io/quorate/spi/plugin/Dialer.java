@@ -21,7 +21,8 @@ public interface Dialer {
      * @return the connection
      * @throws RefusedException if the node answers but refuses visitors
      * @throws IOException if no node answers in time; the message gives the reason. If nothing listens at the address,
-     *     it is a {@link java.net.ConnectException} or has one as its cause; {@code recover} needs this certainty
+     *     it is a {@link java.net.ConnectException} or has one as its cause; {@code recover} needs this certainty. If
+     *     the connection is accepted but stays silent, a {@link java.net.SocketTimeoutException} lets {@code admin} dial again
      */
     Conversation dial(String address, Duration patience) throws IOException;
 

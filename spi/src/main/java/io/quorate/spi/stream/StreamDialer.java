@@ -4,6 +4,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Connects visitors to nodes with a {@link StreamTransport}. A plugin offers a subclass with a public constructor to {@link
@@ -35,7 +37,12 @@ public class StreamDialer implements Dialer {
 
     @Override
     public final Conversation dial(String address, Duration patience) throws IOException {
-        FutureTask<Visit> task = new FutureTask<>(() -> new Visit(new FrameChannel(streams.connect(address))));
+        AtomicBoolean isConnected = new AtomicBoolean();
+        FutureTask<Visit> task = new FutureTask<>(() -> {
+            FrameChannel opened = new FrameChannel(streams.connect(address));
+            isConnected.set(true);
+            return new Visit(opened);
+        });
         FrameChannel.startThread("visit", task);
         try {
             return task.get(patience.toNanos(), TimeUnit.NANOSECONDS);
@@ -46,7 +53,8 @@ public class StreamDialer implements Dialer {
             throw new IOException(e.getCause().getMessage(), e.getCause());
         } catch (TimeoutException e) {
             task.cancel(true); // Ends the blocked call of the channel.
-            throw new IOException("no node at " + address + " answers in time", e);
+            String text = "no node at " + address + " answers in time";
+            throw isConnected.get() ? new SocketTimeoutException(text) : new IOException(text, e);
         } catch (InterruptedException e) {
             task.cancel(true);
             Thread.currentThread().interrupt();

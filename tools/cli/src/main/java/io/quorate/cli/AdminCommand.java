@@ -84,7 +84,7 @@ final class AdminCommand extends CommandGroup {
             paramLabel = "SECONDS",
             defaultValue = "600",
             scope = ScopeType.INHERIT,
-            description = "The longest time to wait for the result. Default: 600.")
+            description = "The longest time to wait for a slow node and for the result. Default: 600.")
     private int seconds;
 
     @Option(
@@ -261,7 +261,8 @@ final class AdminCommand extends CommandGroup {
 
     private Answer answer(Action action) {
         try {
-            return action.run(new AdminClient(dialer(), address, Duration.ofSeconds(seconds)));
+            Dialer dialer = new ReportingDialer(dialer(), line().getErr());
+            return action.run(new AdminClient(dialer, address, Duration.ofSeconds(seconds)));
         } catch (RefusedException e) {
             return Answer.failed(Outcome.REFUSED, e.getMessage());
         } catch (LostException e) {

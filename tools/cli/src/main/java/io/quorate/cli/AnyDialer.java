@@ -2,6 +2,7 @@ package io.quorate.cli;
 
 import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +19,8 @@ record AnyDialer(List<Dialer> dialers) implements Dialer {
             } catch (RefusedException e) {
                 throw e;
             } catch (IOException e) {
-                failure = e;
+                // A silent node may still answer, whatever the dialers of other transports say about its address.
+                failure = failure instanceof SocketTimeoutException ? failure : e;
             }
         }
         throw failure;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +25,13 @@ final class AnyDialerTest {
         assertThatThrownBy(
                         () -> new AnyDialer(List.of(other, failing(answer), other)).dial("n1:1", Duration.ofSeconds(1)))
                 .isSameAs(answer);
+    }
+
+    @Test
+    void aLaterDialerDoesNotHideASilentNode() {
+        IOException silence = new SocketTimeoutException();
+        Dialer any = new AnyDialer(List.of(failing(silence), failing(new ConnectException())));
+        assertThatThrownBy(() -> any.dial("n1:1", Duration.ofSeconds(1))).isSameAs(silence);
     }
 
     @Test

@@ -63,10 +63,10 @@ final class TcpConversation implements Conversation {
             Duration patience,
             Optional<Credentials> credentials)
             throws IOException {
-        long deadline = System.nanoTime() + patience.toNanos();
-        // Encode the message before the node measures the duration of the handshake. A new program must first load
+        // Encode the message before either end measures the duration of the handshake. A new program must first load
         // classes for it, which takes seconds on an overloaded machine.
         byte[] knock = Handshake.bytes(purpose).array();
+        long deadline = System.nanoTime() + patience.toNanos();
         try {
             socket.setTcpNoDelay(true);
             socket.connect(address, millisUntil(deadline));
@@ -81,7 +81,8 @@ final class TcpConversation implements Conversation {
             return conversation;
         } catch (SSLException e) {
             socket.close();
-            throw new TlsFailedException(e);
+            // Some JDKs wrap a timeout during the handshake of TLS. It is no refusal.
+            throw e.getCause() instanceof SocketTimeoutException ? silence() : new TlsFailedException(e);
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -114,10 +115,14 @@ final class TcpConversation implements Conversation {
     }
 
     private void knock(byte[] knock, long deadline) throws IOException {
-        socket.getOutputStream().write(knock);
+        try {
+            socket.getOutputStream().write(knock); // The first write waits for the handshake of TLS.
+        } catch (SocketTimeoutException e) {
+            throw silence();
+        }
         while (answer.isEmpty()) {
             if (System.nanoTime() > deadline || !read(millisUntil(deadline))) {
-                throw new SocketTimeoutException("the program at this address does not introduce itself");
+                throw silence();
             }
         }
         if (answer.get() instanceof Handshake.Refused refused) {
@@ -125,6 +130,10 @@ final class TcpConversation implements Conversation {
             // long as a handshake.
             throw new RefusedException(refused.sentence().replaceAll("\\p{Cntrl}", " "));
         }
+    }
+
+    private static SocketTimeoutException silence() {
+        return new SocketTimeoutException("the program at this address does not introduce itself");
     }
 
     private void introduced(int format, byte[] body) {

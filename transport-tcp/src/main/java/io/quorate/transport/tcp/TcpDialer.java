@@ -45,7 +45,10 @@ public final class TcpDialer implements Dialer {
         try {
             return TcpConversation.open(there, Handshake.Knock.VISIT, patience, credentials);
         } catch (TlsFailedException e) {
-            throw new RefusedException(e.getMessage());
+            // The cause tells a refused certificate from a connection that has only ended, which may work next time.
+            RefusedException refusal = new RefusedException(e.getMessage());
+            refusal.initCause(e.getCause());
+            throw refusal;
         }
     }
 }
