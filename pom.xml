@@ -5,7 +5,8 @@
 
   <groupId>io.quorate</groupId>
   <artifactId>quorate</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <!-- The version stands in .mvn/maven.config. -->
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Quorate</name>
   <description>An embeddable replicated-state-machine framework for the JVM: OmniPaxos and Raft behind one API.</description>
@@ -243,6 +244,7 @@
             <systemPropertyVariables>
               <tests.root>${maven.multiModuleProjectDirectory}</tests.root>
               <tests.level>${tests.level}</tests.level>
+              <tests.version>${project.version}</tests.version>
               <scenario.max-seeds>${tests.scenario-seeds}</scenario.max-seeds>
               <contract.seeds>${tests.search-seeds}</contract.seeds>
               <seeds>${tests.search-seeds}</seeds>
@@ -263,6 +265,23 @@
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <!-- Writes the version into the installed poms, because the builds of applications do not know "revision". -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals><goal>flatten</goal></goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>3.7.0</version>

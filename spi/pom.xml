@@ -5,7 +5,7 @@
   <parent>
     <groupId>io.quorate</groupId>
     <artifactId>quorate</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
   <artifactId>quorate-spi</artifactId>
   <name>Quorate SPI</name>
@@ -28,6 +28,10 @@
   </dependencies>
 
   <build>
+    <resources>
+      <!-- The version, for Release. -->
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-javadoc-plugin</artifactId>

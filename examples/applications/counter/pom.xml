@@ -16,7 +16,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-starter</artifactId>
-      <version>0.1.0-SNAPSHOT</version>
+      <version>0.3.0</version>
     </dependency>
   </dependencies>
 

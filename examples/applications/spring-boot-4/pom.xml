@@ -21,7 +21,7 @@
       <dependency>
         <groupId>io.quorate</groupId>
         <artifactId>quorate-bom</artifactId>
-        <version>0.1.0-SNAPSHOT</version>
+        <version>0.3.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -7,6 +7,6 @@
   <artifactId>modular-coordination</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId><version>0.1.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-coordination</artifactId><version>0.3.0</version></dependency>
   </dependencies>
 </project>

@@ -7,6 +7,6 @@
   <artifactId>modular-plugin</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId><version>0.1.0-SNAPSHOT</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId><version>0.3.0</version></dependency>
   </dependencies>
 </project>

@@ -1,23 +1,36 @@
 package io.quorate.spi;
 
-import java.util.Optional;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.OptionalInt;
 
 /**
  * A release of Quorate and the formats of frames that it reads and writes. Two nodes use the newest format that both
  * know. A cluster can be upgraded node by node if each release knows the newest format of the previous one.
  *
- * @param version the version, for log lines
+ * @param version the version, such as {@code 1.2.0}
  * @param oldest the oldest format that it knows
  * @param newest the newest format that it knows
  */
 public record Release(String version, int oldest, int newest) {
+    private static final String UNKNOWN_VERSION = "development";
+
     /** This build. */
-    public static final Release PRESENT = new Release(
-            Optional.ofNullable(Release.class.getPackage().getImplementationVersion())
-                    .orElse("development"),
-            1,
-            1);
+    public static final Release PRESENT = new Release(builtVersion(), 1, 1);
+
+    /**
+     * Reads the version from a resource. Class directories have no manifest, and the manifest of a shaded jar describes the
+     * application. Only a build without Maven leaves the placeholder in the resource.
+     */
+    private static String builtVersion() {
+        try (InputStream in = Release.class.getResourceAsStream("version.txt")) {
+            String text = in == null ? "" : new String(in.readAllBytes(), StandardCharsets.UTF_8).strip();
+            return text.isEmpty() || text.startsWith("$") ? UNKNOWN_VERSION : text;
+        } catch (IOException e) {
+            return UNKNOWN_VERSION;
+        }
+    }
 
     /**
      * Finds the format for messages between two nodes.

@@ -3,11 +3,19 @@ package io.quorate.spi;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 class ReleaseTest {
     private static final Release OLD = new Release("0.1", 1, 3);
     private static final Release NEW = new Release("0.2", 3, 4);
     private static final Release LATER = new Release("0.3", 4, 5);
+
+    /** Maven sets the property. The tests of this module run on its class directory, which has no manifest. */
+    @Test
+    @EnabledIfSystemProperty(named = "tests.version", matches = ".+")
+    void thePresentReleaseHasTheVersionOfTheBuild() {
+        assertThat(Release.PRESENT.version()).isEqualTo(System.getProperty("tests.version"));
+    }
 
     @Test
     void twoReleasesUseTheNewestFormatThatBothKnow() {

@@ -6,6 +6,7 @@ import io.quorate.api.ConfigurationException;
 import io.quorate.api.StartException;
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.config.ReplicaBuilder;
+import io.quorate.spi.Release;
 import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.support.Nearest;
 import java.io.PrintWriter;
@@ -14,7 +15,6 @@ import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -87,7 +87,7 @@ public final class Main extends CommandGroup {
     static CommandLine commandLineOf(QuorateBuilder builder, Object... more) {
         Main main = new Main(builder);
         CommandLine line = new CommandLine(main);
-        line.getCommandSpec().version("quorate " + version());
+        line.getCommandSpec().version("quorate " + Release.PRESENT.version());
         List.of(more).forEach(line::addSubcommand);
         line.setExpandAtFiles(false);
         return line.setExecutionExceptionHandler((e, failed, parsed) -> e instanceof UsageException
@@ -100,12 +100,6 @@ public final class Main extends CommandGroup {
     /** Returns the builder from which the nodes of a command start. */
     static ReplicaBuilder builder(CommandLine command) {
         return command.getCommand() instanceof Main main ? main.builder : builder(command.getParent());
-    }
-
-    /** Returns the version of the jar. */
-    private static String version() {
-        return Optional.ofNullable(Main.class.getPackage().getImplementationVersion())
-                .orElse("from its source tree");
     }
 
     /**

@@ -32,7 +32,7 @@ class ArchiveTest {
     @BeforeEach
     void install() throws IOException, InterruptedException {
         List<String> archives = names(Path.of("target")).stream()
-                .filter(name -> name.endsWith(".tar.gz"))
+                .filter(name -> name.equals("quorate-cli-" + System.getProperty("tests.version") + ".tar.gz"))
                 .toList();
         assertThat(archives).as("archives of the build").hasSize(1);
         String archive = Path.of("target", archives.get(0)).toAbsolutePath().toString();
@@ -71,7 +71,7 @@ class ArchiveTest {
         assertThat(quorate("--help"))
                 .contains("admin", "config", "log", "modules")
                 .doesNotContain("sim", "bench");
-        assertThat(quorate("--version")).startsWith("quorate ").doesNotContain("source");
+        assertThat(quorate("--version")).isEqualToIgnoringNewLines("quorate " + System.getProperty("tests.version"));
         assertThat(quorate("modules"))
                 .contains("omnipaxos", "raft", "ble", "quorate-storage-file-", "quorate-transport-tcp-");
         try (AdminNodes nodes = new AdminNodes(directory, "omnipaxos")) {
