@@ -4,6 +4,7 @@ import io.quorate.api.Change.Progress;
 import io.quorate.api.Change.Result;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.peers.PeerReleases;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.plugin.Dialer;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -47,6 +49,8 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         }
     }
 
+    private static final Duration LONGEST_GUESS = Duration.ofSeconds(2);
+
     /**
      * Returns the node's view of itself and of the other nodes.
      *
@@ -56,6 +60,33 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     public NodeView status() throws IOException {
         try (Visit visit = connect()) {
             return visit.view;
+        }
+    }
+
+    /** Returns the view with the releases. A node before 0.3.0 knows none, but its own shows in the requests that it knows. */
+    NodeReport report() throws IOException {
+        try (Visit visit = connect()) {
+            Optional<ReleaseList> told = visit.askIfKnown(new AdminRequest.Releases(), ReleaseList.class);
+            if (told.isPresent()) {
+                return new NodeReport(visit.view, told.get().nodes());
+            }
+            String release = releaseBeforeNames(visit);
+            return new NodeReport(
+                    visit.view,
+                    List.of(new NodeReport.Running(
+                            visit.view.status().node(), Optional.of(release), Optional.empty())));
+        }
+    }
+
+    /** Only 0.2.0 knows the request for types. It reads its disk for the answer, so the status does not depend on it. */
+    private static String releaseBeforeNames(Visit visit) throws IOException {
+        visit.deadline = Math.min(visit.deadline, System.nanoTime() + LONGEST_GUESS.toNanos());
+        try {
+            boolean knowsTypes = visit.askIfKnown(new AdminRequest.Types(TypesBlock.MAX_BYTES), byte[].class)
+                    .isPresent();
+            return knowsTypes ? PeerReleases.SECOND : PeerReleases.FIRST;
+        } catch (LostException | RefusedException e) {
+            return PeerReleases.FIRST_OR_SECOND;
         }
     }
 
@@ -110,7 +141,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         }
     }
 
-    /** Fetches the types after the snapshot was taken, so that they describe all of it. The first release has none. */
+    /** Fetches the types after the snapshot was taken, so that they describe all of it. Release 0.1.0 has none. */
     private static Optional<byte[]> types(Visit visit) throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         try {
@@ -123,7 +154,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
                     ? Optional.empty()
                     : Optional.of(TypesBlock.read(new ByteArrayInputStream(block.toByteArray())));
         } catch (RefusedException e) {
-            if (e.getMessage().startsWith(AdminServer.NOT_UNDERSTOOD)) {
+            if (isUnknownRequest(e)) {
                 return Optional.empty();
             }
             throw e;
@@ -160,6 +191,10 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
                         e.getMessage() + "; the change may continue, so first look at the status of any member");
             }
         }
+    }
+
+    private static boolean isUnknownRequest(RefusedException e) {
+        return e.getMessage().startsWith(AdminServer.NOT_UNDERSTOOD);
     }
 
     private <T> T ask(AdminRequest request, Class<T> wanted) throws IOException {
@@ -214,6 +249,18 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
             throw answer instanceof Result.Refused refused
                     ? new RefusedException(refused.reason())
                     : new IOException("the node sent an unexpected answer: " + answer);
+        }
+
+        /** Returns the result of a request; empty if the node's release does not understand it. */
+        <T> Optional<T> askIfKnown(AdminRequest request, Class<T> wanted) throws IOException {
+            try {
+                return Optional.of(ask(request, wanted, progress -> {}));
+            } catch (RefusedException e) {
+                if (isUnknownRequest(e)) {
+                    return Optional.empty();
+                }
+                throw e;
+            }
         }
 
         /** Fetches a part of a backup, with a time limit of its own. */

@@ -70,7 +70,8 @@ final class AdminCodec {
                     7,
                     AdminRequest.Types.class,
                     (it, out) -> out.number(it.offset()),
-                    in -> new AdminRequest.Types(in.number(TypesBlock.MAX_BYTES)));
+                    in -> new AdminRequest.Types(in.number(TypesBlock.MAX_BYTES)))
+            .add(8, AdminRequest.Releases.class, (it, out) -> {}, in -> new AdminRequest.Releases());
 
     /** The answers. All except {@link Progress} end a request. {@link Refused} is also the answer to a bad request. */
     static final Codec<Object> ANSWERS = new TaggedCodec<>(Reception.MAX_ANSWER_BYTES)
@@ -87,7 +88,12 @@ final class AdminCodec {
                     Snapshot.class,
                     (it, out) -> write(it.mark(), out).number(it.length()).bits(it.checksum()),
                     in -> new Snapshot(mark(in), in.number(), (int) in.bits()))
-            .add(10, byte[].class, (part, out) -> out.bytes(part), in -> in.bytes(AdminRequest.Part.MAX_BYTES));
+            .add(10, byte[].class, (part, out) -> out.bytes(part), in -> in.bytes(AdminRequest.Part.MAX_BYTES))
+            .add(
+                    11,
+                    ReleaseList.class,
+                    (it, out) -> out.list(it.nodes(), AdminCodec::write),
+                    in -> new ReleaseList(in.list(MAX_ITEMS, AdminCodec::running)));
 
     private AdminCodec() {}
 
@@ -138,6 +144,17 @@ final class AdminCodec {
         TreeMap<NodeId, String> digests = new TreeMap<>();
         in.list(MAX_ITEMS, from -> digests.put(from.node(), text(from)));
         return new StateCheck(index, digests);
+    }
+
+    private static void write(NodeReport.Running running, WireOutput out) {
+        out.node(running.node())
+                .optional(running.release(), AdminCodec::write)
+                .optional(running.applicationVersion(), (version, to) -> to.number(version));
+    }
+
+    private static NodeReport.Running running(WireInput in) {
+        return new NodeReport.Running(
+                in.node(), in.optional(AdminCodec::text), in.optional(from -> from.number(Integer.MAX_VALUE)));
     }
 
     private static void write(NodeView view, WireOutput out) {

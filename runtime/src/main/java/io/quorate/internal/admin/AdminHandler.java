@@ -1,6 +1,8 @@
 package io.quorate.internal.admin;
 
 import io.quorate.api.Change;
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.internal.apply.VersionSwitch;
@@ -8,12 +10,17 @@ import io.quorate.internal.change.ConfigurationChanges;
 import io.quorate.internal.health.ReplicaMetrics;
 import io.quorate.internal.health.StateReports;
 import io.quorate.internal.join.ClusterFormation;
+import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.Proposals;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -29,6 +36,7 @@ public final class AdminHandler {
     private final ConfigurationChanges changes;
     private final ClusterFormation formation;
     private final PeerReports peerReports;
+    private final PeerReleases releases;
     private final VersionSwitch versions;
     private final ReplicaMetrics metrics;
     private final Proposals proposals;
@@ -43,6 +51,7 @@ public final class AdminHandler {
             ConfigurationChanges changes,
             ClusterFormation formation,
             PeerReports peerReports,
+            PeerReleases releases,
             VersionSwitch versions,
             ReplicaMetrics metrics,
             Proposals proposals,
@@ -55,6 +64,7 @@ public final class AdminHandler {
         this.changes = changes;
         this.formation = formation;
         this.peerReports = peerReports;
+        this.releases = releases;
         this.versions = versions;
         this.metrics = metrics;
         this.proposals = proposals;
@@ -65,6 +75,8 @@ public final class AdminHandler {
     public CompletionStage<?> serve(AdminRequest request, Consumer<Change.Progress> listener) {
         if (request instanceof AdminRequest.Status) {
             return CompletableFuture.supplyAsync(this::look, loop);
+        } else if (request instanceof AdminRequest.Releases) {
+            return CompletableFuture.supplyAsync(this::releases, loop);
         } else if (request instanceof AdminRequest.Snapshot) {
             return api.snapshot();
         } else if (request instanceof AdminRequest.OfBackup ofBackup) {
@@ -90,6 +102,22 @@ public final class AdminHandler {
         return skipped == 0
                 ? all
                 : all.with("skipped " + skipped + " messages of a newer release: upgrade " + me.node());
+    }
+
+    /** Returns what this node and the members that it hears run. Runs on the loop. */
+    private ReleaseList releases() {
+        List<NodeReport.Running> nodes = new ArrayList<>();
+        nodes.add(new NodeReport.Running(
+                me.node(), Optional.of(Release.PRESENT.version()), Optional.of(versions.offered())));
+        for (Member member :
+                api.status().configuration().map(Configuration::members).orElse(List.of())) {
+            if (!member.id().equals(me.node())) {
+                Optional<Integer> version =
+                        peerReports.standing(member).map(Standing::version).filter(told -> told > 0);
+                nodes.add(new NodeReport.Running(member.id(), releases.of(member), version));
+            }
+        }
+        return new ReleaseList(nodes);
     }
 
     private List<NodeView.FirstMember> firstMembers() {

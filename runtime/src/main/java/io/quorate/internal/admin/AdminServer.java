@@ -96,6 +96,7 @@ public final class AdminServer implements Reception {
 
     private void serve(Visitor visitor, AdminRequest request) {
         boolean onlyLooks = request instanceof AdminRequest.Status
+                || request instanceof AdminRequest.Releases
                 || request instanceof AdminRequest.Part
                 || request instanceof AdminRequest.Types
                 || (request instanceof AdminRequest.Change change && change.dryRun());

@@ -19,6 +19,7 @@ import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy;
+import io.quorate.spi.Release;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.GuardedLogger;
@@ -91,6 +92,13 @@ final class PartsFactory {
      * @throws ConfigurationException if there is any problem
      */
     <S> ReplicaParts<S> create(StateMachine<S> machine, ReplicaObserver observer) {
+        LOG.info(
+                "{} starts with Quorate {} and version {} of the application",
+                replica.config().hasPath("node")
+                        ? replica.config().getValue("node").unwrapped()
+                        : "a node",
+                Release.PRESENT.version(),
+                machine.version());
         Draft draft = check();
         replica.checkRights(draft.settings.clients(), machine);
         replica.checkState(machine);

@@ -387,6 +387,11 @@ public final class EpochRun {
         others().forEach(other -> tell(other, message));
     }
 
+    /** Names this release of Quorate to {@link #others}. */
+    public void tellRelease() {
+        others().forEach(outbox::tellRelease);
+    }
+
     public void tell(NodeId to, RuntimeMessage message) {
         outbox.tell(to, message);
     }

@@ -125,6 +125,7 @@ public final class StateReports {
                 comparison.only(current.others());
                 current.tellOthers(new Standing(current.number, current.held(), applied, fetched, versions.offered()));
                 current.tellOthers(current.requests().clocks());
+                current.tellRelease();
                 if (exports) {
                     current.tellOthers(new RuntimeMessage.Exporting());
                 }

@@ -251,6 +251,11 @@ public final class PeerReports {
         return exports.keySet();
     }
 
+    /** Returns the number of ticks so far. */
+    long now() {
+        return now;
+    }
+
     private boolean hasBeenHeard(NodeId member) {
         return heard.keySet().stream().anyMatch(one -> one.node().equals(member));
     }

@@ -2,7 +2,7 @@
  * The connections to other nodes, and what these nodes report of themselves.
  *
  * <p>{@code PeerConnections} decides which nodes to dial, {@code ConnectedNodes} knows which of them have answered, and
- * {@code PeerReports} keeps their reports.
+ * {@code PeerReports} keeps their reports. {@code PeerReleases} knows which release of Quorate they run.
  *
  * <p>An address does not identify a node. Before a change gives a member a new address, the runtime dials it
  * ({@code Transport.probe}). The change is refused unless the same node with the same incarnation answers.

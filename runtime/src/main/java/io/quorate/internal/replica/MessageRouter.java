@@ -19,6 +19,7 @@ import io.quorate.internal.join.Lineage;
 import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
+import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaControl;
 import io.quorate.internal.wire.Frame;
@@ -42,6 +43,7 @@ final class MessageRouter {
     private final PeerConnections connections;
     private final ConnectedNodes connected;
     private final PeerReports peerReports;
+    private final PeerReleases releases;
     private final EpochAnnouncer announcer;
     private final EpochTransition transition;
     private final ConfigurationChanges changes;
@@ -68,6 +70,7 @@ final class MessageRouter {
             PeerConnections connections,
             ConnectedNodes connected,
             PeerReports peerReports,
+            PeerReleases releases,
             EpochAnnouncer announcer,
             EpochTransition transition,
             ConfigurationChanges changes,
@@ -86,6 +89,7 @@ final class MessageRouter {
         this.connections = connections;
         this.connected = connected;
         this.peerReports = peerReports;
+        this.releases = releases;
         this.announcer = announcer;
         this.transition = transition;
         this.changes = changes;
@@ -166,6 +170,7 @@ final class MessageRouter {
 
     void disconnected(NodeId peer) {
         connected.remove(peer);
+        outbox.disconnected(peer);
         types.disconnected(peer);
         if (control.hears()) {
             stamps.disconnected(peer);
@@ -194,6 +199,7 @@ final class MessageRouter {
         }
         if (frame.channel() == Channel.RUNTIME) {
             for (Message message : frame.messages(RuntimeCodec.CODEC)) {
+                releases.heard(from, frame.newest(), (RuntimeMessage) message);
                 receivedOfRuntime(from, address.epoch(), (RuntimeMessage) message);
             }
         } else if (epoch.active().isPresent()) {

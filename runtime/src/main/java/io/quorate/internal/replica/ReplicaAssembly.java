@@ -44,6 +44,7 @@ import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.AddressSearch;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
+import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.ClusterClock;
@@ -90,6 +91,7 @@ final class ReplicaAssembly {
 
     final CurrentEpoch epoch = new CurrentEpoch();
     final PeerReports peerReports = new PeerReports();
+    final PeerReleases releases = new PeerReleases(peerReports);
     final StatusPublisher publisher;
     final CommandFormat commands;
     final LogWriter writer;
@@ -335,6 +337,7 @@ final class ReplicaAssembly {
                 connections,
                 connected,
                 peerReports,
+                releases,
                 announcer,
                 transition,
                 changes,
@@ -357,6 +360,7 @@ final class ReplicaAssembly {
                 changes,
                 formation,
                 peerReports,
+                releases,
                 versions,
                 metrics,
                 requests.proposals(),

@@ -30,7 +30,7 @@ public final class StorageRecovery {
         if (IdentityFormat.predatesFirstRelease(identity)) {
             throw new StartException(
                     Subject.STORAGE,
-                    "the directory was written by a development build from before the first release of Quorate, in a"
+                    "the directory was written by a development build from before release 0.1.0 of Quorate, in a"
                             + " format that no release reads. This is not damage, and the data is unchanged. To keep"
                             + " the data, run the build that wrote it, and copy the data through your application into"
                             + " a new cluster. To start without the data, give every node another, empty directory");

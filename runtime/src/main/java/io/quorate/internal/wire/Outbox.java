@@ -37,6 +37,7 @@ import java.util.function.LongSupplier;
  */
 public final class Outbox {
     private static final int MAX_NODES = 1_000;
+    private static final RuntimeMessage RUNS = new RuntimeMessage.Runs(Release.PRESENT.version());
 
     private final Transport transport;
     private final EntryLoader bytes;
@@ -77,7 +78,11 @@ public final class Outbox {
     /** The next frame of one channel to one node. */
     private final class Route {
         final Recipient to;
-        final Frame.Writer frame;
+        final Channel channel;
+        /** The format of {@link #frame}. */
+        int format;
+
+        Frame.Writer frame;
         /** True if the frame has a message that is not deferrable. */
         boolean isUrgent;
         /** The first tick in which a frame may leave that is not urgent. */
@@ -89,7 +94,13 @@ public final class Outbox {
 
         Route(Recipient to, Channel channel) {
             this.to = to;
-            this.frame = new Frame.Writer(to.format, address, channel, codecs.apply(channel), head);
+            this.channel = channel;
+            beginInFormatOfRecipient();
+        }
+
+        void beginInFormatOfRecipient() {
+            format = to.format;
+            frame = new Frame.Writer(format, address, channel, codecs.apply(channel), head);
         }
 
         boolean isDue() {
@@ -159,11 +170,26 @@ public final class Outbox {
     public void heard(NodeId from, int newest, boolean clientsWait) {
         Recipient recipient = recipient(from);
         recipient.clientsWait = clientsWait;
-        int format = Math.max(Release.PRESENT.oldest(), Math.min(newest, Release.PRESENT.newest()));
-        if (format != recipient.format) {
-            flush();
-            recipient.format = format;
-            recipient.routes.clear();
+        recipient.format = Math.max(Release.PRESENT.oldest(), Math.min(newest, Release.PRESENT.newest()));
+    }
+
+    /**
+     * Notes the end of a connection. The peer may return with an older release, so frames begin in the oldest format.
+     *
+     * @param peer the other node
+     */
+    public void disconnected(NodeId peer) {
+        recipient(peer).format = Release.PRESENT.oldest();
+    }
+
+    /**
+     * Names this release to a peer. One with an older release gets nothing, because it would report a skipped message.
+     *
+     * @param to the receiver
+     */
+    public void tellRelease(NodeId to) {
+        if (recipient(to).format >= RuntimeMessage.Runs.FORMAT) {
+            tell(to, RUNS);
         }
     }
 
@@ -276,7 +302,11 @@ public final class Outbox {
         if (!to.routes.containsKey(channel)) {
             to.routes.put(channel, new Route(to, channel));
         }
-        return to.routes.get(channel);
+        Route route = to.routes.get(channel);
+        if (route.format != to.format && route.frame.isEmpty()) {
+            route.beginInFormatOfRecipient();
+        }
+        return route;
     }
 
     /**

@@ -30,6 +30,7 @@ import io.quorate.internal.wire.RuntimeMessage.Ranges;
 import io.quorate.internal.wire.RuntimeMessage.ReadAnswer;
 import io.quorate.internal.wire.RuntimeMessage.ReadAsk;
 import io.quorate.internal.wire.RuntimeMessage.Refused;
+import io.quorate.internal.wire.RuntimeMessage.Runs;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.internal.wire.RuntimeMessage.Taken;
@@ -58,6 +59,9 @@ public final class RuntimeCodec {
 
     /** The highest length of the reason for a refusal from a peer. */
     private static final int MAX_REASON = 2048;
+
+    /** The highest length of the version of a peer's release. */
+    private static final int MAX_RELEASE = 256;
 
     /** The numbers 80 to 129 are reserved for the runtime permanently. */
     public static final MessageCodec CODEC = MessageCodec.builder()
@@ -169,6 +173,11 @@ public final class RuntimeCodec {
                     in -> new StateReport(
                             in.optional(WireInput::node), log(in), in.optional(RuntimeCodec::name), in.flag()))
             .add(103, Exporting.class, (it, out) -> {}, in -> new Exporting())
+            .add(
+                    104,
+                    Runs.class,
+                    (it, out) -> out.text(it.release()),
+                    in -> new Runs(ForeignText.line(in.text(MAX_RELEASE))))
             .add(
                     112,
                     ConfigurationRequest.class,

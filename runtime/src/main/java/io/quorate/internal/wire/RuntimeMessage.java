@@ -141,6 +141,16 @@ public sealed interface RuntimeMessage extends Message {
      */
     record Exporting() implements RuntimeMessage {}
 
+    /**
+     * Names the sender's release of Quorate. Sent together with {@link Standing}.
+     *
+     * @param release the version, such as {@code 1.2.0}
+     */
+    record Runs(String release) implements RuntimeMessage {
+        /** The first format of frames whose readers know this message. */
+        public static final int FORMAT = 2;
+    }
+
     /** The messages with which members judge a start of a directory. */
     sealed interface OfStart extends RuntimeMessage {}
 

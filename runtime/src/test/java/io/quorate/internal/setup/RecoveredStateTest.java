@@ -84,7 +84,7 @@ class RecoveredStateTest {
         storage.write(LogWrite.of(Cell.IDENTITY, old));
         assertThatThrownBy(() -> start("raft"))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining("written by a development build from before the first release");
+                .hasMessageContaining("written by a development build from before release 0.1.0");
         assertThat(storage.recover().cell(Cell.IDENTITY)).contains(old);
     }
 

@@ -26,6 +26,7 @@ class OutboxTest {
             MessageCodec.of(Note.class, (note, out) -> out.flag(note.isDeferrable), in -> new Note(in.flag()));
 
     private final List<Frame.Reader> sent = new ArrayList<>();
+    private final List<Integer> formats = new ArrayList<>();
     private final Transport transport = (Transport) Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
             new Class<?>[] {Transport.class},
@@ -38,6 +39,7 @@ class OutboxTest {
     private Object send(List<?> parts) {
         ByteBuffer frame = ByteBuffer.allocate(1_000);
         parts.forEach(part -> frame.put((ByteBuffer) part));
+        formats.add((int) frame.get(0));
         sent.add(new Frame.Reader(frame.flip()));
         return null;
     }
@@ -69,6 +71,42 @@ class OutboxTest {
         outbox.send(new Outgoing(N2, URGENT));
         outbox.flush();
         assertThat(sent).extracting(frame -> frame.address().epoch()).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void onlyAPeerThatKnowsTheMessageIsToldTheRelease() {
+        Outbox runtime = new Outbox(
+                transport,
+                new EntryLoader(new LogCache(0, 1_000), null),
+                channel -> RuntimeCodec.CODEC,
+                1_000,
+                () -> 0);
+        runtime.address(new Frame.Address(1, 0, 1));
+        runtime.heard(N2, 1, true);
+        runtime.tellRelease(N2);
+        runtime.flush();
+        assertThat(sent).isEmpty();
+
+        runtime.heard(N2, 2, true);
+        runtime.tellRelease(N2);
+        runtime.flush();
+        assertThat(sent.remove(0).messages(RuntimeCodec.CODEC))
+                .containsExactly(new RuntimeMessage.Runs(Release.PRESENT.version()));
+
+        runtime.disconnected(N2);
+        runtime.tellRelease(N2);
+        runtime.flush();
+        assertThat(sent).as("it may return with an older release").isEmpty();
+    }
+
+    @Test
+    void eachFrameBeginsInTheFormatThatItsReceiverKnowsThen() {
+        turn(URGENT);
+        outbox.heard(N2, 9, true);
+        turn(URGENT);
+        outbox.connected(N2);
+        turn(URGENT);
+        assertThat(formats).containsExactly(1, Release.PRESENT.newest(), 1);
     }
 
     @Test

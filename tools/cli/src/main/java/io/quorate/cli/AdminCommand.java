@@ -9,6 +9,7 @@ import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.admin.AdminClient.LostException;
 import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
+import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
 import io.quorate.internal.config.NodeDialer;
@@ -109,7 +110,7 @@ final class AdminCommand extends CommandGroup {
             name = "status",
             description = "Shows a node's state and its view of the other nodes. Exit code 0: it can serve clients.")
     int status() {
-        return act(client -> Answer.status(client.status()));
+        return act(client -> Answer.status(NodeReport.from(client)));
     }
 
     @Command(name = "members", description = "Shows the members and the nodes that wait to join.")

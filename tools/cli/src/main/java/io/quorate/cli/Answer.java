@@ -3,6 +3,7 @@ package io.quorate.cli;
 import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
+import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.admin.NodeView;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.DryRun;
@@ -55,9 +56,9 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
     }
 
     /** Returns the full status of a node. The exit code shows if the node can serve clients. */
-    static Answer status(NodeView view) {
-        Outcome outcome = view.status().canServe() ? Outcome.DONE : Outcome.CANNOT_SERVE;
-        return new Answer(outcome, false, NodeText.status(view), NodeValues.status(view));
+    static Answer status(NodeReport report) {
+        Outcome outcome = report.view().status().canServe() ? Outcome.DONE : Outcome.CANNOT_SERVE;
+        return new Answer(outcome, false, NodeText.status(report), NodeValues.status(report));
     }
 
     /** Returns the members and the nodes that wait to join. */

@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.admin.NodeView;
 import java.util.stream.Collectors;
 
@@ -12,7 +13,8 @@ import java.util.stream.Collectors;
 final class NodeText {
     private NodeText() {}
 
-    static String status(NodeView view) {
+    static String status(NodeReport report) {
+        NodeView view = report.view();
         ReplicaStatus status = view.status();
         return status.node() + " of cluster " + view.cluster() + ", listens at " + view.address() + "\n"
                 + line(
@@ -33,8 +35,22 @@ final class NodeText {
                         .map(until -> line("tls", "certificate valid until " + until))
                         .orElse("")
                 + line("change", view.change().isEmpty() ? "none under way" : view.change())
+                + line("release", releases(report))
                 + "\n"
                 + members(view);
+    }
+
+    private static String releases(NodeReport report) {
+        return report.all().stream()
+                .map(one -> one.node() + ": " + release(one))
+                .collect(Collectors.joining("\n" + " ".repeat(10)));
+    }
+
+    private static String release(NodeReport.Running running) {
+        return running.release().map(release -> "Quorate " + release).orElse("not known")
+                + running.applicationVersion()
+                        .map(version -> ", application version " + version)
+                        .orElse("");
     }
 
     private static String line(String title, String text) {

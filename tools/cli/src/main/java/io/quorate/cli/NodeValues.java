@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.admin.NodeView;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -14,7 +15,8 @@ import java.util.Map;
 final class NodeValues {
     private NodeValues() {}
 
-    static Map<String, ?> status(NodeView view) {
+    static Map<String, ?> status(NodeReport report) {
+        NodeView view = report.view();
         ReplicaStatus status = view.status();
         Map<String, Object> values = members(view);
         values.put("cluster", view.cluster());
@@ -33,6 +35,15 @@ final class NodeValues {
         values.put(
                 "certified-until", view.certifiedUntil().map(Instant::toString).orElse(null));
         values.put("change", view.change());
+        values.put("releases", report.all().stream().map(NodeValues::of).toList());
+        return values;
+    }
+
+    private static Map<String, ?> of(NodeReport.Running running) {
+        Map<String, Object> values = new LinkedHashMap<>();
+        values.put("node", running.node().text());
+        values.put("release", running.release().orElse(null));
+        values.put("application-version", running.applicationVersion().orElse(null));
         return values;
     }
 

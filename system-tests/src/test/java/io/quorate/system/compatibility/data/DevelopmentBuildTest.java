@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory from before the first release is refused with its cause, and all its files stay as they are. */
 class DevelopmentBuildTest {
-    private static final String CAUSE = "written by a development build from before the first release";
+    private static final String CAUSE = "written by a development build from before release 0.1.0";
 
     /** Version 1, the cluster orders, the node n1 and its incarnation. All layouts of development builds begin so. */
     private static final String OWNER = "01" + "00066f7264657273" + "00026e31" + "fbbc8d2adb184947b5307820a558e3ca";

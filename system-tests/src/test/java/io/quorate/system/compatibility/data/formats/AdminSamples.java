@@ -12,7 +12,9 @@ import io.quorate.api.Codec;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.internal.admin.AdminRequest;
+import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.admin.NodeView;
+import io.quorate.internal.admin.ReleaseList;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
@@ -70,7 +72,8 @@ final class AdminSamples {
                 new AdminRequest.Change(new ChangeRequest.RemoveLearner(N2), true),
                 new AdminRequest.Backup(true),
                 new AdminRequest.Part(MARK, 300),
-                new AdminRequest.Types(300));
+                new AdminRequest.Types(300),
+                new AdminRequest.Releases());
     }
 
     private static List<Object> changes() {
@@ -114,6 +117,9 @@ final class AdminSamples {
                 new Change.Result.Refused("reason", true),
                 new Change.Result.Unknown("reason"),
                 SNAPSHOT,
-                new byte[] {1, 2});
+                new byte[] {1, 2},
+                new ReleaseList(List.of(
+                        new NodeReport.Running(N1, Optional.of("1.2.0"), Optional.of(3)),
+                        new NodeReport.Running(N2, Optional.empty(), Optional.empty()))));
     }
 }

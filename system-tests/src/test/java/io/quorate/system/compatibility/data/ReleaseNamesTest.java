@@ -1,0 +1,101 @@
+package io.quorate.system.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.cli.Main;
+import io.quorate.spi.Release;
+import io.quorate.system.compatibility.Baseline;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Asks the nodes of a mixed cluster for their status, with the commands of both releases. */
+@Tag(Baseline.TAG)
+class ReleaseNamesTest {
+    private static final String PRESENT = Release.PRESENT.version();
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @ParameterizedTest(name = "with {0}")
+    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
+    void theStatusNamesEachReleaseThroughAnUpgradeAndARollback(Baseline baseline) throws Exception {
+        Build release = Build.of(baseline);
+        Path oldLog = directory.resolve("old.log");
+        Path presentLog = directory.resolve("present.log");
+        Cluster cluster = Cluster.create(directory, "names", "raft");
+        Node n1 = cluster.node(1);
+        Node n3 = cluster.node(3);
+        try (HostProcess old = new HostProcess(release, oldLog);
+                HostProcess present = new HostProcess(release.upgraded(), presentLog)) {
+            n1.start(present);
+            cluster.node(2).start(old);
+            n3.start(present);
+            cluster.awaitService();
+            awaitStatus(n1, line(1, PRESENT), line(2, baseline.name()), line(3, PRESENT));
+            assertThat(status(n1, "--json"))
+                    .contains("{\"application-version\":3,\"node\":\"n2\",\"release\":\"" + baseline.name() + "\"}");
+            assertThat(status(cluster.node(2))).contains("n2: Quorate " + baseline.name());
+            assertThat(statusByCommandOf(baseline, n1)).contains("n1 of cluster names");
+
+            n3.stop();
+            awaitStatus(n1, "n3: not known");
+            n3.start(old);
+            cluster.awaitService();
+            awaitStatus(n1, line(3, baseline.name()));
+            assertThat(n3.ask("append", "afterwards")).startsWith("afterwards,");
+
+            // Release 0.1.0 skips the types, as it does in a cluster with 0.2.0.
+            if (Baseline.since("0.2.0").contains(baseline)) {
+                cluster.nodes().forEach(node -> assertThat(status(node)).doesNotContain("skipped"));
+            }
+        }
+        assertThat(Files.readString(oldLog)).doesNotContain("frame of format");
+        assertThat(Files.readAllLines(presentLog).get(0))
+                .contains("n1 starts with Quorate " + PRESENT + " and version");
+    }
+
+    private static String line(int node, String release) {
+        return "n" + node + ": Quorate " + release + ", application version";
+    }
+
+    private static void awaitStatus(Node node, String... lines) {
+        node.await("names the releases")
+                .pollInterval(200, TimeUnit.MILLISECONDS)
+                .untilAsserted(() -> assertThat(status(node)).contains(lines));
+    }
+
+    private static String status(Node node, String... options) {
+        StringWriter out = new StringWriter();
+        String arguments = "admin --connect " + node.address() + " status " + String.join(" ", options);
+        Main.commandLine()
+                .setOut(new PrintWriter(out, true))
+                .setErr(new PrintWriter(out, true))
+                .execute(arguments.split(" "));
+        return out.toString();
+    }
+
+    private String statusByCommandOf(Baseline release, Node node) throws IOException, InterruptedException {
+        Path output = directory.resolve("status.txt");
+        Process command = new ProcessBuilder(Build.java(
+                        release.classPath(), Main.class.getName(), "admin", "--connect", node.address(), "status"))
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(command.waitFor(HostProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+                    .isTrue();
+            return Files.readString(output);
+        } finally {
+            command.destroyForcibly();
+        }
+    }
+}
