@@ -81,12 +81,14 @@ public final class DialerNetwork implements ClientNetwork {
             core.close();
             CountDownLatch completed = new CountDownLatch(1);
             lanes.callbacks().execute(completed::countDown);
+            lanes.callbacks().callerWaits(true);
             try {
                 // A callback on the reader would wait for itself, until it counts as blocked.
                 var unused = lanes.isReader() || completed.await(CLOSE_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } finally {
+                lanes.callbacks().callerWaits(false);
                 lanes.end();
             }
         }

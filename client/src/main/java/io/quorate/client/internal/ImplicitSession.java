@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.UrgentCommand;
 import io.quorate.internal.messages.RemoteAnswer;
@@ -102,13 +103,14 @@ final class ImplicitSession extends CommandStream {
     }
 
     private final class Proposal<R> extends Entry<R> {
-        final CompletableFuture<Outcome<R>> future = new CompletableFuture<>();
+        final CompletableFuture<Outcome<R>> future;
         final long deadline = core.now() + core.deadlineTicks();
         private final Callbacks callbacks;
 
         Proposal(Command<?, R> command, byte[] bytes, Callbacks callbacks) {
             super(command, bytes);
             this.callbacks = callbacks;
+            this.future = new CallbackFuture<>(callbacks);
         }
 
         @Override

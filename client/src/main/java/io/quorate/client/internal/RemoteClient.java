@@ -15,6 +15,7 @@ import io.quorate.api.Subscription;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.format.TooLargeException;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.messages.RemoteLimits;
 import java.util.Objects;
@@ -29,7 +30,7 @@ import java.util.concurrent.ExecutionException;
  *
  * @param <S> the type of the state
  */
-public final class RemoteClient<S> implements Client<S> {
+public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
     static final String TOO_LARGE = "the request is too large: a remote client may send at most "
             + RemoteLimits.CONTENT_BYTES + " bytes, whatever limits.command-bytes is; divide it";
     private static final String TOO_MANY = RemoteLimits.WAITING_REQUESTS
@@ -104,7 +105,7 @@ public final class RemoteClient<S> implements Client<S> {
 
     @Override
     public CompletableFuture<Session<S>> session() {
-        CompletableFuture<Session<S>> future = new CompletableFuture<>();
+        CompletableFuture<Session<S>> future = new CallbackFuture<>(callbacks());
         SessionOpening opening = new SessionOpening(
                 core,
                 number -> {
@@ -255,7 +256,8 @@ public final class RemoteClient<S> implements Client<S> {
         return core.health();
     }
 
-    private Callbacks callbacks() {
+    @Override
+    public Callbacks callbacks() {
         return core.setup.callbacks();
     }
 

@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -18,7 +19,7 @@ import java.util.function.Supplier;
  * @param <A> the type of the answer
  */
 final class RemoteQuery<A> extends RepeatedCalls.Timed {
-    final CompletableFuture<Outcome<A>> future = new CompletableFuture<>();
+    final CompletableFuture<Outcome<A>> future;
     private final Query<?, A> query;
     private final ByteBuffer bytes;
     /** Empty for a linearizable query. */
@@ -26,6 +27,7 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
 
     RemoteQuery(ClientCore core, Query<?, A> query, byte[] bytes, OptionalLong atLeast) {
         super(core);
+        this.future = new CallbackFuture<>(core.setup.callbacks());
         this.query = query;
         this.bytes = ByteBuffer.wrap(bytes);
         this.atLeast = atLeast;

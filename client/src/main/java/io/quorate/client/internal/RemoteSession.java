@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.internal.format.TooLargeException;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -135,7 +136,7 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
     }
 
     private final class Asked<R> extends Entry<R> {
-        final CompletableFuture<Answer<R>> future = new CompletableFuture<>();
+        final CompletableFuture<Answer<R>> future = new CallbackFuture<>(core.setup.callbacks());
 
         Asked(Command<S, R> command, byte[] bytes) {
             super(command, bytes);

@@ -1,6 +1,7 @@
 package io.quorate.client.internal;
 
 import io.quorate.api.Query;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteRequest;
 import java.nio.ByteBuffer;
@@ -13,12 +14,13 @@ import java.util.concurrent.CompletableFuture;
  * @param <A> the type of the answer
  */
 final class RemoteWatch<A> extends RepeatedCalls.Repeated {
-    final CompletableFuture<A> future = new CompletableFuture<>();
+    final CompletableFuture<A> future;
     private final Query<?, Optional<A>> query;
     private final ByteBuffer bytes;
 
     RemoteWatch(ClientCore core, Query<?, Optional<A>> query, byte[] bytes) {
         super(core);
+        this.future = new CallbackFuture<>(core.setup.callbacks());
         this.query = query;
         this.bytes = ByteBuffer.wrap(bytes);
     }

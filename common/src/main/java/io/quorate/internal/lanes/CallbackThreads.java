@@ -1,13 +1,17 @@
 package io.quorate.internal.lanes;
 
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
 
 /**
- * Runs callbacks one after another, and continues on another thread if one blocks.
+ * Runs callbacks one after another. Applications rely on that order, so only a callback that cannot or does not return
+ * is overtaken.
  *
  * <p>Waking a thread costs more than a small command. So the applier's thread runs the callbacks that it has caused,
  * between two of its tasks. A thread of a pool runs all others. The thread that takes callbacks from the queue is the
@@ -15,13 +19,18 @@ import java.util.concurrent.ExecutorService;
  *
  * <ul>
  *   <li>Callbacks that wait for a busy applier get a thread of the pool.
- *   <li>A runner that has not returned from one callback for 100 ms counts as blocked, and another one continues. If it
- *       was the applier's thread, the applier continues on a new thread, too.
- *   <li>The applier's thread passes the queue to the pool after 100 ms, even if no callback blocks.
+ *   <li>The applier's thread passes the queue to the pool after 100 ms. If it has been in one callback for that long, it
+ *       stays the runner, and the applier continues on a new thread.
+ *   <li>A runner counts as blocked, and another one continues, if its callback has not returned for 3 s. If the callback
+ *       {@linkplain #callerWaits waits for a later one}, 100 ms are enough.
  * </ul>
  */
 final class CallbackThreads implements Callbacks {
+    private static final GuardedLogger LOG = new GuardedLogger(CallbackThreads.class);
+
     static final int PATIENCE_TICKS = Ticks.ofMillis(100);
+    /** The time after which every callback is overtaken. The status has reported the delay by then. */
+    static final int OVERTAKE_TICKS = Ticks.ofMillis(3_000);
     /**
      * The number of blocked callbacks from which new requests are refused. The waiting callbacks still get threads, because
      * the blocked ones may wait for them.
@@ -36,6 +45,8 @@ final class CallbackThreads implements Callbacks {
 
         boolean isApplier;
         int ticks;
+        /** True while its callback waits for a later one. */
+        volatile boolean waits;
     }
 
     /** Stands in the queue behind the callbacks that waited at a tick, and so tells their age. */
@@ -47,13 +58,14 @@ final class CallbackThreads implements Callbacks {
     private final String name;
     private final Lane applier;
     private final ExecutorService pool;
+    private final WarningLimiter warnings;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     /** The marks in {@link #waiting}, the oldest first. */
     private final Deque<TickMark> marks = new ArrayDeque<>();
 
     private int blocked;
     /** Null if no thread takes callbacks. */
-    private Runner runner;
+    private volatile Runner runner;
 
     private boolean isClosed;
     private long now;
@@ -67,7 +79,12 @@ final class CallbackThreads implements Callbacks {
     private volatile boolean isFull;
 
     CallbackThreads(String name, Lane applier, ExecutorService pool) {
+        this(name, applier, pool, LOG::warn);
+    }
+
+    CallbackThreads(String name, Lane applier, ExecutorService pool, Consumer<String> log) {
         this.name = name;
+        this.warnings = new WarningLimiter(log);
         this.applier = applier;
         this.pool = pool;
         applier.afterEachTask(this::runOnApplier);
@@ -154,33 +171,61 @@ final class CallbackThreads implements Callbacks {
         return waiting.remove();
     }
 
+    @Override
+    public void callerWaits(boolean waits) {
+        Runner now = runner;
+        // Needs no lock: if the caller is the runner, it has set this field itself.
+        if (now != null && now.thread == Thread.currentThread()) {
+            now.waits = waits;
+        }
+    }
+
     /** Advances time by one tick. */
-    synchronized void tick() {
+    void tick() {
+        if (advance()) {
+            warnings.warn(
+                    "overtaken",
+                    () -> "a callback of the application has not returned for 3 s, so later callbacks overtake it and run"
+                            + " beside it. " + advice());
+        }
+    }
+
+    /** Returns true if a callback is overtaken that does not wait for a later one. */
+    private synchronized boolean advance() {
+        boolean isOvertaken = false;
         ticksWithoutProgress = isIdle() || begun != begunAtTick ? 0 : ticksWithoutProgress + 1;
         begunAtTick = begun;
         if (runner != null) {
             runner.ticks++;
             if (ticksWithoutProgress >= PATIENCE_TICKS && runner.thread != null) {
-                leaveRunnerBehind();
+                isOvertaken = handleSlowRunner();
             }
         }
         if (ticksWithoutProgress > 1) {
             startRunner();
         }
         measureQueue();
+        return isOvertaken;
     }
 
-    private void leaveRunnerBehind() {
+    /** Returns true if the runner is left behind although it does not wait for a later callback. */
+    private boolean handleSlowRunner() {
         if (runner.isApplier) {
             try {
                 applier.replaceThread();
             } catch (OutOfMemoryError e) {
-                return; // The system allows no more threads. The next tick tries again.
+                return false; // The system allows no more threads. The next tick tries again.
             }
             runner.thread.setName(name);
+            runner.isApplier = false;
+        }
+        boolean waits = runner.waits;
+        if (!waits && ticksWithoutProgress < OVERTAKE_TICKS) {
+            return false;
         }
         blocked++;
         runner = null;
+        return !waits;
     }
 
     private void measureQueue() {
@@ -210,8 +255,12 @@ final class CallbackThreads implements Callbacks {
         return !isLate
                 ? Optional.empty()
                 : Optional.of("callbacks of the application are slow or blocked, so the results of clients wait for"
-                        + " seconds. A thread dump (jstack) shows the code, in the threads named " + name
-                        + ". Move it to an executor, with the Async methods of the futures");
+                        + " seconds. " + advice());
+    }
+
+    private String advice() {
+        return "A thread dump (jstack) shows the code, in the threads named " + name
+                + ". Move it to an executor, with the Async methods of the futures";
     }
 
     /**

@@ -21,6 +21,13 @@ public interface Callbacks extends Executor {
                     + " executor with the Async methods of the futures";
 
     /**
+     * Notes that the calling thread begins or ends a wait for a later callback. Has an effect only within a callback.
+     *
+     * @param waits true at the beginning of the wait
+     */
+    default void callerWaits(boolean waits) {}
+
+    /**
      * True if the replica must refuse new requests, because too many callbacks wait or block.
      *
      * @return false if there is room

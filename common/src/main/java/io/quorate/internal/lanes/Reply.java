@@ -9,15 +9,14 @@ import java.util.concurrent.CompletionStage;
  *
  * @param <T> the type of the result
  */
-public final class Reply<T> extends CompletableFuture<T> implements Runnable {
-    private final Callbacks callbacks;
+public final class Reply<T> extends CallbackFuture<T> implements Runnable {
     private Runnable first;
     private T value;
     private Throwable failure;
 
     /** Creates the future of a request. */
     public Reply(Callbacks callbacks) {
-        this.callbacks = callbacks;
+        super(callbacks);
     }
 
     /**

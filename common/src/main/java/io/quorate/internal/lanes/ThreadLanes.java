@@ -156,7 +156,9 @@ public final class ThreadLanes implements Lanes {
             return true;
         }
         Thread awaited = isInTask() ? loop.thread() : closing;
+        callbacks.callerWaits(true);
         join(awaited, PATIENCE.toNanos());
+        callbacks.callerWaits(false);
         return !awaited.isAlive();
     }
 

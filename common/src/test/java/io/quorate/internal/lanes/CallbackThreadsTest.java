@@ -8,7 +8,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -18,7 +21,8 @@ import org.junit.jupiter.api.Timeout;
 class CallbackThreadsTest {
     private final Lane applier = new Lane("applier");
     private final ExecutorService pool = Executors.newCachedThreadPool();
-    private final CallbackThreads callbacks = new CallbackThreads("callbacks", applier, pool);
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final CallbackThreads callbacks = new CallbackThreads("callbacks", applier, pool, warnings::add);
     private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
     private final Semaphore entered = new Semaphore(0);
 
@@ -42,7 +46,7 @@ class CallbackThreadsTest {
 
     private void leaveBlockedCallbackBehind() {
         entered.acquireUninterruptibly();
-        tick(CallbackThreads.PATIENCE_TICKS + 1);
+        tick(CallbackThreads.OVERTAKE_TICKS + 1);
     }
 
     private <T> CompletableFuture<T> onApplier(Supplier<T> task) {
@@ -66,19 +70,94 @@ class CallbackThreadsTest {
         assertThat(ran).containsExactly("task", "first on applier", "second", "report", "next task");
     }
 
-    @Test
-    void theApplierAndTheOtherCallbacksContinueBesideABlockedOne() {
-        CompletableFuture<CompletableFuture<Boolean>> later = onApplier(() -> {
-            callbacks.execute(this::block);
-            return asCallback(() -> true);
-        });
-        CompletableFuture<String> task = onApplier(() -> Thread.currentThread().getName());
+    /** Lets the applier run a callback, and returns the result of a second one behind it. */
+    private CompletableFuture<Boolean> behind(Runnable callback) {
+        CompletableFuture<Boolean> later = onApplier(() -> {
+                    callbacks.execute(callback);
+                    return asCallback(() -> true);
+                })
+                .join();
         entered.acquireUninterruptibly();
-        tick(CallbackThreads.PATIENCE_TICKS);
-        assertThat(later.join()).isNotDone();
-        tick(1);
-        assertThat(later.join().join()).isTrue();
-        assertThat(task.join()).isEqualTo("applier");
+        return later;
+    }
+
+    @Test
+    void theApplierContinuesBesideASlowCallbackAndTheOthersKeepTheirOrder() {
+        CompletableFuture<Thread> slow = new CompletableFuture<>();
+        CompletableFuture<Boolean> later = behind(() -> {
+            slow.complete(Thread.currentThread());
+            block();
+        });
+        CompletableFuture<Thread> last = asCallback(Thread::currentThread);
+        tick(CallbackThreads.PATIENCE_TICKS + 1);
+        assertThat(onApplier(() -> Thread.currentThread().getName()).join()).isEqualTo("applier");
+        tick(CallbackThreads.OVERTAKE_TICKS - CallbackThreads.PATIENCE_TICKS - 1);
+        assertThat(later).isNotDone();
+        assertThat(callbacks.problem()).isPresent();
+        unblocked.complete(null);
+        assertThat(last.join()).isSameAs(slow.join());
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aCallbackThatDoesNotReturnIsOvertakenWithAWarning() {
+        CompletableFuture<Boolean> later = behind(this::block);
+        tick(CallbackThreads.OVERTAKE_TICKS + 1);
+        assertThat(later.join()).isTrue();
+        assertThat(warnings).singleElement().asString().contains("has not returned for 3 s", "threads named callbacks");
+    }
+
+    /** Returns when a thread is parked. */
+    private static void awaitParked(Thread thread) {
+        while (LockSupport.getBlocker(thread) == null) {
+            Thread.onSpinWait();
+        }
+    }
+
+    /** Lets a callback wait for a reply that is behind it in the queue. */
+    private void checkIsOvertakenEarly(ThrowingConsumer<CompletableFuture<String>> wait) {
+        Reply<String> reply = new Reply<>(callbacks);
+        CompletableFuture<Thread> waiting = new CompletableFuture<>();
+        CompletableFuture<Void> returned = CompletableFuture.runAsync(
+                () -> {
+                    waiting.complete(Thread.currentThread());
+                    wait.accept(reply);
+                },
+                callbacks);
+        awaitParked(waiting.join());
+        reply.send("answer");
+        tick(CallbackThreads.PATIENCE_TICKS + 1);
+        returned.join();
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aCallbackThatWaitsForAReplyIsOvertakenEarly() {
+        checkIsOvertakenEarly(CompletableFuture::join);
+        checkIsOvertakenEarly(CompletableFuture::get);
+        checkIsOvertakenEarly(reply -> reply.get(1, TimeUnit.MINUTES));
+        checkIsOvertakenEarly(reply -> reply.thenApply(String::length).copy().join());
+    }
+
+    @Test
+    void waitsOfOtherThreadsAndForOtherReplicasLetNoCallbackOvertake() {
+        Reply<Boolean> own = new Reply<>(callbacks);
+        Reply<Boolean> foreign = new Reply<>(Callbacks.DIRECT);
+        CompletableFuture<Thread> runner = new CompletableFuture<>();
+        behind(() -> {
+            runner.complete(Thread.currentThread());
+            entered.release();
+            foreign.join();
+        });
+        CompletableFuture<Thread> last = asCallback(Thread::currentThread);
+        Thread client = new Thread(own::join);
+        client.start();
+        awaitParked(client);
+        awaitParked(runner.join());
+        tick(CallbackThreads.OVERTAKE_TICKS);
+        foreign.send(true);
+        own.send(true);
+        assertThat(last.join()).isSameAs(runner.join());
     }
 
     @Test

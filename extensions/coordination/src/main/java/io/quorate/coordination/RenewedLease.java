@@ -10,6 +10,7 @@ import io.quorate.coordination.CoordinationState.Standing;
 import io.quorate.coordination.CoordinationState.Withdraw;
 import io.quorate.coordination.RecentGrants.Grant;
 import io.quorate.coordination.Tenure.Phase;
+import io.quorate.internal.lanes.CallbackFuture;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,7 @@ final class RenewedLease implements Lease, Chore {
     private final boolean waits;
 
     private final Tenure tenure;
-    private final CompletableFuture<Lease> granted = new CompletableFuture<>();
+    private final CompletableFuture<Lease> granted;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     /** One stage for all callers, because a task may ask very often during a long lease. They cannot complete it. */
     private final CompletionStage<Void> loss = lost.minimalCompletionStage();
@@ -68,6 +69,7 @@ final class RenewedLease implements Lease, Chore {
     RenewedLease(Coordination coordination, String lock, long leaseMillis, boolean waits) {
         ClientThread thread = coordination.thread();
         this.coordination = coordination;
+        this.granted = CallbackFuture.dependingOn(coordination.replica());
         this.lock = lock;
         this.request = coordination.newRequest();
         this.leaseMillis = leaseMillis;

@@ -9,6 +9,7 @@ import io.quorate.Quorate;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.coordination.CoordinationState.Leave;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.testkit.FreePorts;
 import java.nio.file.Path;
@@ -100,6 +101,14 @@ class LeaseCallbacksTest {
                 logger.detachAndStopAllAppenders();
                 logger.setAdditive(true);
             }
+        }
+    }
+
+    /** A callback of the replica brings the grant of a taken lock, so it must overtake one that waits for that lock. */
+    @Test
+    void aWaitForALockCountsAsAWaitForTheReplica() {
+        try (Coordination node = Coordination.of(replica)) {
+            assertThat(node.lock("awaited").request(LEASE)).isInstanceOf(CallbackFuture.class);
         }
     }
 

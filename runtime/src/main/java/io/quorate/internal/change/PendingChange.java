@@ -32,7 +32,7 @@ public final class PendingChange implements Change {
 
     @Override
     public CompletionStage<Result> result() {
-        return result.minimalCompletionStage();
+        return result.copy();
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.health.BufferPeaks;
 import io.quorate.internal.health.ReplicaMetrics;
 import io.quorate.internal.join.StoreCheck;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Loop;
@@ -71,7 +72,7 @@ import java.util.function.Function;
  *
  * @param <S> the type of the state
  */
-public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
+public final class LocalReplica<S> implements Replica<S>, Transport.Receiver, CallbackFuture.Source {
     private static final GuardedLogger LOG = new GuardedLogger(LocalReplica.class);
 
     /** The memory for a waiting frame in addition to its bytes. */
@@ -288,7 +289,8 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver {
         return reply;
     }
 
-    private Callbacks callbacks() {
+    @Override
+    public Callbacks callbacks() {
         return parts.lanes().callbacks();
     }
 

@@ -11,6 +11,7 @@ import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.api.Subscription;
 import io.quorate.client.Clients;
+import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.system.client.Bank.Balance;
 import io.quorate.system.client.Bank.Deposit;
 import io.quorate.system.client.Bank.Reached;
@@ -61,6 +62,24 @@ class SameCodeTest {
     private Outcome.Decided<Long> deposit(long amount) {
         return (Outcome.Decided<Long>)
                 members.replica("n3").propose(new Deposit(account, amount)).join();
+    }
+
+    /** Otherwise a callback that waits for such a future would stop all results for seconds. */
+    @ParameterizedTest
+    @MethodSource("clients")
+    void everyFutureReportsTheWaitOfACallback(Client<Bank> client) {
+        Session<Bank> session = client.session().join();
+        List<CompletableFuture<?>> futures = CompletableFuture.supplyAsync(
+                        () -> List.<CompletableFuture<?>>of(
+                                client.propose(new Deposit(account, 1)),
+                                client.query(new Bank.Balance(account)),
+                                client.query(new Bank.Balance(account), 1),
+                                client.watch(new Bank.Reached(account, 1)),
+                                client.session(),
+                                session.propose(new Deposit(account, 1))),
+                        ((CallbackFuture.Source) client).callbacks())
+                .join();
+        assertThat(futures).hasOnlyElementsOfType(CallbackFuture.class).allSatisfy(CompletableFuture::join);
     }
 
     @ParameterizedTest
