@@ -138,8 +138,9 @@ public final class StateMachine<S> {
      *
      * <p>A replica drops its state before it loads a snapshot. It closes a dropped state that is {@link AutoCloseable},
      * after the last view of it, unless a {@link SnapshotFormat} of the application loads into that same object. So
-     * {@code close} must not end a resource that the next state needs. The framework also creates empty states only to
-     * examine them, and may not close those, so a state should acquire resources when it first needs them.
+     * {@code close} must not end a resource that the next state needs. A state that no command and no snapshot has
+     * changed is never closed, and the framework also creates empty states only to examine them. So a state should acquire
+     * resources when it first needs them.
      *
      * @param empty creates an empty state
      * @param <S> the type of the state

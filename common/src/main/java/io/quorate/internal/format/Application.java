@@ -184,6 +184,7 @@ public final class Application<S> {
                 }
             }
         }
+        held.ifPresent(HeldState::touch);
         return ((Command<S, ?>) command)
                 .apply(stored.isPresent() ? stored.get().store().state() : state, context);
     }
@@ -321,6 +322,7 @@ public final class Application<S> {
     /** Reads the bytes that follow the parts, and returns the new state. */
     S loadOwn(InputStream in) throws IOException {
         hold(Objects.requireNonNull(snapshots.orElseThrow().load(in), "the snapshot format has returned no state"));
+        held.ifPresent(HeldState::touch);
         hooks.run(state);
         return state;
     }

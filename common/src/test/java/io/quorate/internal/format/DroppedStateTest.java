@@ -2,6 +2,8 @@ package io.quorate.internal.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Command;
+import io.quorate.api.Context;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
@@ -44,6 +46,13 @@ class DroppedStateTest {
         }
     }
 
+    record Touch() implements Command<Resource, Void> {
+        @Override
+        public Void apply(Resource state, Context context) {
+            return null;
+        }
+    }
+
     private static void reload(Application<?> application) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         application.save(out);
@@ -65,15 +74,30 @@ class DroppedStateTest {
 
     @Test
     void theOldStatesOfTheApplicationAndItsPartsAreClosedOnce() throws IOException {
-        StateMachine<Resource> part = StateMachine.of(Resource::new);
+        StateMachine<Resource> part = StateMachine.of(Resource::new).command(1, Touch.class);
         Application<Resource> application =
                 new Application<>(StateMachine.of(Resource::new).with(1, part));
+        reload(application);
+        application.apply(new Touch(), null);
         List<Application<Resource>> both = List.of(application, application.part(part));
         List<Resource> old = both.stream().map(DroppedStateTest::state).toList();
         reload(application);
         assertThat(both).extracting(one -> state(one).closes).containsExactly(0, 0);
         reload(application);
         assertThat(old).extracting(one -> one.closes).containsExactly(1, 1);
+    }
+
+    /** Each restart with a snapshot drops such states, which may hold a resource of the application. */
+    @Test
+    void aStateThatNoCommandAndNoSnapshotHasTouchedStaysOpen() throws IOException {
+        StateMachine<Resource> part = StateMachine.of(Resource::new);
+        Application<Resource> application =
+                new Application<>(StateMachine.of(Resource::new).with(1, part));
+        List<Resource> untouched = new ArrayList<>(List.of(state(application), state(application.part(part))));
+        reload(application);
+        untouched.add(state(application.part(part)));
+        reload(application);
+        assertThat(untouched).extracting(one -> one.closes).containsExactly(0, 0, 0);
     }
 
     private static Resource state(Application<Resource> application) {
@@ -84,6 +108,7 @@ class DroppedStateTest {
     void aStateStaysOpenWhileAViewOfItIsWritten() throws IOException {
         Application<Resource> application =
                 new Application<>(StateMachine.of(Resource::new).snapshots(new Loading<>(Resource::new)));
+        reload(application);
         Resource old = state(application);
         application.freeze().orElseThrow().close();
         Frozen view = application.freeze().orElseThrow();
@@ -96,7 +121,10 @@ class DroppedStateTest {
     @Test
     void anObjectThatTheApplicationUsesForEveryStateStaysOpen() throws IOException {
         Resource database = new Resource();
-        reload(new Application<>(StateMachine.of(() -> database).snapshots(new Loading<>(() -> database))));
+        Application<Resource> application =
+                new Application<>(StateMachine.of(() -> database).snapshots(new Loading<>(() -> database)));
+        reload(application);
+        reload(application);
         assertThat(database.closes).isZero();
     }
 
@@ -108,7 +136,10 @@ class DroppedStateTest {
             created.add(new Resource());
             return created.get(created.size() - 1);
         };
-        reload(new Application<>(StateMachine.of(counting).snapshots(new Loading<>(Resource::new))));
+        Application<Resource> application = new Application<>(
+                StateMachine.of(counting).command(1, Touch.class).snapshots(new Loading<>(Resource::new)));
+        application.apply(new Touch(), null);
+        reload(application);
         assertThat(created).extracting(one -> one.closes).containsExactly(1);
     }
 
@@ -121,8 +152,9 @@ class DroppedStateTest {
                 throw new AssertionError("cannot close");
             }
         };
-        Application<Resource> application =
-                new Application<>(StateMachine.of(broken).snapshots(new Loading<>(() -> next)));
+        Application<Resource> application = new Application<>(
+                StateMachine.of(broken).command(1, Touch.class).snapshots(new Loading<>(() -> next)));
+        application.apply(new Touch(), null);
         reload(application);
         assertThat(state(application)).isSameAs(next);
     }
