@@ -6,4 +6,6 @@ open module io.quorate.common {
     exports io.quorate.internal.lanes;
     exports io.quorate.internal.messages;
     exports io.quorate.internal.shape;
+
+    uses io.quorate.internal.format.ModuleAccess;
 }

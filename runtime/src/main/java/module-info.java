@@ -23,6 +23,8 @@ open module io.quorate {
     uses io.quorate.spi.plugin.Plugin;
     uses io.quorate.spi.plugin.StorageInspector;
 
+    provides io.quorate.internal.format.ModuleAccess with
+            io.quorate.internal.setup.RuntimeModuleAccess;
     provides io.quorate.spi.plugin.Plugin with
             io.quorate.internal.plugin.PolicyPlugin.Automatic,
             io.quorate.internal.plugin.PolicyPlugin.Joint,

@@ -23,7 +23,7 @@ public final class Nulls {
             for (RecordComponent one : type.getRecordComponents()) {
                 Field field = Formats.fieldOf(one);
                 // Only a record with a codec can be closed to reflection.
-                if (!one.getType().isPrimitive() && field.trySetAccessible()) {
+                if (!one.getType().isPrimitive() && Reflection.tryOpen(field)) {
                     all.add(new Component(field, Formats.since(one) > 1));
                 }
             }

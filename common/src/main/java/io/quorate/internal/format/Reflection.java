@@ -5,10 +5,22 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 
 /** Uses the private members of an application's classes. */
 final class Reflection {
+    /** Empty on the class path, where no package is closed. */
+    private static final List<ModuleAccess> OTHER_MODULES =
+            ServiceLoader.load(ModuleAccess.class, Reflection.class.getClassLoader()).stream()
+                    .map(ServiceLoader.Provider::get)
+                    .toList();
+
     private Reflection() {}
+
+    /** Makes a member accessible, with the rights of any module of Quorate. Returns false if none has them. */
+    static boolean tryOpen(AccessibleObject member) {
+        return member.trySetAccessible() || OTHER_MODULES.stream().anyMatch(other -> other.tryOpen(member));
+    }
 
     /**
      * Makes a member accessible.
@@ -16,7 +28,7 @@ final class Reflection {
      * @throws IllegalArgumentException if its module does not allow this; the message tells the developer what to add
      */
     static <T extends AccessibleObject & Member> T open(T member) {
-        if (!member.trySetAccessible()) {
+        if (!tryOpen(member)) {
             throw new IllegalArgumentException(notOpen(member.getDeclaringClass()));
         }
         return member;

@@ -185,8 +185,9 @@ final class CallbackThreads implements Callbacks {
         if (advance()) {
             warnings.warn(
                     "overtaken",
-                    () -> "a callback of the application has not returned for 3 s, so later callbacks overtake it and run"
-                            + " beside it. " + advice());
+                    () ->
+                            "a callback of the application has not returned for 3 s, so later callbacks overtake it and run"
+                                    + " beside it. " + advice());
         }
     }
 

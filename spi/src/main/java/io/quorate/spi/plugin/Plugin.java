@@ -221,6 +221,9 @@ public abstract class Plugin {
     private static boolean isSet(Field field, Object owner) {
         if (!field.trySetAccessible()) {
             Class<?> type = field.getDeclaringClass();
+            if (type.getModule().isOpen(type.getPackageName(), Injector.class.getModule())) {
+                return false; // Only Guice may use the field.
+            }
             throw new IllegalArgumentException(type.getName() + " has fields with @Inject, but its package is not open."
                     + " Add this line to the module-info.java of " + type.getModule() + ": opens "
                     + type.getPackageName() + ";");
