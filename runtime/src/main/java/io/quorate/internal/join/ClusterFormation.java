@@ -7,6 +7,7 @@ import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.log.LogWriter;
+import io.quorate.internal.request.Outside;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Blank;
 import io.quorate.internal.wire.RuntimeMessage.EpochAnnouncement;
@@ -37,6 +38,7 @@ public final class ClusterFormation {
     private final LogWriter writer;
     private final BiConsumer<NodeId, RuntimeMessage> tell;
     private final Consumer<Epoch> open;
+    private final Exclusion exclusion = new Exclusion();
     private Identity identity;
     private Optional<FormationProtocol> forming = Optional.empty();
     private boolean ended;
@@ -74,6 +76,7 @@ public final class ClusterFormation {
 
     public void tick() {
         forming.ifPresent(FormationProtocol::tick);
+        exclusion.tick();
         sayForWhat();
     }
 
@@ -82,12 +85,13 @@ public final class ClusterFormation {
         return forming.map(FormationProtocol::waitsFor);
     }
 
-    /** Returns the text for its callers while this node waits to be added to the cluster. */
-    public Optional<String> outside() {
+    /** Returns what its callers need to know while this node waits to be added to the cluster. */
+    public Optional<Outside> outside() {
         return forming.filter(FormationProtocol::isOutside)
-                .map(waiting -> me.node() + " is no member of cluster " + me.cluster()
-                        + ": add it with admin reconfigure."
-                        + " A process that only uses the cluster needs no replica, but a client (docs/clients.md)");
+                .map(waiting -> new Outside(
+                        me.node() + " is no member of cluster " + me.cluster() + ": add it with admin reconfigure."
+                                + " A process that only uses the cluster needs no replica, but a client (docs/clients.md)",
+                        exclusion.age()));
     }
 
     /** Returns the members that form the cluster, with their addresses. Empty if the formation is complete. */
@@ -146,10 +150,11 @@ public final class ClusterFormation {
      * Handles the announcement of a member. If this node was added to the cluster, it learns all entries before the
      * epoch. Otherwise, it asks all members from now on.
      */
-    public void told(EpochAnnouncement announcement) {
+    public void told(NodeId by, EpochAnnouncement announcement) {
         Epoch told = announcement.epoch();
         if (forming.isPresent() && !told.configuration().contains(me.node(), me.incarnation())) {
             told.configuration().members().forEach(forming.get()::meet);
+            exclusion.announced(by, told.configuration());
         } else if (forming.isPresent()) {
             boolean isFirst = told.stopSignIndex() == 0;
             Configuration genesis = announcement.genesis();

@@ -228,7 +228,7 @@ final class MessageRouter {
             compareTypes(from, told);
         } else if (message instanceof RuntimeMessage.EpochAnnouncement announcement) {
             epoch.active().ifPresent(now -> transition.told(now, announcement));
-            formation.told(announcement);
+            formation.told(from.node(), announcement);
             formation.others().ifPresent(connections::dial);
         } else if (message instanceof RuntimeMessage.OfChange ofChange) {
             changes.received(from, ofChange);

@@ -41,10 +41,10 @@ public record ClientRequests<S>(
         return proposals.open().bytes().now() == 0 && reads.open() == 0 && sessions.isIdle() && questions.isIdle();
     }
 
-    /** Answers commands and reads at once while there is a reason why this node is no member yet. */
-    public void outside(Optional<String> reason) {
-        proposals.outside(reason);
-        reads.outside(reason);
+    /** Lets commands and reads end early while this node waits to be added; empty once it is a member. */
+    public void outside(Optional<Outside> known) {
+        proposals.outside(known);
+        reads.outside(known);
     }
 
     /**

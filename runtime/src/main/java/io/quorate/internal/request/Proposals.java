@@ -52,7 +52,7 @@ public final class Proposals {
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
     private Optional<String> barred = Optional.empty();
-    private Optional<String> outside = Optional.empty();
+    private Optional<Outside> outside = Optional.empty();
     private long now;
     /**
      * Invariant: taken <= sent. All commands up to {@code sent} went to the current leader, and it has confirmed those
@@ -178,8 +178,6 @@ public final class Proposals {
         open.add(command);
         if (refusal().isPresent()) {
             open.settle(command.sequence, new Outcome.Dropped<>(refusal().get()));
-        } else if (outside.isPresent() && !command.isOfSession()) {
-            open.settle(command.sequence, new Outcome.Dropped<>(outside.get()));
         }
     }
 
@@ -245,6 +243,9 @@ public final class Proposals {
         arrived.endGathering();
         now++;
         hold = false;
+        if (outside.isPresent()) {
+            dropAsOutside(outside.get());
+        }
         PendingCommand oldest = open.get(open.first());
         while (oldest != null && oldest.deadline <= now) {
             open.settle(oldest.sequence, expired(oldest));
@@ -253,6 +254,15 @@ public final class Proposals {
         if (sent > taken && now - heard > SILENCE_TICKS) {
             again();
         }
+    }
+
+    /** Sessions have no deadline, and wait until this node is added. */
+    private void dropAsOutside(Outside known) {
+        long upTo = known.endsUpTo(now, limits.deadlineTicks());
+        open.settleEach(
+                open.last(),
+                command -> command.deadline <= upTo && !command.isOfSession(),
+                command -> new Outcome.Dropped<>(known.reason()));
     }
 
     private Outcome<Object> expired(PendingCommand command) {
@@ -360,9 +370,8 @@ public final class Proposals {
         }
     }
 
-    /** Drops new commands while there is a reason why this node is no member yet. Sessions have no deadline, and wait. */
-    void outside(Optional<String> reason) {
-        outside = reason;
+    void outside(Optional<Outside> known) {
+        outside = known;
     }
 
     /**

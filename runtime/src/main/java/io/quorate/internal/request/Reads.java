@@ -70,13 +70,18 @@ public final class Reads {
     /** The number of reads without an outcome. The applier's lane changes it, too. */
     private final AtomicInteger open = new AtomicInteger();
 
+    /** The local reads that wait until this node is added. Before that, it has no state of the cluster. */
+    private final Deque<Waiting> stateless = new ArrayDeque<>();
+
+    private Executor whenOpen = Runnable::run;
+
     /** The reads of the open request. */
     private Deque<Waiting> asked = new ArrayDeque<>();
 
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
     private Optional<String> barred = Optional.empty();
-    private Optional<String> outside = Optional.empty();
+    private Optional<Outside> outside = Optional.empty();
     private long request;
     private long askedAt;
     private long applied;
@@ -119,9 +124,7 @@ public final class Reads {
      */
     public void add(PendingRead<?> read) {
         Waiting added = new Waiting(read, now + limits.deadlineTicks());
-        closed.or(() -> barred)
-                .or(() -> outside)
-                .ifPresentOrElse(reason -> drop(added, reason), () -> waiting.add(added));
+        closed.or(() -> barred).ifPresentOrElse(reason -> drop(added, reason), () -> waiting.add(added));
     }
 
     /**
@@ -132,7 +135,14 @@ public final class Reads {
      */
     public void addLocal(PendingRead<?> read, Executor start) {
         Waiting added = new Waiting(read, now + limits.deadlineTicks());
-        closed.or(() -> outside).ifPresentOrElse(reason -> drop(added, reason), () -> pass(List.of(added), start));
+        if (closed.isPresent()) {
+            drop(added, closed.get());
+        } else if (outside.isPresent()) {
+            stateless.add(added);
+            whenOpen = start;
+        } else {
+            pass(List.of(added), start);
+        }
     }
 
     private void pass(Collection<Waiting> reads, Executor start) {
@@ -189,16 +199,21 @@ public final class Reads {
     public void tick() {
         now++;
         hold = false;
-        expire(asked, this::expired);
-        expire(waiting, this::expired);
-        granted.removeIf(one -> expire(one.reads, () -> "this replica is lagging too far to answer in time"));
+        if (outside.isPresent()) {
+            long upTo = outside.get().endsUpTo(now, limits.deadlineTicks());
+            expire(waiting, upTo, outside.get()::reason);
+            expire(stateless, upTo, outside.get()::reason);
+        }
+        expire(asked, now, this::expired);
+        expire(waiting, now, this::expired);
+        granted.removeIf(one -> expire(one.reads, now, () -> "this replica is lagging too far to answer in time"));
         passed.removeIf(reads ->
                 reads.end(now, "this replica did not finish the read" + inTime() + "; its health names the reason"));
     }
 
-    /** Drops the reads that are past their deadline. Returns true if no read is left. */
-    private boolean expire(Deque<Waiting> reads, Supplier<String> reason) {
-        while (!reads.isEmpty() && reads.peek().deadline <= now) {
+    /** Drops the reads with deadlines up to a time. Returns true if no read is left. */
+    private boolean expire(Deque<Waiting> reads, long upTo, Supplier<String> reason) {
+        while (!reads.isEmpty() && reads.peek().deadline <= upTo) {
             drop(reads.remove(), reason.get());
         }
         return reads.isEmpty();
@@ -300,9 +315,12 @@ public final class Reads {
         }
     }
 
-    /** Drops new reads while there is a reason why this node is no member yet. It has no state of the cluster. */
-    void outside(Optional<String> reason) {
-        outside = reason;
+    void outside(Optional<Outside> known) {
+        outside = known;
+        if (known.isEmpty() && !stateless.isEmpty()) {
+            pass(stateless, whenOpen);
+            stateless.clear();
+        }
     }
 
     /**
@@ -316,6 +334,7 @@ public final class Reads {
         granted.forEach(answered -> waiting.addAll(answered.reads));
         granted.clear();
         dropWaiting(reason);
+        expire(stateless, Long.MAX_VALUE, () -> reason);
         passed.forEach(reads -> reads.end(Long.MAX_VALUE, reason));
         passed.clear();
     }

@@ -215,10 +215,22 @@ class RemoteClientTest {
     }
 
     @Test
-    void aNodeThatIsNoMemberSaysSoAtOnce() {
-        String text = "quorate { cluster = bank, protocol = raft, node = w1, limits.deadline = 1h, address = \""
-                + FreePorts.address() + "\", members.n1 = \"" + FreePorts.address() + "\", storage-file.directory = "
-                + ConfigUtil.quoteString(directory.toString()) + " }";
+    void aNodeThatIsNoMemberSaysSoOnceAMemberConfirmsIt() {
+        try (var members = single("")) {
+            checkSaysNoMember(members.address("n1"), "1h");
+        }
+    }
+
+    @Test
+    void aNodeThatReachesNoMemberSaysAtTheDeadlineThatItIsNone() {
+        checkSaysNoMember(FreePorts.address(), "200ms");
+    }
+
+    private void checkSaysNoMember(String member, String deadline) {
+        String text = "quorate { cluster = bank, protocol = raft, node = w1, limits.deadline = " + deadline
+                + ", address = \"" + FreePorts.address() + "\", members.n1 = \"" + member
+                + "\", storage-file.directory = "
+                + ConfigUtil.quoteString(directory.resolve("w1").toString()) + " }";
         try (Replica<Bank> outside = Quorate.start(ConfigFactory.parseString(text), Bank.MACHINE)) {
             var session = outside.session();
             assertThat(dropped(outside.propose(new Clear()))).contains("w1 is no member", "docs/clients.md");

@@ -6,7 +6,9 @@ import io.quorate.api.Change;
 import io.quorate.api.Change.Progress.Step;
 import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
+import io.quorate.api.Consistency;
 import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.internal.catchup.TransferSettings;
@@ -14,11 +16,13 @@ import io.quorate.spi.Ballot;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.support.Ticks;
 import io.quorate.testkit.sim.Fault;
+import io.quorate.testkit.sim.Operation;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -70,6 +74,47 @@ public abstract class ChangeScenarios extends ClusterScenarios {
         until("n5 to serve", () -> status("n5").canServe());
         assertThat(reports).noneMatch(report -> report.health().state() == State.REMOVED);
         assertThat(reports).noneMatch(report -> report.canServe() && report.applied() < last);
+    }
+
+    /** The result of the change is there before the new node hears of it, and a cut-off voter still denies it. */
+    @SeededTest(3)
+    public void aNewLearnerServesRequestsThatFollowTheChangeAtOnce(long seed) {
+        form(seed);
+        join("n4");
+        String leader = leader();
+        String unaware = follower();
+        List<String> deciding = cluster.others(unaware, "n4");
+        deciding.forEach(voter -> cluster.cut(voter, unaware));
+        Change change = replica(leader).addLearner(NodeId.of("n4"), false);
+        replica(leader).onChange(status -> {
+            if (!current(leader).learners().isEmpty()
+                    && !change.result().toCompletableFuture().isDone()) {
+                deciding.forEach(voter -> cluster.cutOneWay(voter, "n4"));
+            }
+        });
+        done(change);
+        List<Operation> early = List.of(cluster.propose("n4", command()), cluster.read("n4"));
+        CompletableFuture<Outcome<Integer>> local = replica("n4").read(ledger -> 1, Consistency.LOCAL);
+        cluster.runFor(SECOND / 2);
+        assertThat(status("n4").health().state()).isEqualTo(State.WAITING_FOR_MEMBERS);
+        cluster.heal();
+        until(
+                "outcomes",
+                () -> local.isDone()
+                        && early.stream().allMatch(one -> one.outcome().isPresent()));
+        assertThat(early).allMatch(Operation::isDecided);
+        assertThat(local.join()).isInstanceOf(Outcome.Decided.class);
+    }
+
+    @SeededTest(2)
+    public void aNodeThatWaitsDropsRequestsOnceTheVotersConfirmThatItIsNoMember(long seed) {
+        form(seed);
+        join("n4");
+        List<Operation> requests = List.of(cluster.propose("n4", command()), cluster.read("n4"));
+        cluster.runFor(SECOND * 6 / 10);
+        assertThat(requests)
+                .allSatisfy(one ->
+                        assertThat(one.outcome().orElseThrow().toString()).contains("Dropped", "n4 is no member"));
     }
 
     /** The disk of the new node keeps up, but it is never idle, because clients write without a pause. */
