@@ -3,6 +3,8 @@ package io.quorate.store.rocksdb;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.time.Duration;
 import java.util.Objects;
 import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
@@ -10,6 +12,10 @@ import org.rocksdb.RocksDB;
 /** Loads the native library. RocksDB itself would leave a copy of 17 MB in the temporary directory after each kill. */
 final class NativeLibrary {
     private static final String DIRECTORY_VARIABLE = "ROCKSDB_SHAREDLIB_DIR";
+    private static final String PREFIX = "quorate-rocksdb";
+
+    /** A younger copy may belong to a process that has not loaded it yet. */
+    private static final Duration ABANDONED_AFTER = Duration.ofMinutes(10);
 
     private static boolean loaded;
 
@@ -33,15 +39,36 @@ final class NativeLibrary {
     }
 
     private static void loadTemporaryCopy() throws IOException {
-        File directory = Files.createTempDirectory("quorate-rocksdb").toFile();
+        File directory = Files.createTempDirectory(PREFIX).toFile();
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.getPath());
         } finally {
-            // A loaded library needs no file. Only Windows refuses to delete it.
-            for (File copy : Objects.requireNonNullElse(directory.listFiles(), new File[0])) {
-                copy.delete();
+            // A loaded library needs no file. Only Windows refuses to delete it, so a later process must do that.
+            if (!delete(directory)) {
+                deleteAbandonedCopies(directory.getParentFile());
             }
-            directory.delete();
         }
+    }
+
+    /** Deletes the copies that earlier processes have left. Windows keeps those that are still loaded. */
+    static void deleteAbandonedCopies(File temporary) {
+        long limit = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
+        for (File directory : list(temporary, PREFIX)) {
+            if (Files.isDirectory(directory.toPath(), LinkOption.NOFOLLOW_LINKS) && directory.lastModified() < limit) {
+                delete(directory);
+            }
+        }
+    }
+
+    /** Returns false if the directory remains. */
+    private static boolean delete(File directory) {
+        for (File copy : list(directory, "librocksdbjni")) {
+            copy.delete();
+        }
+        return directory.delete();
+    }
+
+    private static File[] list(File directory, String prefix) {
+        return Objects.requireNonNullElse(directory.listFiles((parent, name) -> name.startsWith(prefix)), new File[0]);
     }
 }
