@@ -431,6 +431,18 @@
       </properties>
     </profile>
     <profile>
+      <!-- For tools/scripts/windows. Under Wine, a JVM cannot poll its standard input, so Maven talks to it over TCP. -->
+      <id>wine</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- Adds the jars with sources and Javadoc that Maven Central requires. -->
       <id>release</id>
       <properties>

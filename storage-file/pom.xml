@@ -18,19 +18,4 @@
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.google.jimfs</groupId><artifactId>jimfs</artifactId><scope>test</scope></dependency>
   </dependencies>
-
-  <profiles>
-    <profile>
-      <!-- For tools/scripts/windows. Under Wine, a JVM cannot poll its standard input, so Maven talks to it over TCP. -->
-      <id>wine</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration><forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/></configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
