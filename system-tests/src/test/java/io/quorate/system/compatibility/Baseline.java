@@ -55,6 +55,12 @@ public final class Baseline {
                         "There is no release '" + release + "'. The releases are " + all() + "."));
     }
 
+    /** Returns the newest release, to which a node of the present build can return. */
+    public static Baseline newest() {
+        List<Baseline> all = all();
+        return all.get(all.size() - 1);
+    }
+
     /** Returns a release and all later ones, for a check of something that earlier releases lack. */
     public static List<Baseline> since(String release) {
         List<Baseline> all = all();

@@ -13,10 +13,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Transaction;
 
-/** Replaces the processes of the first release, which has no transactions, one by one. */
+/** Replaces the processes of a release one by one. Release 0.1.0 has no transactions. */
 @Tag("search")
 @Tag(Baseline.TAG)
 @Timeout(600)
@@ -57,6 +59,36 @@ class KvUpgradeTest {
             for (String node : KvCluster.NODES) {
                 try (Jedis client = cluster.client(node)) {
                     assertThat(client.mget("text", "n")).containsExactly("old!", "10");
+                }
+            }
+        }
+    }
+
+    static List<Baseline> releasesWithTransactions() {
+        return Baseline.since("0.2.0");
+    }
+
+    @ParameterizedTest(name = "from {0}")
+    @MethodSource("releasesWithTransactions")
+    void theDataStaysAndTransactionsWorkThroughout(Baseline release, @TempDir Path directory) throws IOException {
+        try (KvCluster cluster = new KvCluster(directory, "raft")) {
+            for (String node : KvCluster.NODES) {
+                cluster.start(node, release.classPathWithExamples());
+            }
+            awaitAll(cluster);
+            await().atMost(PATIENCE)
+                    .until(() -> cluster.process("n1").output().contains("version 2 of the application is in force"));
+            long count = 10;
+            try (Jedis old = cluster.client("n3")) {
+                old.mset("text", "old", "n", "10");
+            }
+            assertThat(transaction(cluster)).containsExactly(++count, "old");
+
+            for (String node : KvCluster.NODES) {
+                upgrade(cluster, node);
+                assertThat(transaction(cluster)).containsExactly(++count, "old");
+                try (Jedis last = cluster.client("n3")) {
+                    assertThat(last.get("n")).isEqualTo(String.valueOf(count));
                 }
             }
         }

@@ -44,9 +44,11 @@ record Build(String name, Path program, List<Path> libraries) {
         return new Build("present", program, present);
     }
 
-    /** Returns the command that starts {@link Host}. */
-    List<String> command() {
-        return java(Stream.concat(Stream.of(program), libraries.stream()).toList(), Host.class.getName());
+    /** Returns the command that starts {@link Host}. A killed process leaves native libraries in its temporary directory. */
+    List<String> command(Path temporary) {
+        List<Path> classPath =
+                Stream.concat(Stream.of(program), libraries.stream()).toList();
+        return java(classPath, "-Djava.io.tmpdir=" + temporary, Host.class.getName());
     }
 
     /** Returns the command for a JVM that starts quickly and needs little memory. */
@@ -68,7 +70,8 @@ record Build(String name, Path program, List<Path> libraries) {
         String classPath = joined(release.classPath());
         Path sources = MODULE.resolve("src/test/java")
                 .resolve(Host.class.getPackageName().replace('.', '/'));
-        try (Stream<Path> files = Files.list(sources)) {
+        int depth = Baseline.since("0.2.0").contains(release) ? 2 : 1;
+        try (Stream<Path> files = Files.walk(sources, depth)) {
             Path classes =
                     Files.createDirectories(MODULE.resolve("target/programs").resolve(release.commit()));
             Files.copy(
@@ -76,7 +79,7 @@ record Build(String name, Path program, List<Path> libraries) {
                     classes.resolve("logback-test.xml"),
                     StandardCopyOption.REPLACE_EXISTING);
             List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
-            files.map(Path::toString).forEach(arguments::add);
+            files.filter(Files::isRegularFile).map(Path::toString).forEach(arguments::add);
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
             int exitCode =
                     ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));

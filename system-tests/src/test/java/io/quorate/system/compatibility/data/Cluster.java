@@ -1,5 +1,7 @@
 package io.quorate.system.compatibility.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The nodes n1, n2 and n3. Their settings and directories are in one directory that has the name of the cluster. */
-record Cluster(String name, String protocol, List<Node> nodes) {
+record Cluster(String name, String protocol, Application application, List<Node> nodes) {
     static final List<String> PROTOCOLS = List.of("omnipaxos", "raft");
 
     /** Without margins, a snapshot cuts the log. With stop-signs, each change of the voters begins an epoch. */
@@ -24,8 +26,14 @@ record Cluster(String name, String protocol, List<Node> nodes) {
             }
             """;
 
-    /** Writes the settings, and starts nothing. */
+    /** Writes the settings for a cluster of the ledger, and starts nothing. */
     static Cluster create(Path parent, String name, String protocol) throws IOException {
+        return create(parent, name, protocol, Application.LEDGER, "");
+    }
+
+    /** Writes the settings, and starts nothing. The further settings replace the usual ones. */
+    static Cluster create(Path parent, String name, String protocol, Application application, String further)
+            throws IOException {
         Path directory = Files.createDirectories(parent.resolve(name));
         List<String> addresses = List.of(FreePorts.address(), FreePorts.address(), FreePorts.address());
         List<Node> nodes = new ArrayList<>();
@@ -41,9 +49,10 @@ record Cluster(String name, String protocol, List<Node> nodes) {
                     addresses.get(1),
                     addresses.get(2),
                     directory.resolve(node));
-            nodes.add(new Node(node, address, directory.resolve(node + ".conf"), settings));
+            settings += application.settings(directory.resolve(node)) + further;
+            nodes.add(new Node(node, address, directory.resolve(node + ".conf"), settings, application));
         }
-        return new Cluster(name, protocol, nodes);
+        return new Cluster(name, protocol, application, nodes);
     }
 
     /** Returns a node by the number in its name. */
@@ -51,8 +60,29 @@ record Cluster(String name, String protocol, List<Node> nodes) {
         return nodes.get(number - 1);
     }
 
+    /** Connects a remote client to a node. Returns the node itself if the application has no clients. */
+    Caller caller(int number, HostProcess process) {
+        return application.isService() ? RemoteClient.connect(this, number, process) : node(number);
+    }
+
     void start(HostProcess process) {
         nodes.forEach(node -> node.start(process));
+    }
+
+    /**
+     * Runs {@code admin check} through a node, which compares the bytes of the states. The command and the node may differ
+     * in build.
+     */
+    void assertStatesAreEqual(HostProcess operator, int number) {
+        Node node = node(number);
+        List<String> check = List.of("quorate", "admin", "--connect", node.address(), "check");
+        String verdict = node.await("compares the states")
+                .until(
+                        () -> operator.send(check)
+                                .exceptionally(Throwable::toString)
+                                .join(),
+                        text -> text.matches(".*states (differ|are equal).*"));
+        assertThat(verdict).as("admin check of %s", name).contains("all states are equal");
     }
 
     void awaitService() {

@@ -40,8 +40,9 @@ final class HostProcess implements AutoCloseable {
     HostProcess(Build build, Path log) throws IOException {
         this.build = build;
         this.log = log;
-        process =
-                new ProcessBuilder(build.command()).redirectError(log.toFile()).start();
+        process = new ProcessBuilder(build.command(log.getParent()))
+                .redirectError(log.toFile())
+                .start();
         requests = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
         Thread reader = new Thread(this::readAnswers, "answers of " + log.getFileName());
         reader.setDaemon(true);

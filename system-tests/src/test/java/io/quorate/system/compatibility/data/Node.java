@@ -1,22 +1,22 @@
 package io.quorate.system.compatibility.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 
 /** A node with its settings and its directory. Its replica can move from one {@link HostProcess} to another. */
-final class Node {
+final class Node implements Caller {
     private final String name;
     private final String address;
     private final Path file;
     private final String settings;
+    private final Application application;
     private volatile HostProcess host;
 
     /** The part of a replica's status that the tests need. */
@@ -28,13 +28,15 @@ final class Node {
             int version,
             long base,
             long snapshot,
+            long applied,
             String health) {}
 
-    Node(String name, String address, Path file, String settings) throws IOException {
+    Node(String name, String address, Path file, String settings, Application application) throws IOException {
         this.name = name;
         this.address = address;
         this.file = file;
         this.settings = settings;
+        this.application = application;
         Files.writeString(file, settings);
     }
 
@@ -56,7 +58,7 @@ final class Node {
     }
 
     void start(HostProcess process) {
-        process.ask(words("start"));
+        process.ask(words("start", application.program()));
         host = process;
     }
 
@@ -69,17 +71,29 @@ final class Node {
         return host.send(words(operation, args));
     }
 
-    String ask(String operation, Object... args) {
+    @Override
+    public String ask(String operation, Object... args) {
         return host.ask(words(operation, args));
     }
 
-    long number(String operation, Object... args) {
-        return Long.parseLong(ask(operation, args));
+    /** Lets this node lead. A busy machine can cause another election at any time. */
+    void lead() {
+        await("leads").until(() -> {
+            ask("lead");
+            return leads();
+        });
     }
 
-    /** Returns the ledger after a linearizable read. */
-    List<Line> lines() {
-        return Line.parseAll(ask("lines"));
+    boolean leads() {
+        return status().leader().equals(name);
+    }
+
+    /** A replica that cannot read its data stays degraded, so the test need not wait for the timeout. */
+    void assertServes() {
+        Status status = await("serves", now -> now.serves() || now.health().matches(".*(DEGRADED|HALTED).*"));
+        assertThat(status.serves())
+                .as("%s serves; it reports %s", this, status.health())
+                .isTrue();
     }
 
     /** Takes snapshots until the log begins after the index. The log keeps what a connected member still needs. */
@@ -91,7 +105,7 @@ final class Node {
     }
 
     Status status() {
-        String[] parts = ask("status").split(" ", 8);
+        String[] parts = ask("status").split(" ", 9);
         return new Status(
                 Boolean.parseBoolean(parts[0]),
                 parts[1],
@@ -100,20 +114,13 @@ final class Node {
                 Integer.parseInt(parts[4]),
                 Long.parseLong(parts[5]),
                 Long.parseLong(parts[6]),
-                parts[7]);
+                Long.parseLong(parts[7]),
+                parts[8]);
     }
 
     /** Waits for a status. A failure shows the last one. */
     Status await(String what, Predicate<Status> condition) {
         return await(what).until(this::status, condition);
-    }
-
-    ConditionFactory await(String what) {
-        return Awaitility.await(this + " " + what)
-                .atMost(HostProcess.TIMEOUT)
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
-                .dontCatchUncaughtExceptions();
     }
 
     private List<String> words(String operation, Object... args) {

@@ -52,7 +52,7 @@ class OlderNodeTest {
     private Node start(HostProcess process, String name, String certificate) throws IOException {
         String address = FreePorts.address();
         String settings = String.format(Locale.ROOT, SETTINGS, address, directory.resolve(name), certificate);
-        Node node = new Node("n1", address, directory.resolve(name + ".conf"), settings);
+        Node node = new Node("n1", address, directory.resolve(name + ".conf"), settings, Application.LEDGER);
         node.start(process);
         node.await("serves", Node.Status::serves);
         return node;

@@ -3,6 +3,7 @@ package io.quorate.system.compatibility.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The real code of each release writes directories and a backup, and the present build opens them. */
+/**
+ * The real code of a release writes directories and a backup of each application, and the present build opens them. The
+ * newest release also opens those of the present build, as after a rollback.
+ */
 @Tag(Baseline.TAG)
 @Order(3)
 class ReleasedDataTest {
@@ -24,7 +28,12 @@ class ReleasedDataTest {
     private Path directory;
 
     /** The content of a cluster that a release has left: one part in the snapshots, and one in the log after them. */
-    private record Written(StoredContent inSnapshot, List<Line> linesOfBackup, StoredContent inLog, List<Line> lines) {}
+    private record Written(
+            Cluster cluster,
+            StoredContent inSnapshot,
+            List<Line> linesOfBackup,
+            StoredContent inLog,
+            List<Line> lines) {}
 
     static Stream<Arguments> releasesAndProtocols() {
         return Baseline.atThisLevel().stream()
@@ -35,22 +44,49 @@ class ReleasedDataTest {
     @MethodSource("releasesAndProtocols")
     void theDirectoriesAndTheBackupOfAReleaseOpenCompletely(Baseline baseline, String protocol) throws IOException {
         Build release = Build.of(baseline);
-        Cluster cluster = Cluster.create(directory, "original", protocol);
-        Cluster restored = Cluster.create(directory, "restored", protocol);
-        try (HostProcess writer = new HostProcess(release, directory.resolve("release.log"));
-                HostProcess reader = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
-            writer.assertRuns(release);
-            Written written = write(cluster, writer);
-            cluster.node(3).stop();
+        writeAndOpen(release, release.upgraded(), Application.of(baseline), protocol);
+    }
+
+    static List<String> protocolsOfRollback() {
+        return Level.protocols("omnipaxos");
+    }
+
+    @ParameterizedTest(name = "under {0}")
+    @MethodSource("protocolsOfRollback")
+    void theNewestReleaseOpensTheDirectoriesAndTheBackupOfThePresentBuild(String protocol) throws IOException {
+        Build release = Build.of(Baseline.newest());
+        writeAndOpen(release.upgraded(), release, Application.of(Baseline.newest()), protocol);
+    }
+
+    /** The applications share the two processes, because starting a JVM takes most of the time. */
+    private void writeAndOpen(Build writing, Build reading, List<Application> applications, String protocol)
+            throws IOException {
+        try (HostProcess writer = new HostProcess(writing, directory.resolve("writer.log"));
+                HostProcess reader = new HostProcess(reading, directory.resolve("reader.log"))) {
+            writer.assertRuns(writing);
+            List<Written> all = Parallel.map(
+                    applications,
+                    application -> write(
+                            Cluster.create(directory, application.toString(), protocol, application, ""), writer));
+            all.forEach(written -> written.cluster().node(3).stop());
             writer.kill(); // n1 and n2 leave their directories as after a crash.
 
-            reader.assertRuns(release.upgraded());
-            startWithoutVersionSwitch(cluster, reader);
-            restore(restored, reader);
-            startWithoutVersionSwitch(restored, reader);
-            assertDirectoriesAreComplete(cluster, written);
-            assertBackupIsComplete(restored, written);
+            reader.assertRuns(reading);
+            Parallel.forEach(all, written -> open(written, reader));
         }
+    }
+
+    private void open(Written written, HostProcess reader) throws IOException {
+        Cluster cluster = written.cluster();
+        Cluster restored =
+                Cluster.create(directory, "restored-" + cluster.name(), cluster.protocol(), cluster.application(), "");
+        startWithoutVersionSwitch(cluster, reader);
+        restore(backup(cluster), restored, reader);
+        startWithoutVersionSwitch(restored, reader);
+        assertDirectoriesAreComplete(cluster, written, reader);
+        assertBackupIsComplete(restored, written);
+        cluster.assertStatesAreEqual(reader, 1);
+        restored.assertStatesAreEqual(reader, 1);
     }
 
     private Written write(Cluster cluster, HostProcess writer) throws IOException {
@@ -58,11 +94,12 @@ class ReleasedDataTest {
         cluster.start(writer);
         cluster.awaitService();
         awaitVersion(cluster, 2);
-        StoredContent inSnapshot = StoredContent.write(cluster, "a");
+        Caller caller = cluster.caller(1, writer);
+        StoredContent inSnapshot = StoredContent.write(cluster, caller, "a");
         beginEpoch(cluster, 1, 2);
         long written = Line.parse(cluster.node(1).ask("append", "a.end")).index();
         List<Line> linesOfBackup = cluster.node(1).lines();
-        writer.ask(List.of("quorate", "admin", "--connect", cluster.node(1).address(), "backup", backup()));
+        writer.ask(List.of("quorate", "admin", "--connect", cluster.node(1).address(), "backup", backup(cluster)));
         cluster.nodes().forEach(node -> node.cutLogAfter(written));
 
         cluster.node(3).stop();
@@ -70,14 +107,18 @@ class ReleasedDataTest {
         cluster.node(3).start(writer);
         awaitVersion(cluster, 3);
         beginEpoch(cluster, 2, 3);
-        StoredContent inLog = StoredContent.write(cluster, "b");
+        StoredContent inLog = StoredContent.write(cluster, caller, "b");
         for (Node node : cluster.nodes()) {
             assertThat(node.lines()).contains(inLog.line());
-            assertThat(node.status().snapshot())
-                    .as("the snapshot of %s", node)
-                    .isStrictlyBetween(written, inLog.line().index());
+            // A database commits by itself, so its second part may be in either place. SameLogTest replays its log.
+            if (!cluster.application().isStored()) {
+                assertThat(node.status().snapshot())
+                        .as("the snapshot of %s", node)
+                        .isStrictlyBetween(written, inLog.line().index());
+            }
         }
-        return new Written(inSnapshot, linesOfBackup, inLog, cluster.node(1).lines());
+        return new Written(
+                cluster, inSnapshot, linesOfBackup, inLog, cluster.node(1).lines());
     }
 
     private static void awaitVersion(Cluster cluster, int version) {
@@ -92,12 +133,12 @@ class ReleasedDataTest {
         cluster.nodes().forEach(node -> node.await("opens epoch " + epoch, status -> status.epoch() == epoch));
     }
 
-    private String backup() {
-        return directory.resolve("ledger.backup").toString();
+    private String backup(Cluster cluster) {
+        return directory.resolve(cluster.name() + ".backup").toString();
     }
 
-    private void restore(Cluster cluster, HostProcess process) {
-        List<String> command = new ArrayList<>(List.of("quorate", "restore", backup()));
+    private static void restore(String backup, Cluster cluster, HostProcess process) {
+        List<String> command = new ArrayList<>(List.of("quorate", "restore", backup));
         cluster.nodes()
                 .forEach(node -> command.addAll(List.of("--config", node.file().toString())));
         process.ask(command);
@@ -109,15 +150,16 @@ class ReleasedDataTest {
         cluster.start(process);
     }
 
-    private static void assertDirectoriesAreComplete(Cluster cluster, Written written) {
+    private static void assertDirectoriesAreComplete(Cluster cluster, Written written, HostProcess reader) {
         for (Node node : cluster.nodes()) {
             assertHolds(node, written.lines(), 3);
             assertThat(node.status().epoch()).as("the epoch of %s", node).isEqualTo(2);
             assertThat(node.status().protocol()).isEqualTo(cluster.protocol());
         }
+        Caller caller = cluster.caller(2, reader);
         for (StoredContent content : List.of(written.inSnapshot(), written.inLog())) {
             content.assertIsIn(cluster.node(1));
-            content.assertSessionContinues(cluster);
+            content.assertSessionContinues(cluster, caller);
         }
     }
 
@@ -128,12 +170,7 @@ class ReleasedDataTest {
     }
 
     private static void assertHolds(Node node, List<Line> written, int version) {
-        // A replica that cannot read its data stays degraded, so the test need not wait for the timeout.
-        Node.Status status =
-                node.await("serves", now -> now.serves() || now.health().matches(".*(DEGRADED|HALTED).*"));
-        assertThat(status.serves())
-                .as("%s serves; it reports %s", node, status.health())
-                .isTrue();
+        node.assertServes();
         node.ask("append", "upgraded." + node.name());
         List<Line> lines = node.lines();
         assertThat(lines).as("the ledger of %s", node).startsWith(written.toArray(Line[]::new));

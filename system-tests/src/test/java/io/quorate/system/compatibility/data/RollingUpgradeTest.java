@@ -12,9 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -31,6 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Baseline.TAG)
 @Order(1)
 class RollingUpgradeTest {
+    private static final List<Integer> NUMBERS = List.of(1, 2, 3);
+
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -92,18 +91,10 @@ class RollingUpgradeTest {
     /** A process loads its classes for seconds. That is quicker for all three at once, and before the load begins. */
     private void warmUp(List<HostProcess> hosts) throws IOException {
         Cluster other = Cluster.create(directory, "warm-up", "raft");
-        inParallel(number -> {
+        Parallel.forEach(NUMBERS, number -> {
             other.node(number).start(hosts.get(number - 1));
             other.node(number).stop();
         });
-    }
-
-    private static void inParallel(IntConsumer forNode) {
-        IntStream.rangeClosed(1, 3)
-                .mapToObj(number ->
-                        CompletableFuture.runAsync(() -> forNode.accept(number), task -> new Thread(task).start()))
-                .toList()
-                .forEach(CompletableFuture::join);
     }
 
     private void startClusters(List<HostProcess> hosts) throws IOException {
@@ -111,7 +102,7 @@ class RollingUpgradeTest {
             Cluster cluster = Cluster.create(directory, protocol, protocol);
             clusters.put(cluster, new Load(cluster));
         }
-        inParallel(number -> start(number, hosts.get(number - 1)));
+        Parallel.forEach(NUMBERS, number -> start(number, hosts.get(number - 1)));
         clusters.forEach((cluster, load) -> {
             cluster.awaitService();
             cluster.node(1).ask("tick", "timer", 100, false);
@@ -146,32 +137,17 @@ class RollingUpgradeTest {
             // A busy machine can cause an election at any time. Then the step begins again.
             leader.await("leads").until(() -> {
                 leader.ask("lead");
-                if (!leads(leader)) {
+                if (!leader.leads()) {
                     return false;
                 }
                 load.awaitWrites(cluster.nodes());
-                return leads(leader);
+                return leader.leads();
             });
         });
     }
 
-    private static boolean leads(Node node) {
-        return node.status().leader().equals(node.name());
-    }
-
-    /** Runs {@code admin check}, which compares the bytes of the states. Its client and its node may differ in build. */
-    private void compareStates(HostProcess client, int number) {
-        for (Cluster cluster : clusters.keySet()) {
-            Node node = cluster.node(number);
-            List<String> check = List.of("quorate", "admin", "--connect", node.address(), "check");
-            String verdict = node.await("compares the states")
-                    .until(
-                            () -> client.send(check)
-                                    .exceptionally(Throwable::toString)
-                                    .join(),
-                            text -> text.matches(".*states (differ|are equal).*"));
-            assertThat(verdict).contains("all states are equal");
-        }
+    private void compareStates(HostProcess operator, int number) {
+        clusters.keySet().forEach(cluster -> cluster.assertStatesAreEqual(operator, number));
     }
 
     private static void assertEachWriteIsAppliedOnce(Cluster cluster, Load load) {

@@ -17,18 +17,25 @@ import java.util.concurrent.Executors;
 
 /**
  * A process that runs replicas for a test. This package is compiled against the jars of each release, so it may use only
- * the published API of the oldest one.
+ * the published API of the oldest one. The package {@code second} may use that of release 0.2.0.
  *
  * <p>A request is a line on standard input: a number, an operation and its arguments, separated by tabs. The answer is
  * a line with the same number, {@code ok} or {@code failed}, and a text. Requests run concurrently.
  */
 public final class Host {
-    private final Map<String, HostedReplica> replicas = new ConcurrentHashMap<>();
+    private final Map<String, Map<String, Operation>> hosted = new ConcurrentHashMap<>();
+
+    /** An application that has remote clients. Both methods return operations by their names. */
+    public interface Service {
+        Map<String, Operation> start(Path settings);
+
+        Map<String, Operation> connect(String address);
+    }
 
     private Host() {}
 
     public static void main(String[] args) throws IOException {
-        PrintStream answers = System.out;
+        PrintStream answers = new PrintStream(System.out, true, StandardCharsets.UTF_8);
         System.setOut(System.err); // A logger must not write between the answers.
         Host host = new Host();
         Executor threads = Executors.newCachedThreadPool();
@@ -45,22 +52,40 @@ public final class Host {
     private String answer(List<String> words) {
         try {
             return "ok\t" + run(words.get(1), words.subList(2, words.size()));
-        } catch (RuntimeException | LinkageError | ClassNotFoundException e) {
+        } catch (RuntimeException | LinkageError | ReflectiveOperationException e) {
+            e.printStackTrace();
             return "failed\t" + e;
         }
     }
 
-    private Object run(String operation, List<String> args) throws ClassNotFoundException {
+    private Object run(String operation, List<String> args) throws ReflectiveOperationException {
         return switch (operation) {
             case "origin" ->
                 Class.forName(args.get(0)).getProtectionDomain().getCodeSource().getLocation();
             case "quorate" -> commandLine(args);
-            case "start" -> {
-                replicas.put(args.get(0), new HostedReplica(Path.of(args.get(0))));
-                yield "started";
-            }
-            default -> replicas.get(args.get(0)).run(operation, args.subList(1, args.size()));
+            case "start" -> keep(args.get(0), start(args.get(1), Path.of(args.get(0))));
+            case "connect" -> keep(args.get(0), service(args.get(1)).connect(args.get(2)));
+            default -> hosted.get(args.get(0)).get(operation).run(args.subList(1, args.size()));
         };
+    }
+
+    private String keep(String name, Map<String, Operation> operations) {
+        hosted.put(name, operations);
+        return "started";
+    }
+
+    private static Map<String, Operation> start(String application, Path settings) throws ReflectiveOperationException {
+        return application.equals("Ledger")
+                ? HostedReplica.start(settings)
+                : service(application).start(settings);
+    }
+
+    /** Finds the class by its name, because this package also has to compile without it. */
+    private static Service service(String name) throws ReflectiveOperationException {
+        return Class.forName(Host.class.getPackageName() + ".second." + name)
+                .asSubclass(Service.class)
+                .getConstructor()
+                .newInstance();
     }
 
     /** Runs a command of {@code ./quorate}, and returns its output. */

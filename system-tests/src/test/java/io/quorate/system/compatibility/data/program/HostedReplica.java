@@ -2,7 +2,7 @@ package io.quorate.system.compatibility.data.program;
 
 import io.quorate.Quorate;
 import io.quorate.api.Change;
-import io.quorate.api.Codec;
+import io.quorate.api.Command;
 import io.quorate.api.Configuration;
 import io.quorate.api.Consistency;
 import io.quorate.api.Member;
@@ -13,61 +13,63 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.coordination.Coordination;
-import io.quorate.coordination.Lease;
-import io.quorate.coordination.VersionedMap;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 
-/** One replica of the {@link Ledger}, and the operations that a test can request from it. */
-final class HostedReplica {
-    private static final Duration LONG_LEASE = Duration.ofDays(1);
+/** One replica that has a {@link Ledger}, and the operations that a test can request from it. */
+public final class HostedReplica extends LedgerUser {
+    private final Replica<?> replica;
+    private final Replica<Ledger> ledger;
 
-    private final Replica<Ledger> replica;
-    private final Coordination coordination;
-    private final Map<String, Function<List<String>, Object>> operations;
-
-    HostedReplica(Path settings) {
-        replica = Quorate.start(settings, Ledger.MACHINE);
-        coordination = Coordination.of(replica);
-        operations = Map.ofEntries(
-                Map.entry("stop", args -> stop()),
-                Map.entry("status", args -> status()),
-                Map.entry(
-                        "append",
-                        args -> replica.propose(new Ledger.Append(args.get(0)))
-                                .join()
-                                .orThrow()),
-                Map.entry("tick", this::tick),
-                Map.entry(
-                        "lines",
-                        args -> replica.read(Ledger::text, Consistency.LINEARIZABLE)
-                                .join()
-                                .orThrow()),
-                Map.entry("snapshot", args -> replica.snapshot().join()),
-                Map.entry(
-                        "lead",
-                        args -> result(
-                                replica.transferLeadership(replica.status().node()))),
-                Map.entry("voters", args -> keepVoters(Integer.parseInt(args.get(0)))),
-                Map.entry(
-                        "open-session", args -> replica.session().join().token().session()),
-                Map.entry("append-in-session", this::appendInSession),
-                Map.entry("add", this::add),
-                Map.entry(
-                        "put",
-                        args -> map().put(args.get(0), args.get(1)).join().orThrow()),
-                Map.entry("get", args -> get(args.get(0))),
-                Map.entry("hold", args -> request(args.get(0)).join().number()),
-                Map.entry("lock-and-release", args -> lockAndRelease(args.get(0))),
-                Map.entry("is-locked", args -> isLocked(args.get(0))));
+    private HostedReplica(Replica<?> replica, Replica<Ledger> ledger) {
+        super(Coordination.of(replica));
+        this.replica = replica;
+        this.ledger = ledger;
     }
 
-    Object run(String operation, List<String> args) {
-        return operations.get(operation).apply(args);
+    /** Starts a replica whose application is the ledger itself. */
+    static Map<String, Operation> start(Path settings) {
+        Replica<Ledger> replica = Quorate.start(settings, Ledger.MACHINE);
+        return operationsOf(replica, replica);
+    }
+
+    /** Returns the operations of a replica, in a map that the caller may change. */
+    public static Map<String, Operation> operationsOf(Replica<?> replica, Replica<Ledger> ledger) {
+        HostedReplica hosted = new HostedReplica(replica, ledger);
+        Map<String, Operation> all = new HashMap<>(hosted.operations());
+        all.put("stop", args -> hosted.stop());
+        all.put("status", args -> hosted.status());
+        all.put("snapshot", args -> replica.snapshot().join());
+        all.put(
+                "lead",
+                args -> result(replica.transferLeadership(replica.status().node())));
+        all.put("voters", args -> hosted.keepVoters(Integer.parseInt(args.get(0))));
+        all.put("coordinate", args -> new CoordinationScript(replica.part(Coordination.MACHINE)).run());
+        all.put("coordination-commands", args -> CoordinationScript.commands());
+        all.put("trace", args -> new Trace(args).collect(trace -> replica.subscribe(0, trace)));
+        return all;
+    }
+
+    @Override
+    protected String propose(Command<Ledger, String> command) {
+        return ledger.propose(command).join().orThrow();
+    }
+
+    @Override
+    protected Session<Ledger> openSession() {
+        return ledger.session().join();
+    }
+
+    @Override
+    protected Session<Ledger> resume(SessionToken token) {
+        return ledger.session(token);
+    }
+
+    @Override
+    protected String lines() {
+        return ledger.read(Ledger::text, Consistency.LINEARIZABLE).join().orThrow();
     }
 
     /** Closes the replica, and returns the last index of its log. */
@@ -87,13 +89,8 @@ final class HostedReplica {
                 String.valueOf(status.version()),
                 String.valueOf(status.base()),
                 String.valueOf(status.snapshot()),
+                String.valueOf(status.applied()),
                 status.health().toString());
-    }
-
-    private String tick(List<String> args) {
-        Ledger.Tick first =
-                new Ledger.Tick(args.get(0), 1, Long.parseLong(args.get(1)), Boolean.parseBoolean(args.get(2)));
-        return replica.propose(first).join().orThrow();
     }
 
     /** Makes the first members voters, and the others learners. */
@@ -106,52 +103,5 @@ final class HostedReplica {
 
     private static Change.Result result(Change change) {
         return change.result().toCompletableFuture().join();
-    }
-
-    private String appendInSession(List<String> args) {
-        long sequence = Long.parseLong(args.get(2));
-        try (Session<Ledger> session =
-                replica.session(new SessionToken(args.get(0), Long.parseLong(args.get(1)), sequence))) {
-            return session.propose(sequence, new Ledger.Append(args.get(3)))
-                    .join()
-                    .orThrow();
-        }
-    }
-
-    private long add(List<String> args) {
-        return coordination
-                .counter(args.get(0))
-                .add(Long.parseLong(args.get(1)))
-                .join()
-                .orThrow();
-    }
-
-    private VersionedMap<String> map() {
-        return coordination.map("map", Codec.text());
-    }
-
-    private String get(String key) {
-        return map().get(key)
-                .join()
-                .orThrow()
-                .map(item -> item.value() + " of version " + item.version())
-                .orElse("none");
-    }
-
-    private CompletableFuture<Lease> request(String lock) {
-        return coordination.lock(lock).request(LONG_LEASE);
-    }
-
-    private long lockAndRelease(String lock) {
-        try (Lease lease = request(lock).join()) {
-            return lease.number();
-        }
-    }
-
-    /** Requests are granted in order. When a later one for a free lock is granted, this one waits only for a holder. */
-    private boolean isLocked(String lock) {
-        CompletableFuture<Lease> request = request(lock);
-        lockAndRelease("after " + lock);
-        return request.cancel(false);
     }
 }

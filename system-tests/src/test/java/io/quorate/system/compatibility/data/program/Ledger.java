@@ -9,13 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A state that lists every applied command, so that a lost, repeated or reordered one is visible. */
-final class Ledger {
-    static final StateMachine<Ledger> MACHINE = StateMachine.of(Ledger::new)
-            .command(1, Append.class)
-            .command(2, Tick.class)
-            .with(100, Coordination.MACHINE)
-            .version(2)
-            .version(3);
+public final class Ledger {
+    public static final StateMachine<Ledger> COMMANDS =
+            StateMachine.of(Ledger::new).command(1, Append.class).command(2, Tick.class);
+
+    static final StateMachine<Ledger> MACHINE =
+            COMMANDS.with(100, Coordination.MACHINE).version(2).version(3);
 
     private final List<String> lines = new ArrayList<>();
 
@@ -51,7 +50,7 @@ final class Ledger {
     }
 
     /** Returns all lines, separated by spaces. A line has a name, and the index, version and time of its command. */
-    String text() {
+    public String text() {
         return String.join(" ", lines);
     }
 }

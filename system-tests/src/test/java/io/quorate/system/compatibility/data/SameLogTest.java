@@ -1,0 +1,170 @@
+package io.quorate.system.compatibility.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.sim.Level;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * An entry of the log has the same effect in every release. n1 and n2 run a release throughout. n3 moves to the present
+ * build, replays their log, writes entries of its own, and returns to the release.
+ *
+ * <p>The traces compare which commands were applied, and the result of each one. {@code admin check} compares the bytes
+ * of the states, which include sessions and waiting timers. Release 0.1.0 keeps no results, so its traces have none.
+ */
+@Tag(Baseline.TAG)
+@Order(2)
+class SameLogTest {
+    private static final int SESSIONS = 16;
+
+    /** The margins keep the whole log, also after a commit of a database. */
+    private static final String SETTINGS =
+            "quorate { snapshots { margin-entries = 1000000, margin-bytes = 1GiB }, sessions.max = " + SESSIONS
+                    + " }\n";
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    static Stream<Arguments> releasesAndProtocols() {
+        return Baseline.atThisLevel().stream()
+                .flatMap(release -> Level.protocols("raft").stream().map(protocol -> Arguments.of(release, protocol)));
+    }
+
+    @ParameterizedTest(name = "{0} under {1}")
+    @MethodSource("releasesAndProtocols")
+    void aLogGivesTheSameResultsAndTheSameStateInBothBuilds(Baseline baseline, String protocol) throws IOException {
+        Build release = Build.of(baseline);
+        try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
+                HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
+            old.assertRuns(release);
+            present.assertRuns(release.upgraded());
+            Parallel.forEach(Application.of(baseline), application -> {
+                Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, SETTINGS);
+                writeLog(cluster, old);
+                replay(cluster, present);
+                StoredContent written = writeInMixedCluster(cluster, present);
+                rollBack(cluster, old, written);
+            });
+        }
+    }
+
+    private static void writeLog(Cluster cluster, HostProcess old) {
+        cluster.start(old);
+        cluster.awaitService();
+        Node first = cluster.node(1);
+        first.await("has the newest version", status -> status.version() == 3);
+        overfillSessions(cluster, first);
+        first.ask("coordinate");
+        Caller caller = cluster.caller(1, old);
+        StoredContent.write(cluster, caller, "a").assertSessionContinues(cluster, caller);
+
+        assertThat(first.trace(mark(first)))
+                .extracting(line -> line.split(" ")[1])
+                .as("the commands in the log; add a missing one to CoordinationScript")
+                .contains(first.ask("coordination-commands").split(" "));
+    }
+
+    /** Lets the cluster evict used and unused sessions, and refuse commands for each reason. */
+    private static void overfillSessions(Cluster cluster, Node node) {
+        List<Long> sessions = new ArrayList<>();
+        for (int i = 0; i < 2 * SESSIONS; i++) {
+            sessions.add(node.number("open-session"));
+            if (i % 3 != 0) {
+                offer(cluster, sessions.get(i), 1, "opened." + i);
+                offer(cluster, sessions.get(1), 1, "opened.1"); // A retry counts as a use.
+            }
+        }
+        List<String> answers = new ArrayList<>();
+        for (long session : sessions) {
+            answers.add(offer(cluster, session, 2, "later." + session));
+        }
+        assertThat(answers).contains("Applied", "Forgotten");
+
+        long kept = sessions.get(1);
+        assertThat(offer(cluster, kept, 2, "another command")).isNotEqualTo("Applied");
+        assertThat(offer(cluster, kept, 1, "opened.1")).isNotEqualTo("Applied");
+        assertThat(offer(cluster, kept, 9, "after.abandoned")).isEqualTo("Applied");
+    }
+
+    private static String offer(Cluster cluster, long session, long sequence, String name) {
+        return cluster.node(1).ask("offer-in-session", cluster.name(), session, sequence, name);
+    }
+
+    /** Starts n3 without a snapshot and without a database, so that all of its state comes from the entries. */
+    private static void replay(Cluster cluster, HostProcess present) throws IOException {
+        Node third = cluster.node(3);
+        third.lines(); // Its own log now has all entries.
+        third.stop();
+        if (cluster.application().isStored()) {
+            Path node = third.file().resolveSibling(third.name());
+            Files.move(Application.database(node), node.resolveSibling("unused database"));
+        }
+        third.start(present);
+        assertSameEffects(cluster, present);
+    }
+
+    /** The present build leads and proposes, and the release applies these entries. */
+    private static StoredContent writeInMixedCluster(Cluster cluster, HostProcess present) {
+        cluster.node(3).lead();
+        StoredContent written = StoredContent.write(cluster, cluster.node(3), "b");
+        if (cluster.application().isService()) {
+            StoredContent.write(cluster, cluster.caller(3, present), "c");
+        }
+        assertSameEffects(cluster, present);
+        return written;
+    }
+
+    /** The release continues from a snapshot or a database of the present build, and from the log after it. */
+    private static void rollBack(Cluster cluster, HostProcess old, StoredContent written) {
+        Node third = cluster.node(3);
+        third.ask("snapshot");
+        long last = mark(third);
+        third.stop();
+        third.start(old);
+        third.assertServes();
+        assertThatThrownBy(() -> third.trace(last))
+                .as("the release uses the stored state, instead of a replay")
+                .hasMessageContaining("has not applied the log");
+        cluster.assertStatesAreEqual(old, 3);
+        written.assertIsIn(third);
+        written.assertSessionContinues(cluster, third);
+    }
+
+    private static void assertSameEffects(Cluster cluster, HostProcess operator) {
+        long last = mark(cluster.node(1));
+        Node third = cluster.node(3);
+        third.await("applies index " + last).until(() -> {
+            third.assertServes();
+            return third.status().applied() >= last;
+        });
+        List<String> ofRelease = cluster.node(1).trace(last);
+        List<String> ofPresent = third.trace(last);
+        // Line by line, because the first difference is the cause of the later ones.
+        for (int i = 0; i < Math.min(ofPresent.size(), ofRelease.size()); i++) {
+            assertThat(ofPresent.get(i))
+                    .as("a command of %s and its result, compared with the release", cluster.name())
+                    .isEqualTo(ofRelease.get(i));
+        }
+        assertThat(ofPresent).hasSameSizeAs(ofRelease);
+        cluster.assertStatesAreEqual(operator, 1);
+    }
+
+    /** Appends a line, and returns its index. */
+    private static long mark(Node node) {
+        return Line.parse(node.ask("append", "mark")).index();
+    }
+}

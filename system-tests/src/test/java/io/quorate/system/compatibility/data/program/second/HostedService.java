@@ -1,0 +1,91 @@
+package io.quorate.system.compatibility.data.program.second;
+
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.Command;
+import io.quorate.api.Query;
+import io.quorate.api.Replica;
+import io.quorate.api.ResultSubscriber;
+import io.quorate.api.StateMachine;
+import io.quorate.client.Clients;
+import io.quorate.coordination.Coordination;
+import io.quorate.system.compatibility.data.program.Host;
+import io.quorate.system.compatibility.data.program.HostedReplica;
+import io.quorate.system.compatibility.data.program.Operation;
+import io.quorate.system.compatibility.data.program.Trace;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * An application with remote clients, which has the ledger and coordination as parts. This package may use only the
+ * published API of release 0.2.0.
+ *
+ * @param <S> the application's own state
+ */
+abstract class HostedService<S> implements Host.Service {
+    private final StateMachine<S> machine;
+
+    HostedService(StateMachine<S> own) {
+        machine = own.keepingResults()
+                .with(100, Coordination.MACHINE)
+                .with(101, RemoteLedger.PART, 1)
+                .version(2)
+                .with(101, RemoteLedger.PART, 2)
+                .version(3)
+                .with(101, RemoteLedger.PART, 3);
+    }
+
+    /** Returns the commands that store the content with a label. The last one sets a timer, which stores "LABEL timer". */
+    abstract List<Command<S, ?>> commands(String label);
+
+    /** Returns a query for the content with a label. It has no answer until the timer has fired. */
+    abstract Query<S, Optional<String>> content(String label);
+
+    @Override
+    public final Map<String, Operation> start(Path settings) {
+        Replica<S> replica = Quorate.start(settings, machine);
+        return withOwnOperations(HostedReplica.operationsOf(replica, replica.part(RemoteLedger.PART)), replica);
+    }
+
+    @Override
+    public final Map<String, Operation> connect(String address) {
+        Client<S> client = Clients.to(address).deadline(Duration.ofMinutes(1)).connect(machine);
+        return withOwnOperations(new RemoteLedger(client).operations(), client);
+    }
+
+    private Map<String, Operation> withOwnOperations(Map<String, Operation> others, Client<S> client) {
+        Map<String, Operation> all = new HashMap<>(others);
+        all.put("fill", args -> fill(client, args.get(0)));
+        all.put(
+                "content",
+                args -> client.query(content(args.get(0))).join().orThrow().orElse("none"));
+        all.put("trace", args -> {
+            TraceWithResults trace = new TraceWithResults(args);
+            return trace.collect(same -> client.subscribeWithResults(0, trace));
+        });
+        return all;
+    }
+
+    private String fill(Client<S> client, String label) {
+        commands(label).stream()
+                .map(command -> client.propose(command))
+                .toList()
+                .forEach(outcome -> outcome.join().orThrow());
+        return client.watch(content(label)).join();
+    }
+
+    private static final class TraceWithResults extends Trace implements ResultSubscriber {
+        TraceWithResults(List<String> args) {
+            super(args);
+        }
+
+        @Override
+        public void applied(long index, Command<?, ?> command, Object result) {
+            add(index, command, " -> " + show(result));
+        }
+    }
+}
