@@ -303,6 +303,9 @@ public final class Outbox {
             to.routes.put(channel, new Route(to, channel));
         }
         Route route = to.routes.get(channel);
+        if (route.format > to.format && unsent.remove(route)) {
+            route.send(); // The peer may drop this frame now, so later messages must not join it.
+        }
         if (route.format != to.format && route.frame.isEmpty()) {
             route.beginInFormatOfRecipient();
         }

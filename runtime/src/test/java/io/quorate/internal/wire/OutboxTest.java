@@ -109,6 +109,19 @@ class OutboxTest {
         assertThat(formats).containsExactly(1, Release.PRESENT.newest(), 1);
     }
 
+    /** The peer may have returned with an older release, which would drop the whole frame. */
+    @Test
+    void aMessageForANewConnectionDoesNotJoinADeferredFrameOfANewerFormat() {
+        outbox.heard(N2, Release.PRESENT.newest(), false);
+        deferADecision();
+        outbox.disconnected(N2);
+        outbox.connected(N2);
+        outbox.send(new Outgoing(N2, URGENT));
+        outbox.endTurn(false);
+        assertThat(formats).last().isEqualTo(Release.PRESENT.oldest());
+        assertThat(sent).extracting(frame -> frame.messages(CODEC)).containsExactly(List.of(DECISION), List.of(URGENT));
+    }
+
     @Test
     void nothingLeavesAfterTheEnd() {
         outbox.send(new Outgoing(N2, URGENT));
