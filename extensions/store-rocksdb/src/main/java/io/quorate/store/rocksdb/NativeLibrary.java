@@ -53,7 +53,7 @@ final class NativeLibrary {
     /** Deletes the copies that earlier processes have left. Windows keeps those that are still loaded. */
     static void deleteAbandonedCopies(File temporary) {
         long limit = System.currentTimeMillis() - ABANDONED_AFTER.toMillis();
-        for (File directory : list(temporary, PREFIX)) {
+        for (File directory : list(temporary, PREFIX + "\\d+")) {
             if (Files.isDirectory(directory.toPath(), LinkOption.NOFOLLOW_LINKS) && directory.lastModified() < limit) {
                 delete(directory);
             }
@@ -62,13 +62,13 @@ final class NativeLibrary {
 
     /** Returns false if the directory remains. */
     private static boolean delete(File directory) {
-        for (File copy : list(directory, "librocksdbjni")) {
+        for (File copy : list(directory, "librocksdbjni.*")) {
             copy.delete();
         }
         return directory.delete();
     }
 
-    private static File[] list(File directory, String prefix) {
-        return Objects.requireNonNullElse(directory.listFiles((parent, name) -> name.startsWith(prefix)), new File[0]);
+    private static File[] list(File directory, String pattern) {
+        return Objects.requireNonNullElse(directory.listFiles((parent, name) -> name.matches(pattern)), new File[0]);
     }
 }

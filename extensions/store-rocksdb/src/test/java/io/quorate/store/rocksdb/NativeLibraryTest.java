@@ -30,10 +30,12 @@ final class NativeLibraryTest {
         Path loading = file("quorate-rocksdb2", LIBRARY, Duration.ZERO);
         Path ofAnotherProgram = file("other", LIBRARY, Duration.ofDays(1));
         Path data = file("quorate-rocksdb-data", "CURRENT", Duration.ofDays(1));
+        Path chosenByTheOperator = file("quorate-rocksdb-lib", LIBRARY, Duration.ofDays(1));
         NativeLibrary.deleteAbandonedCopies(temporary.toFile());
         assertThat(abandoned.getParent()).doesNotExist();
         assertThat(loading).exists();
         assertThat(ofAnotherProgram).exists();
         assertThat(data).exists();
+        assertThat(chosenByTheOperator).exists();
     }
 }
