@@ -150,14 +150,19 @@ public record Configuration(
      * @return the member, voter or learner; empty if there is none
      */
     public Optional<Member> member(NodeId id) {
-        for (List<Member> list : List.of(voters, leaving, learners)) {
-            for (Member member : list) {
-                if (member.id().equals(id)) {
-                    return Optional.of(member);
-                }
+        Member found = find(voters, id);
+        found = found == null ? find(leaving, id) : found;
+        return Optional.ofNullable(found == null ? find(learners, id) : found);
+    }
+
+    /** Returns null if no member has the name. Each tick of a replica asks several times, so this allocates nothing. */
+    private static Member find(List<Member> members, NodeId id) {
+        for (int i = 0; i < members.size(); i++) {
+            if (members.get(i).id().equals(id)) {
+                return members.get(i);
             }
         }
-        return Optional.empty();
+        return null;
     }
 
     /**

@@ -47,4 +47,12 @@ public interface ReplicaObserver {
      * @param cause the reason
      */
     default void halted(Throwable cause) {}
+
+    /**
+     * Called when the replica drops a frame, because it cannot read it.
+     *
+     * @param from the sender
+     * @param cause the reason
+     */
+    default void unreadable(Hello from, MalformedException cause) {}
 }

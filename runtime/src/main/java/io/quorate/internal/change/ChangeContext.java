@@ -3,7 +3,6 @@ package io.quorate.internal.change;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.internal.peers.PeerReports;
-import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.OfChange;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Hello;
@@ -27,7 +26,7 @@ import java.util.function.Supplier;
  * @param peerReports the reports of other nodes about themselves
  * @param view returns what this replica knows at this moment
  * @param core returns the protocol core of the current epoch
- * @param tell sends a message to another replica
+ * @param tell sends a request to the leader, which may be this replica
  * @param probes connects to an address once, and asks which node listens there; the result arrives on the loop
  */
 public record ChangeContext(
@@ -37,7 +36,7 @@ public record ChangeContext(
         PeerReports peerReports,
         Supplier<View> view,
         Supplier<Protocol> core,
-        BiConsumer<NodeId, RuntimeMessage> tell,
+        BiConsumer<NodeId, OfChange> tell,
         Function<String, CompletionStage<Hello>> probes) {
     /**
      * The state of the cluster, as far as a replica knows it.
@@ -49,9 +48,9 @@ public record ChangeContext(
      */
     public record View(long epoch, Configuration newest, long decided, Optional<NodeId> leader) {}
 
-    /** Asks the leader. Returns the answer if this replica leads. The answer of another leader arrives as a message. */
+    /** Asks the leader. Returns the answer if this replica leads and can give it at once. Others arrive later. */
     Optional<Admission> ask(NodeId leader, OfChange request) {
-        if (leader.equals(self)) {
+        if (leader.equals(self) && !RollCall.isNeeded(this, request)) {
             return Optional.of(answer(request));
         }
         tell.accept(leader, request);

@@ -22,11 +22,11 @@ final class ChangePlanner {
     private final Configuration current;
 
     /**
-     * A planned change. A configuration cannot contain two nodes with the same name. So if a new node replaces a member
-     * under its name, this change only removes the old member, and a second one completes the request.
+     * A planned change. A configuration cannot contain two nodes with the same name or address. So if a new node takes
+     * over one of them from a member, this change only removes the old member, and a second one completes the request.
      *
      * @param wanted the requested configuration, with all members known
-     * @param replaced the members that other nodes with the same names replace
+     * @param replaced the members that other nodes with the same names or addresses replace
      * @param next the configuration after this change: the requested one, unless members are replaced
      * @param newcomers new voters that are not members yet
      * @param catchingUp all new voters, including {@code newcomers}
@@ -108,17 +108,28 @@ final class ChangePlanner {
     }
 
     Planned plan(Configuration wish) throws ChangeRefusedException {
+        checkQuorumIsLeft();
         checkBase(wish);
         Configuration wanted = resolved(wish);
         List<Member> replaced = new ArrayList<>(current.members());
-        replaced.removeIf(member -> wanted.member(member.id())
-                .filter(later -> !later.incarnation().equals(member.incarnation()))
-                .isEmpty());
+        replaced.removeIf(member -> successor(member, wanted).isEmpty());
         for (Member member : replaced) {
             checkSilent(member);
             checkReplaced(member, wanted);
         }
         return derive(wanted, replaced);
+    }
+
+    /** Returns the new node that takes over the name or the address of a member. */
+    private Optional<Member> successor(Member member, Configuration wanted) {
+        if (wanted.member(member.id()).isPresent()) {
+            return wanted.member(member.id())
+                    .filter(later -> !later.incarnation().equals(member.incarnation()));
+        }
+        return wanted.members().stream()
+                .filter(later -> later.address().equals(member.address())
+                        && current.member(later.id()).isEmpty())
+                .findFirst();
     }
 
     /** Returns the effects of a change without performing it. */
@@ -179,13 +190,29 @@ final class ChangePlanner {
     }
 
     private void checkReplaced(Member member, Configuration next) throws ChangeRefusedException {
-        if (!replica.peerReports().reaches(next.member(member.id()).orElseThrow())) {
+        if (!replica.peerReports().reaches(successor(member, next).orElseThrow())) {
             throw ChangeRefusedException.notHeard("the node that must replace " + member.id()
                     + " cannot be reached; start it, and ask again when the status shows that it waits");
         }
         if (current.isVoter(member.id()) && replica.policy().requireLearners()) {
             throw new ChangeRefusedException("a new voter must first catch up as a learner. Remove " + member.id()
                     + " from the voters, add it as a learner, and then make it a voter");
+        }
+    }
+
+    /** Refuses at once if voters have new directories, and no change can be decided without their old ones. */
+    private void checkQuorumIsLeft() throws ChangeRefusedException {
+        List<Member> lost = current.voters().stream()
+                .filter(voter -> !voter.id().equals(replica.self())
+                        && !replica.peerReports().reaches(voter)
+                        && replica.peerReports().waiting().runsAnew(voter.id()))
+                .toList();
+        Quorums quorums = current.quorums();
+        int needed = Math.max(quorums.accept(), replica.leader().isPresent() ? 0 : quorums.prepare());
+        if (current.voters().size() - lost.size() < needed) {
+            throw ChangeRefusedException.notStarted("no change can be decided: " + needed + " of " + current.voterIds()
+                    + " must agree, but " + ids(lost) + " run with new directories. Start them with their earlier"
+                    + " directories. If those are lost, " + AdminHint.RECOVER);
         }
     }
 
@@ -232,14 +259,17 @@ final class ChangePlanner {
     }
 
     private Member joiner(NodeId node) throws ChangeRefusedException {
-        Optional<Member> waiting = replica.peerReports().waiting(node);
-        if (waiting.isEmpty()) {
+        List<Member> waiting = replica.peerReports().waiting().meant(node);
+        if (waiting.size() > 1) {
+            throw ChangeRefusedException.notStarted("several nodes named " + node + " wait to join, at "
+                    + waiting.stream().map(Member::address).toList()
+                    + "; stop all but the one that should join, and ask again");
+        } else if (waiting.isEmpty()) {
             Optional<Member> namesake = current.member(node);
             if (namesake.isPresent()) {
                 checkSilent(namesake.get());
             }
-            List<NodeId> there =
-                    replica.peerReports().waiting().stream().map(Member::id).toList();
+            List<NodeId> there = ids(replica.peerReports().waiting().oneForEachName());
             String reason = "no node named " + node + " waits to join (waiting: " + (there.isEmpty() ? "none" : there)
                     + "); start it with an empty directory, its own name and address, and the members of this cluster";
             // The name of a member is no typing error, so its replacement may still be starting.
@@ -247,7 +277,18 @@ final class ChangePlanner {
                     ? ChangeRefusedException.notHeard(reason)
                     : ChangeRefusedException.notStarted(reason);
         }
-        return waiting.get();
+        return checkedSuccessor(waiting.get(0));
+    }
+
+    /** Keeps a process that was replaced earlier from taking the place of its successor, while a new one still starts. */
+    private Member checkedSuccessor(Member waiting) throws ChangeRefusedException {
+        if (current.member(waiting.id()).isPresent()
+                && !replica.peerReports().waiting().isNew(waiting)) {
+            throw ChangeRefusedException.notHeard("only a removed process named " + waiting.id() + " waits, at "
+                    + waiting.address() + ". Start the new " + waiting.id() + " with an empty directory, and ask again."
+                    + " To bring the removed one back instead, first remove the member, and then add it");
+        }
+        return waiting;
     }
 
     private void checkIdentities(Configuration next) throws ChangeRefusedException {

@@ -15,6 +15,7 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -37,6 +38,7 @@ public final class ConfigurationChanges {
     private final ChangeDriver driver;
     private final ChangeContext context;
     private final LeadershipRelease release;
+    private final RollCall rollCall;
     private int ticks;
 
     public ConfigurationChanges(
@@ -57,10 +59,19 @@ public final class ConfigurationChanges {
                 peerReports,
                 this::view,
                 () -> epoch.get().protocol,
-                (to, message) -> epoch.get().tell(to, message),
+                this::askLeader,
                 probes);
         this.driver = new ChangeDriver(context);
         this.release = new LeadershipRelease(context, connected);
+        this.rollCall = new RollCall(context, connected);
+    }
+
+    private void askLeader(NodeId leader, OfChange request) {
+        if (leader.equals(context.self())) {
+            rollCall.answer(request, admission -> driver.answered(request.number(), admission));
+        } else {
+            epoch.get().tell(leader, request);
+        }
     }
 
     /** Returns the state of the cluster for a change. A later configuration that removed this node comes first. */
@@ -117,7 +128,7 @@ public final class ConfigurationChanges {
 
     /** True if this replica drives no change, and does not hand over leadership. */
     public boolean isIdle() {
-        return driver.isIdle() && release.isIdle();
+        return driver.isIdle() && release.isIdle() && rollCall.isIdle();
     }
 
     /**
@@ -126,7 +137,8 @@ public final class ConfigurationChanges {
      */
     public void begin() {
         Map<NodeId, String> named = parts.settings().initialCluster().members();
-        Map<NodeId, String> known = epoch.get().addresses();
+        Map<NodeId, String> known = new TreeMap<>();
+        epoch.get().configuration().members().forEach(member -> known.put(member.id(), member.address()));
         if (!named.equals(known)) {
             LOG.info(
                     "the members {} differ from those in the settings: {}. The settings only help to find the cluster.",
@@ -138,13 +150,14 @@ public final class ConfigurationChanges {
     /**
      * Advances time by one tick.
      *
-     * @param found the addresses of members that this node has found elsewhere than the configuration says
+     * @param moved returns the addresses of members that this node has found elsewhere than the configuration says
      */
-    public void tick(Map<NodeId, String> found) {
+    public void tick(Supplier<Map<NodeId, String>> moved) {
         if (takesPart()) {
+            rollCall.tick();
             driver.tick();
-            if (++ticks % ADOPTION_TICKS == 0 && !found.isEmpty()) {
-                driver.adopt(found, parts.settings().address());
+            if (++ticks % ADOPTION_TICKS == 0) {
+                driver.adopt(moved.get(), parts.settings().address());
             }
             release.tick();
         }
@@ -155,6 +168,11 @@ public final class ConfigurationChanges {
         release.end();
     }
 
+    /** Notes a frame of a start that counts. */
+    public void heard(Hello from) {
+        rollCall.heard(from);
+    }
+
     /** Handles a message of a member: a request to this node as the leader, or the answer of the leader. */
     public void received(Hello from, OfChange message) {
         if (!takesPart() || !epoch.get().isPeer(from)) {
@@ -163,7 +181,10 @@ public final class ConfigurationChanges {
         if (message instanceof RuntimeMessage.ChangeAnswer answer) {
             driver.answered(answer.number(), answer.admission());
         } else {
-            epoch.get().tell(from.node(), new RuntimeMessage.ChangeAnswer(message.number(), context.answer(message)));
+            rollCall.answer(
+                    message,
+                    admission -> epoch.get()
+                            .tell(from.node(), new RuntimeMessage.ChangeAnswer(message.number(), admission)));
         }
     }
 }

@@ -83,7 +83,7 @@ final class ConfigurationProposal {
         if (newest.id() > baseId) {
             return inTheLog(newest);
         }
-        if (newest.id() == baseId && now >= askAgain) {
+        if (newest.id() == baseId && now >= askAgain && (now < patience || accepted)) {
             ask();
         }
         return isFinal() ? Optional.of(new Result.Refused(reason())) : outOfPatience();
@@ -150,7 +150,9 @@ final class ConfigurationProposal {
     }
 
     private Optional<Result> outOfPatience() {
-        if (now < patience || (accepted && !isRefused())) {
+        // A roll call of the leader takes most of the time between two requests, so the last answer gets its time, too.
+        boolean awaitsAnswer = !accepted && !unanswered.isEmpty() && now < askAgain;
+        if (now < patience || awaitsAnswer || (accepted && !isRefused())) {
             return Optional.empty();
         }
         String look = "; check in the status if configuration " + baseId + " is still the newest";

@@ -7,7 +7,7 @@
  *   <li>The follower: {@code LocalReplica.reconfigure} -&gt; {@code ConfigurationChanges.ask} -&gt;
  *       {@code ChangeDriver.begin} -&gt; {@code ReconfigureTask}. It plans with {@code ChangePlanner}, and then asks
  *       the leader with a {@code ConfigurationProposal}.
- *   <li>The leader: {@code ConfigurationChanges.received} -&gt; {@code ChangeIntake.answer} -&gt;
+ *   <li>The leader: {@code ConfigurationChanges.received} -&gt; {@code RollCall} -&gt; {@code ChangeIntake.answer} -&gt;
  *       {@code Protocol.reconfigure}. The core appends an entry.
  *   <li>Within an epoch, the core uses the new configuration, and {@code EpochRun.follow} adopts its members. Raft
  *       changes voters with a joint configuration. When that one is decided, {@code RaftLeader.tick} appends the last

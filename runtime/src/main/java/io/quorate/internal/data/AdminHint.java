@@ -9,6 +9,11 @@ import java.util.stream.Collectors;
 
 /** Writes commands for operators in full, so that they can copy them from a message. */
 public final class AdminHint {
+    /** The only way on for a cluster that has lost a quorum of its directories. */
+    public static final String RECOVER =
+            "stop all nodes, continue with the newest directory (quorate recover --config FILE),"
+                    + " and add the other nodes again with empty ones; see docs/disaster.md";
+
     private AdminHint() {}
 
     /**

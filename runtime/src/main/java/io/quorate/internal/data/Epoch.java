@@ -76,6 +76,16 @@ public record Epoch(Mark seal, Configuration configuration, Optional<Configurati
     }
 
     /**
+     * Returns this epoch as other nodes may hear of it. The configuration that has added this node is no part of that.
+     *
+     * @param decided the newest configuration of the epoch that is known to be decided
+     * @return an epoch without a goal, whose donors, if any, belong to an earlier epoch
+     */
+    public Epoch announced(Configuration decided) {
+        return new Epoch(seal, decided, donors.filter(known -> known.epoch() < number()), Optional.empty());
+    }
+
+    /**
      * Returns a copy with a later beginning of the log.
      *
      * @param inForce the configuration in force at the new beginning

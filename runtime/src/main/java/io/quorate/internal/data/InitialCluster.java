@@ -17,8 +17,14 @@ import java.util.UUID;
  * @param protocol the first protocol
  * @param members the first voters and their addresses
  * @param quorums the sizes of the quorums
+ * @param mayExist false if no earlier cluster of these nodes can exist, which only the simulator knows
  */
-public record InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums) {
+public record InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums, boolean mayExist) {
+    /** Creates the settings of a node that cannot know if the cluster exists. */
+    public InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums) {
+        this(cluster, protocol, members, quorums, true);
+    }
+
     /** Copies the map. */
     public InitialCluster {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));

@@ -40,12 +40,16 @@ public final class Plausible {
 
     /**
      * Checks an epoch that has begun. Its configuration must not be older than the previous stop-sign, and that of the
-     * donors must be older.
+     * donors must be older. Releases before 0.3.0 also announce the configuration that has added them as donors, which
+     * is left out.
      */
-    public static Epoch begun(Epoch epoch) {
-        checked(epoch.seal().round());
-        checked(epoch.configuration());
-        epoch.donors().ifPresent(Plausible::checked);
+    public static Epoch begun(Epoch told) {
+        checked(told.seal().round());
+        checked(told.configuration());
+        told.donors().ifPresent(Plausible::checked);
+        boolean namesOwnAddition = told.goal().isEmpty()
+                && told.donors().filter(known -> known.epoch() == told.number()).isPresent();
+        Epoch epoch = namesOwnAddition ? told.announced(told.configuration()) : told;
         boolean follows = epoch.stopSignIndex() == 0
                 || epoch.donors()
                         .filter(before -> before.id() >= epoch.stopSignIndex() || before.epoch() + 1 != epoch.number())

@@ -5,11 +5,13 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The nodes with which an epoch communicates: the members of its newest configuration, and for a while the removed
@@ -35,6 +37,9 @@ final class EpochPeers {
      * contain the node yet.
      */
     private Optional<Configuration> announced;
+
+    /** True while the log goes beyond the announced configuration without having it. Those entries will be replaced. */
+    private boolean isOvertaken;
 
     private Configuration newest;
     /** All members and donors except this node. Empty after a change, until the next use. */
@@ -128,10 +133,11 @@ final class EpochPeers {
     /**
      * Notes a decided configuration of this epoch that another node announced.
      *
-     * @return true if it is not older than the newest one in the log, and newer than all announced before
+     * @param isMissing true if the log does not contain it
+     * @return true if it is newer than all announced before, and the log has not gone on from it
      */
-    boolean told(Configuration newer) {
-        boolean isNews = newer.id() >= newest.id()
+    boolean told(Configuration newer, boolean isMissing) {
+        boolean isNews = (newer.id() >= newest.id() || isMissing)
                 && announced.filter(known -> known.id() >= newer.id()).isEmpty();
         if (isNews) {
             announced = Optional.of(newer);
@@ -140,6 +146,13 @@ final class EpochPeers {
             others = Optional.empty();
         }
         return isNews;
+    }
+
+    /** Notes if the log contains the announced configuration. Returns true if {@link #ahead} has changed. */
+    boolean lacksAnnounced(boolean isMissing) {
+        boolean before = isOvertaken;
+        isOvertaken = isMissing && announced.orElseThrow().id() < newest.id();
+        return before != isOvertaken;
     }
 
     /** True if this node is a member by the newest configuration that it knows. */
@@ -152,9 +165,11 @@ final class EpochPeers {
                         : later.get().member(me.node()).orElse(null));
     }
 
-    /** Returns the announced configuration, unless the log has a newer one. */
+    /** Returns the announced configuration, unless the log has gone on from it. */
     Optional<Configuration> ahead() {
-        return announced.isPresent() && announced.get().id() >= newest.id() ? announced : Optional.empty();
+        return announced.isPresent() && (announced.get().id() >= newest.id() || isOvertaken)
+                ? announced
+                : Optional.empty();
     }
 
     /** Returns all members and all members of the previous epoch, except this node. */
@@ -168,13 +183,16 @@ final class EpochPeers {
         return others.get();
     }
 
-    /** Returns the addresses of all peers. */
-    Map<NodeId, String> addresses() {
-        Map<NodeId, String> addresses = new TreeMap<>();
-        donors.values().forEach(member -> addresses.put(member.id(), member.address()));
-        leavers.values().forEach(leaver -> addresses.put(leaver.member.id(), leaver.member.address()));
-        members.values().forEach(member -> addresses.put(member.id(), member.address()));
-        ahead().ifPresent(later -> later.members().forEach(member -> addresses.put(member.id(), member.address())));
-        return addresses;
+    /** Returns the newest configuration that another node has announced as decided. */
+    Optional<Configuration> announced() {
+        return announced;
+    }
+
+    /** Returns all peers. {@code needsFormer} is true while this node lacks entries of an earlier epoch. */
+    KnownNodes nodes(boolean needsFormer) {
+        List<Member> former = Stream.concat(leavers.values().stream().map(Leaver::member), donors.values().stream())
+                .toList();
+        return new KnownNodes(
+                ahead().map(Configuration::members).orElse(List.of()), newest.members(), former, needsFormer);
     }
 }

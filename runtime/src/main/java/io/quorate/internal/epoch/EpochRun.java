@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.catchup.LearnerCore;
+import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.request.ClientRequests;
@@ -21,7 +22,6 @@ import io.quorate.spi.Ready;
 import io.quorate.spi.Status;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongFunction;
@@ -43,8 +43,9 @@ public final class EpochRun {
     private final Outbox outbox;
     private final RequestExchange requests;
     private final EpochPeers peers;
-    private final NonMemberReplies nonMembers = new NonMemberReplies();
-    /** True if {@link #addresses} has changed since the last turn. */
+    private final NonMemberReplies<NodeId> nonMembers = new NonMemberReplies<>();
+    private final NonMemberReplies<DirectoryId> undialled = new NonMemberReplies<>();
+    /** True if {@link #nodes} has changed since the last turn. */
     private boolean hasNewPeers;
 
     /** After this node was removed: the last index of its log, and the number of ticks since the log last grew. */
@@ -98,11 +99,17 @@ public final class EpochRun {
     /** Returns the newest epoch that has begun, as this node announces it. */
     public Epoch newestEpoch() {
         Epoch epoch = epoch();
-        return epoch.goal()
-                .orElseGet(() -> new Epoch(epoch.seal(), decidedConfiguration(), epoch.donors(), Optional.empty()));
+        return epoch.goal().orElseGet(() -> epoch.announced(newestDecided()));
     }
 
-    boolean isMember() {
+    /** After a restart, the configuration that has added this node may be newer than all that its core knows to be decided. */
+    private Configuration newestDecided() {
+        Configuration own = decidedConfiguration();
+        return peers.announced().filter(told -> told.id() > own.id()).orElse(own);
+    }
+
+    /** True if this node is a member by the newest configuration that it knows. */
+    public boolean isMember() {
         return peers.isMember(me);
     }
 
@@ -111,13 +118,20 @@ public final class EpochRun {
         executor.epoch(executor.epoch().towards(goal));
         learner.orElseThrow().aim(goal);
         peers.addDonors(goal.donors());
+        meet();
     }
 
     /** Notes a decided configuration from a node with more of this epoch's log. This node may be a member of it. */
     public void told(Configuration newer) {
-        if (peers.told(newer)) {
+        if (peers.told(newer, lacks(newer))) {
+            peers.lacksAnnounced(lacks(newer));
             meet();
         }
+    }
+
+    /** True if the log does not contain a configuration, although it may have later ones of a former leader. */
+    public boolean lacks(Configuration told) {
+        return told.id() > status().decided() && !executor.at(told.id()).equals(told);
     }
 
     private void meet() {
@@ -135,7 +149,7 @@ public final class EpochRun {
         return later.isEmpty() || later.get().contains(me.node(), me.incarnation()) ? Optional.empty() : later;
     }
 
-    /** True once the newest configuration is decided. Only then may this node announce it. */
+    /** True once the newest configuration is decided. */
     public boolean isSettled() {
         Configuration newest = configuration();
         return executor.epoch().goal().isEmpty()
@@ -145,11 +159,11 @@ public final class EpochRun {
     }
 
     /**
-     * True if another node lacks the entry with the newest configuration. A new member cannot learn of it in another
-     * way.
+     * True if another node lacks the entry with the newest decided configuration. Until it hears of that one, it may
+     * not know this node as a member, and ignore its snapshot.
      */
     public boolean isNewsTo(RuntimeMessage.Standing standing) {
-        return isSettled() && standing.held() < configuration().id();
+        return epoch().goal().isEmpty() && standing.held() < newestDecided().id();
     }
 
     /** Returns the exchange of requests with the leader of this epoch. */
@@ -178,8 +192,25 @@ public final class EpochRun {
         return decided.epoch() <= number ? decided : configuration();
     }
 
-    public Map<NodeId, String> addresses() {
-        return peers.addresses();
+    /** Returns the last configuration in the log. Some cores use it only once they know that it is decided. */
+    public Configuration lastConfiguration() {
+        return executor.at(Long.MAX_VALUE);
+    }
+
+    /** Returns the last configuration in the log, if only that one has the address at which this node listens. */
+    public Optional<Configuration> ownMove() {
+        Member self = new Member(me.node(), me.incarnation(), me.address());
+        boolean hasMoved = newestDecided()
+                .member(me.node())
+                .filter(known -> known.incarnation().equals(me.incarnation()) && !known.equals(self))
+                .isPresent();
+        return Optional.of(lastConfiguration())
+                .filter(last -> hasMoved && last.members().contains(self));
+    }
+
+    /** Returns the nodes with which this epoch communicates. */
+    public KnownNodes nodes() {
+        return peers.nodes(epoch().goal().isPresent());
     }
 
     /** Returns the mark for a snapshot after an entry; empty if the state there belongs to an earlier epoch. */
@@ -225,6 +256,11 @@ public final class EpochRun {
     public void tick(boolean together) {
         protocol.tick();
         nonMembers.tick();
+        undialled.tick();
+        if (peers.announced().isPresent()
+                && peers.lacksAnnounced(lacks(peers.announced().get()))) {
+            meet();
+        }
         if (leftOut().isPresent()) {
             long last = protocol.status().last();
             ticksWithoutGain = last > learned ? 0 : ticksWithoutGain + 1;
@@ -238,7 +274,7 @@ public final class EpochRun {
     /**
      * Adopts the members of the core's configuration.
      *
-     * @return true if {@link #addresses} has changed since the last turn
+     * @return true if {@link #nodes} has changed since the last turn
      */
     public boolean follow(Configuration ofCore) {
         Configuration before = peers.configuration();
@@ -369,8 +405,18 @@ public final class EpochRun {
      */
     public void answerNonMember(NodeId node) {
         if (nonMembers.answer(node)) {
-            tell(node, new RuntimeMessage.Standing(number, held(), 0, DownloadProgress.NOTHING));
+            tell(node, progress());
         }
+    }
+
+    /** Returns what a node that is not a member may know of this one's progress. */
+    public RuntimeMessage progress() {
+        return new RuntimeMessage.Standing(number, held(), 0, DownloadProgress.NOTHING);
+    }
+
+    /** True if a process that this node does not dial may get a reply now. Notes the reply. */
+    public boolean mayReplyTo(Hello process) {
+        return undialled.answer(DirectoryId.of(process));
     }
 
     /** Returns the last decided entry on this node's disk. */

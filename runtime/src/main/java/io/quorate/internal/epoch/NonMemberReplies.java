@@ -1,6 +1,5 @@
 package io.quorate.internal.epoch;
 
-import io.quorate.api.NodeId;
 import io.quorate.spi.support.Ticks;
 import java.util.HashSet;
 import java.util.Set;
@@ -9,15 +8,17 @@ import java.util.Set;
  * Limits replies to nodes that are not members to one per node and period. Otherwise, two nodes that do not count each
  * other as members would answer each other forever. Duplicated frames would even multiply the answers. Owned by the
  * loop.
+ *
+ * @param <N> identifies a node
  */
-final class NonMemberReplies {
+final class NonMemberReplies<N> {
     static final int PAUSE_TICKS = Ticks.ofMillis(250);
 
-    private final Set<NodeId> answered = new HashSet<>();
+    private final Set<N> answered = new HashSet<>();
     private int ticks;
 
     /** True if the node may receive an answer now. Notes the answer. */
-    boolean answer(NodeId stranger) {
+    boolean answer(N stranger) {
         return answered.add(stranger);
     }
 

@@ -37,6 +37,10 @@ public final class HealthMonitor {
     /** The voters for which all decisions wait, as text for the operator. */
     private Optional<String> missingSnapshots = Optional.empty();
 
+    private long decided;
+    /** The last tick at which the decided index has moved, or no entry has waited for a decision. */
+    private long decidedAt;
+
     /** An index that was decided at {@code goalSince}. This replica is on time if it applies it soon. */
     private long goal;
 
@@ -81,22 +85,26 @@ public final class HealthMonitor {
             leaderSince = now;
             leader.flatMap(configuration::member).ifPresent(reports::elected);
         }
+        if (status.decided() != decided || status.last() == decided) {
+            decided = status.decided();
+            decidedAt = now;
+        }
         cutOff = leader.isPresent() && isOutOfReach(configuration, leader.get());
         missingSnapshots = reports.missingSnapshots(configuration, self);
         Optional<Long> held = heldByLeader(configuration);
-        long decided = Math.max(status.decided(), held.orElse(0L));
+        long known = Math.max(decided, held.orElse(0L));
         if (knowsLeader) {
-            compare(applied, decided);
+            compare(applied, known);
         } else if (held.isPresent()) {
             knowsLeader = true;
-            aim(decided);
+            aim(known);
         }
     }
 
     private boolean isOutOfReach(Configuration configuration, NodeId from) {
         boolean isNew = now - leaderSince <= PeerReports.REACHABLE_TICKS;
         if (from.equals(self)) {
-            return !isNew && reports.missingQuorum(configuration, self, true).isPresent();
+            return !isNew && (reports.missingQuorum(configuration, self, true).isPresent() || standsStill());
         }
         return configuration
                 .member(from)
@@ -104,6 +112,11 @@ public final class HealthMonitor {
                         || reports.hasResigned(member)
                         || (!isNew && !reports.reaches(member)))
                 .isPresent();
+    }
+
+    /** True if entries have waited for seconds. Voters may report to a leader although they do not accept its entries. */
+    private boolean standsStill() {
+        return now - decidedAt > PeerReports.REACHABLE_TICKS;
     }
 
     /** Returns the last decided entry that the leader has reported. A leader itself needs no report. */
@@ -115,16 +128,16 @@ public final class HealthMonitor {
                         .map(Standing::held);
     }
 
-    private void aim(long decided) {
-        goal = decided;
+    private void aim(long index) {
+        goal = index;
         goalSince = now;
     }
 
-    private void compare(long applied, long decided) {
+    private void compare(long applied, long known) {
         boolean inTime = now - goalSince <= LATE_TICKS;
         if (applied >= goal) {
             late = !inTime;
-            aim(decided);
+            aim(known);
         } else if (!inTime) {
             late = true;
         }
@@ -133,7 +146,7 @@ public final class HealthMonitor {
     /**
      * True if this replica cannot use its leader. The leader has resigned, does not hear this node, or has been silent
      * for 3 seconds, or their decided logs contradict each other. True also if this replica leads and has not reached a
-     * quorum for 3 seconds.
+     * quorum, or not decided a waiting entry, for 3 seconds.
      */
     public boolean isCutOff() {
         return cutOff || contradicts;
@@ -211,6 +224,9 @@ public final class HealthMonitor {
         }
         return reports.missingQuorum(configuration, self, leader.equals(Optional.of(self)))
                         .or(() -> missingSnapshots)
+                        .or(() -> leader.filter(self::equals)
+                                .map(leads -> "the voters answer, but have not accepted entry " + (decided + 1)
+                                        + " for 3 s; their status names the reason"))
                         .orElseGet(() -> leader.flatMap(configuration::member)
                                 .map(reports::brokenLink)
                                 .orElse("no leader is known"))

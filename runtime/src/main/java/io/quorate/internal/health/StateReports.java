@@ -135,9 +135,10 @@ public final class StateReports {
                             .filter(peers::isSilent)
                             .isEmpty();
                     current.tell(other, report(current, digest, newest(), hears));
-                    if (!hears && current.isSettled()) {
+                    if (!hears) {
                         // It may have missed that this node has moved, and then it cannot ask.
                         announcer.tell(other);
+                        current.ownMove().ifPresent(entry -> current.tell(other, new RuntimeMessage.Moved(entry)));
                     }
                 }
                 if (busy().isEmpty()) {

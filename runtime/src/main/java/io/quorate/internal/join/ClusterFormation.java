@@ -11,7 +11,6 @@ import io.quorate.internal.request.Outside;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Blank;
 import io.quorate.internal.wire.RuntimeMessage.EpochAnnouncement;
-import io.quorate.internal.wire.RuntimeMessage.Genesis;
 import io.quorate.spi.Hello;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
@@ -77,6 +76,7 @@ public final class ClusterFormation {
     public void tick() {
         forming.ifPresent(FormationProtocol::tick);
         exclusion.tick();
+        formIfPossible();
         sayForWhat();
     }
 
@@ -125,7 +125,6 @@ public final class ClusterFormation {
     }
 
     public void blank(Hello from, Blank message) {
-        identity.genesis().ifPresent(genesis -> tell.accept(from.node(), new Genesis(genesis)));
         forming.ifPresent(now -> now.blank(from, message));
         formIfPossible();
     }
@@ -153,7 +152,7 @@ public final class ClusterFormation {
     public void told(NodeId by, EpochAnnouncement announcement) {
         Epoch told = announcement.epoch();
         if (forming.isPresent() && !told.configuration().contains(me.node(), me.incarnation())) {
-            told.configuration().members().forEach(forming.get()::meet);
+            forming.get().leftOut(told.configuration());
             exclusion.announced(by, told.configuration());
         } else if (forming.isPresent()) {
             boolean isFirst = told.stopSignIndex() == 0;
@@ -166,9 +165,9 @@ public final class ClusterFormation {
         }
     }
 
-    /** Tells another node which epoch is the newest. If that node is new, it also needs the first configuration. */
-    public void announce(NodeId to, Epoch newest) {
-        tell.accept(to, new EpochAnnouncement(newest, identity.genesis().orElseThrow()));
+    /** Returns the message that tells which epoch is the newest. A new node also needs the first configuration. */
+    public EpochAnnouncement announcement(Epoch newest) {
+        return new EpochAnnouncement(newest, identity.genesis().orElseThrow());
     }
 
     /** Returns the addresses of the nodes that this node contacts, or empty if the formation is complete. */

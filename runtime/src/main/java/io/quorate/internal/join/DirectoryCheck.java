@@ -1,10 +1,12 @@
 package io.quorate.internal.join;
 
 import io.quorate.api.Configuration;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.epoch.KnownNodes;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Finds copies of directories. Judges the starts of other nodes, and asks them to accept the start of this replica
@@ -108,12 +111,15 @@ public final class DirectoryCheck {
     public void begin(List<Configuration> inForce) {
         members.begin(inForce);
         types.enter();
-        Map<NodeId, String> asked = new TreeMap<>();
-        inForce.get(0).members().forEach(member -> asked.put(member.id(), member.address()));
-        connections.dial(asked);
-        asked.remove(me.node());
+        List<Member> newest = inForce.get(0).members();
+        List<Member> earlier =
+                inForce.stream().skip(1).flatMap(one -> one.members().stream()).toList();
+        connections.dial(new KnownNodes(List.of(), newest, earlier, true));
         guard.waits(true);
-        admission.begin(asked.keySet());
+        admission.begin(newest.stream()
+                .map(Member::id)
+                .filter(member -> !member.equals(me.node()))
+                .collect(Collectors.toSet()));
     }
 
     /** True if this replica has waited, and may take part now. */
@@ -144,25 +150,12 @@ public final class DirectoryCheck {
     public void tick() {
         guard.tick();
         admission.tick();
-        if (control.hears()) {
-            connections.search(this::isReached, members::contains);
-        }
         if (++ticks % NOTE_TICKS == 0 && control.hears()) {
             // A replica that has ended no longer knows the newest members.
             writer.note(guard.unsaved());
             callers.values().forEach(caller -> outbox.reply(caller, new Entering()));
             callers.clear();
         }
-    }
-
-    /** True if this node can send frames to a member. Another node may answer at the member's address. */
-    private boolean isReached(NodeId member) {
-        return member.equals(me.node())
-                || connected
-                        .at(member)
-                        .map(DirectoryId::of)
-                        .filter(members::contains)
-                        .isPresent();
     }
 
     /** Notes a connection, before {@link ConnectedNodes} does. Returns true if the start of the other node counts. */

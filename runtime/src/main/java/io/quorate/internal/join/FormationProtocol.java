@@ -1,7 +1,6 @@
 package io.quorate.internal.join;
 
 import io.quorate.api.Configuration;
-import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.data.InitialCluster;
@@ -22,13 +21,16 @@ import java.util.function.BiConsumer;
 /**
  * Finds the first configuration for a new directory. The node tells all listed members that its directory is new. Only
  * if ALL of them answer that theirs are new, too, does the node with the lowest id create the genesis. The other nodes
- * receive it from any node that has it.
+ * receive it from any node that has it. That node first waits for a second, in which a cluster that has moved away from
+ * these machines can speak up ({@link SecondCluster}).
  *
  * <p>So a lost directory can never lead to a second cluster. Some member remembers the genesis and answers with it. The
  * new directory then finds its node name with another incarnation. Owned by the loop.
  */
 final class FormationProtocol {
     private static final int PERIOD_TICKS = 10;
+    /** The time for which a founder listens. A single node does not wait: it halts if it hears of an earlier cluster. */
+    static final int LISTENING_TICKS = 2 * SecondCluster.PERIOD_TICKS;
     /** The time after which a member that does not answer may have other causes than a late start. */
     private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
     /** The highest number of nodes that are neither in the settings nor in a configuration. */
@@ -45,6 +47,8 @@ final class FormationProtocol {
     private Optional<Configuration> genesis = Optional.empty();
     /** The first configuration of a cluster that exists already, without this directory. */
     private Optional<Configuration> earlier = Optional.empty();
+    /** The newest configuration that a member has announced. It lacks this directory, too. */
+    private Optional<Configuration> newest = Optional.empty();
 
     private int speakers;
     private long now;
@@ -70,12 +74,15 @@ final class FormationProtocol {
     }
 
     /**
-     * Adds a member that may be missing in the settings.
+     * Notes an announced configuration without this directory. Its members may be missing in the settings.
      *
-     * @param member the member with its address
+     * @param told the configuration
      */
-    public void meet(Member member) {
-        others.put(member.id(), member.address());
+    public void leftOut(Configuration told) {
+        if (newest.filter(known -> known.id() >= told.id()).isEmpty()) {
+            newest = Optional.of(told);
+            told.members().forEach(member -> others.put(member.id(), member.address()));
+        }
     }
 
     /**
@@ -143,6 +150,7 @@ final class FormationProtocol {
                 }
             }
         }
+        conclude();
     }
 
     /**
@@ -168,6 +176,7 @@ final class FormationProtocol {
     private void conclude() {
         boolean lowest = plan.members().firstKey().equals(self);
         if (lowest
+                && (now >= LISTENING_TICKS || plan.members().size() == 1 || !plan.mayExist())
                 && genesis.isEmpty()
                 && earlier.isEmpty()
                 && blank.keySet().equals(plan.members().keySet())) {
@@ -190,13 +199,20 @@ final class FormationProtocol {
     }
 
     private String barredBy(Configuration first) {
-        return first.member(self).isEmpty() || Lineage.isRecovered(first)
-                ? "waits to become a member; add this node through a member. The cluster was formed by " + names(first)
-                : "the directory of this node is new, but " + self
-                        + " is already a member with its earlier directory. A"
-                        + " voter without its earlier votes must not vote. Restore that directory. If it is lost, replace"
-                        + " the member: run on the machine of another member "
-                        + AdminHint.at("HOST:PORT", "reconfigure --replace " + self);
+        Configuration known = newest.orElse(first);
+        if (known.member(self).isEmpty() || (newest.isEmpty() && Lineage.isRecovered(first))) {
+            return "waits to become a member; add this node through a member. The cluster was formed by "
+                    + names(first);
+        }
+        boolean isNeeded = known.isVoter(self)
+                && known.voters().size()
+                        <= Math.max(known.quorums().prepare(), known.quorums().accept());
+        return "the directory of this node is new, but " + self + " is already a member with its earlier directory. A"
+                + " voter without its earlier votes must not vote. Restore that directory. If it is lost, "
+                + (isNeeded
+                        ? "the other voters are no quorum, so " + AdminHint.RECOVER
+                        : "replace the member: run on the machine of another member "
+                                + AdminHint.at("HOST:PORT", "reconfigure --replace " + self));
     }
 
     private String ifTheyRun() {

@@ -6,7 +6,7 @@
  * <p>A node with an empty directory tells all members in its file that it is empty ({@code ClusterFormation}). If all
  * of them are empty, too, the node with the lowest name creates the first configuration. Each node stores the
  * configuration before it takes part. A new directory that learns of an earlier cluster forms no other one, and tells
- * the other new directories.
+ * the other new directories. A cluster that has left its first machines keeps probing them for that ({@code SecondCluster}).
  *
  * <p>A lost directory cannot return as a voter by accident. The new directory has another incarnation, and frames count
  * only for one name and one incarnation.

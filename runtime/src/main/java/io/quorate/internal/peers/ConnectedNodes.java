@@ -1,5 +1,6 @@
 package io.quorate.internal.peers;
 
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import java.util.Collections;
@@ -35,6 +36,13 @@ public final class ConnectedNodes {
     /** True if frames for the name of a node reach this start of it, and not another process. */
     public boolean reaches(Hello start) {
         return at(start.node()).filter(start::isSameStart).isPresent();
+    }
+
+    /** True if frames for the name of a member reach its directory. */
+    public boolean reaches(Member member) {
+        return at(member.id())
+                .filter(start -> start.incarnation().equals(member.incarnation()))
+                .isPresent();
     }
 
     /** Returns a view of the names, sorted. */

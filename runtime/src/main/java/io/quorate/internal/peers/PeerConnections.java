@@ -1,83 +1,136 @@
 package io.quorate.internal.peers;
 
+import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.catchup.EntryServer;
-import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.epoch.CurrentEpoch;
-import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.epoch.KnownNodes;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Transport;
+import io.quorate.spi.support.Ticks;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Predicate;
 
-/** Connects this replica to the members, and to the nodes that wait to become members. Owned by the loop. */
-public record PeerConnections(
-        NodeId self,
-        Transport transport,
-        Executor loop,
-        CurrentEpoch epoch,
-        PeerReports peerReports,
-        EntryServer entryServer,
-        AddressSearch search) {
-    /** Connects to the given members, and to the nodes that wait. Ends other connections. */
-    public void dial(Map<NodeId, String> members) {
-        epoch.running().ifPresent(now -> now.configuration().members().forEach(peerReports::joined));
-        search.know(members);
-        Map<NodeId, String> others = new TreeMap<>(members);
-        others.putAll(search.found());
-        peerReports.waiting().stream()
-                .filter(node -> !hasReachableNamesake(node))
-                .forEach(node -> others.put(node.id(), node.address()));
+/** Connects this replica to the nodes of its {@link AddressBook}. Owned by the loop. */
+public final class PeerConnections {
+    /** The time between two looks at the nodes that wait, and at the members that do not answer. */
+    private static final int PERIOD_TICKS = Ticks.ofMillis(500);
+
+    private final NodeId self;
+    private final Transport transport;
+    private final Executor loop;
+    private final CurrentEpoch epoch;
+    private final PeerReports reports;
+    private final EntryServer entryServer;
+    private final AddressBook book;
+    private final AddressSearch search;
+
+    private Map<NodeId, String> dialled = Map.of();
+    /** False while this node has no cluster. */
+    private boolean knowsMembers;
+
+    private int ticks;
+
+    /** Creates the connections of a node that dials nobody yet. The settings name the addresses of some members. */
+    public PeerConnections(
+            NodeId self,
+            Map<NodeId, String> settings,
+            Transport transport,
+            Executor loop,
+            CurrentEpoch epoch,
+            PeerReports reports,
+            ConnectedNodes connected,
+            EntryServer entryServer) {
+        this.self = self;
+        this.transport = transport;
+        this.loop = loop;
+        this.epoch = epoch;
+        this.reports = reports;
+        this.entryServer = entryServer;
+        this.book = new AddressBook(self, settings, reports.waiting());
+        this.search = new AddressSearch(book, connected, this::probe, this::redial);
+    }
+
+    /** Connects a node without a cluster to whichever directories listen at some addresses. Ends other connections. */
+    public void dial(Map<NodeId, String> addresses) {
+        Map<NodeId, String> others = new TreeMap<>(addresses);
         others.remove(self);
-        entryServer.only(others.keySet());
-        transport.dial(others);
+        if (!others.equals(dialled)) {
+            dialled = others;
+            entryServer.only(others.keySet());
+            transport.dial(others);
+        }
     }
 
-    /**
-     * True if a member has the name of a waiting node, and can be reached. Otherwise, this node connects to the waiting one,
-     * which has another directory.
-     */
-    private boolean hasReachableNamesake(Member waiting) {
-        Optional<Member> namesake =
-                epoch.running().flatMap(now -> now.configuration().member(waiting.id()));
-        return namesake.filter(peerReports::reaches).isPresent();
+    /** Connects to the nodes of the known configurations, and to the nodes that wait. Ends other connections. */
+    public void dial(KnownNodes nodes) {
+        knowsMembers = true;
+        epoch.running().ifPresent(now -> now.configuration().members().forEach(reports::joined));
+        book.know(nodes);
+        redial();
     }
 
+    /** Also connects to nodes that have to hear of this cluster, if their names are free. Replaces the earlier ones. */
+    public void invite(List<Member> guests) {
+        book.guests(guests);
+        redial();
+    }
+
+    private void redial() {
+        dial(book.addresses());
+    }
+
+    /** True if this node connects to an address. */
+    public boolean dials(String address) {
+        return dialled.containsValue(address);
+    }
+
+    /** Advances time by one tick. */
     public void tick() {
-        if (epoch.running().isPresent() && peerReports.tick()) {
-            dial(epoch.get().addresses());
+        if (knowsMembers && ++ticks % PERIOD_TICKS == 0) {
+            redial();
+            search.attempt(epoch.running().map(EpochRun::lastConfiguration));
         }
     }
 
-    /** Looks for members that have moved; see {@link AddressSearch}. */
-    public void search(Predicate<NodeId> isReached, Predicate<DirectoryId> isMember) {
-        search.tick(isReached, this::probe, isMember, () -> dial(search.known()));
+    /** True if the name of a process stands for another directory here, so that only replies reach that process. */
+    public boolean isHidden(Hello process) {
+        return book.hides(process);
     }
 
-    /** Notes the progress of a member. */
-    public void heard(Hello from, RuntimeMessage.Standing standing) {
-        if (peerReports.heard(from, standing)) {
-            dial(epoch.get().addresses());
+    /** Notes an entry with the new address of a member, unless this node's log has it or has gone on. */
+    public void told(Hello from, Configuration entry) {
+        if (!book.hides(from) && epoch.get().lacks(entry)) {
+            book.told(from.node(), entry);
         }
+    }
+
+    /** Returns the addresses of the members that have answered elsewhere than their configuration says. */
+    public Map<NodeId, String> moved() {
+        return book.moved();
     }
 
     /** Handles a node with a new directory. If it is not a member, it waits to become one. */
     public void blank(Hello from) {
         epoch.running()
                 .filter(now -> !now.status().configuration().contains(from.node(), from.incarnation()))
-                .ifPresent(now -> stranger(from));
+                .ifPresent(now -> waits(from, true));
     }
 
-    /** Notes a node that is not a member, or no longer one. */
+    /** Notes a node that is no longer a member, or that this node does not know as one yet. */
     public void stranger(Hello from) {
-        if (peerReports.waits(from)) {
-            dial(epoch.get().addresses());
+        waits(from, false);
+    }
+
+    private void waits(Hello from, boolean isNew) {
+        if (reports.waiting().heard(from, isNew)) {
+            redial();
         }
     }
 

@@ -11,7 +11,6 @@ import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,22 +30,14 @@ public final class PeerReports {
 
     private static final long SILENT_TICKS = Ticks.ofMillis(2_000);
     private static final long FORGOTTEN_TICKS = Ticks.ofMillis(10_000);
-    private static final int MAX_WAITING = 64;
-    /**
-     * The highest number of waiting nodes that have not answered yet at their own address. This node connects to those
-     * addresses, so an attacker must not be able to name many.
-     */
-    private static final int MAX_UNCONFIRMED = 8;
-
-    private static final long UNCONFIRMED_TICKS = Ticks.ofMillis(1_000);
 
     private final Map<DirectoryId, Heard> heard = new TreeMap<>();
     /** The newest report of each member about its leader and its state. */
     private final Map<DirectoryId, StateReport> reports = new TreeMap<>();
     /** The members that have said twice that they do not hear this node. */
     private final Set<DirectoryId> deaf = new TreeSet<>();
-    /** At most one waiting node for each name: the first one, until it becomes silent. */
-    private final Map<NodeId, Waiting> waiting = new TreeMap<>();
+
+    private final WaitingNodes waiting = new WaitingNodes();
 
     /** The last tick at which each node has exported its database. */
     private final Map<NodeId, Long> exports = new TreeMap<>();
@@ -55,34 +46,20 @@ public final class PeerReports {
 
     private record Heard(Hello hello, Standing standing, long at) {}
 
-    private record Waiting(Hello hello, long since, long at, boolean confirmed) {
-        Member member() {
-            return new Member(hello.node(), hello.incarnation(), hello.address());
-        }
-    }
-
     /** Creates an empty collection of reports. */
     public PeerReports() {}
 
-    /**
-     * Advances time by one tick.
-     *
-     * @return true if the node to connect to has changed: a node no longer waits, or a member is silent while another node
-     *     with its name waits
-     */
-    public boolean tick() {
+    /** Advances time by one tick. */
+    public void tick() {
         now++;
+        waiting.tick();
         if (!exports.isEmpty()) {
             exports.values().removeIf(at -> now - at > REACHABLE_TICKS);
         }
-        boolean isNamesakeSilent = !waiting.isEmpty()
-                && heard.values().stream()
-                        .anyMatch(one -> now - one.at == REACHABLE_TICKS + 1 && waiting.containsKey(one.hello.node()));
         if (heard.values().removeIf(one -> now - one.at > FORGOTTEN_TICKS)) {
             reports.keySet().retainAll(heard.keySet());
             deaf.retainAll(heard.keySet());
         }
-        return waiting.values().removeIf(one -> now - one.at > FORGOTTEN_TICKS) || isNamesakeSilent;
     }
 
     /**
@@ -90,13 +67,9 @@ public final class PeerReports {
      *
      * @param from the member
      * @param standing its progress
-     * @return true if the member is back while another node with the same name waits; this node may have connected to
-     *     that one meanwhile
      */
-    public boolean heard(Hello from, Standing standing) {
-        Heard before = heard.put(DirectoryId.of(from), new Heard(from, standing, now));
-        boolean isBack = before == null || now - before.at > REACHABLE_TICKS;
-        return isBack && waiting.containsKey(from.node());
+    public void heard(Hello from, Standing standing) {
+        heard.put(DirectoryId.of(from), new Heard(from, standing, now));
     }
 
     /**
@@ -115,89 +88,23 @@ public final class PeerReports {
         }
     }
 
-    /**
-     * Notes a node that is not a member and has sent a message. Notes at most one node for each name, and only a few
-     * nodes that have not {@linkplain #answered answered} at their address. After a second, such a node may be replaced
-     * by the next one.
-     *
-     * @param from the node
-     * @return true if the node is new, or has another address than before
-     */
-    public boolean waits(Hello from) {
-        Waiting known = waiting.get(from.node());
-        if (known == null ? !makeRoom() : !known.hello.incarnation().equals(from.incarnation())) {
-            return false;
-        }
-        boolean isNew = known == null || !known.hello.equals(from);
-        waiting.put(
-                from.node(),
-                isNew ? new Waiting(from, now, now, false) : new Waiting(from, known.since, now, known.confirmed));
-        return isNew;
-    }
-
-    private boolean makeRoom() {
-        List<Waiting> unconfirmed =
-                waiting.values().stream().filter(one -> !one.confirmed).toList();
-        if (unconfirmed.size() < MAX_UNCONFIRMED) {
-            return waiting.size() < MAX_WAITING;
-        }
-        Optional<Waiting> oldest = unconfirmed.stream()
-                .filter(one -> now - one.since > UNCONFIRMED_TICKS)
-                .min(Comparator.comparingLong(Waiting::since));
-        oldest.ifPresent(one -> waiting.remove(one.hello.node()));
-        return oldest.isPresent();
+    /** Returns the nodes that are no members. */
+    public WaitingNodes waiting() {
+        return waiting;
     }
 
     /**
-     * Notes that a node has answered at its own address. Counts for one waiting node of each address.
-     *
-     * @param peer the introduction of the node at that address
-     */
-    public void answered(Hello peer) {
-        boolean isTaken = waiting.values().stream()
-                .anyMatch(one -> one.confirmed && one.hello.address().equals(peer.address()));
-        if (!isTaken) {
-            waiting.computeIfPresent(
-                    peer.node(),
-                    (name, one) -> one.hello.equals(peer) ? new Waiting(peer, one.since, one.at, true) : one);
-        }
-    }
-
-    /**
-     * Notes that a node is now a member. If it was waiting, it counts as reachable from now on. So this node stays connected
-     * to it, even if another node with the same name waits.
+     * Notes that a node is now a member. If it was waiting, it counts as reachable from now on, although it has not
+     * reported yet.
      *
      * @param member the member
      */
     public void joined(Member member) {
-        Waiting known = waiting.get(member.id());
-        if (known != null && known.hello.incarnation().equals(member.incarnation())) {
-            waiting.remove(member.id());
-            heard.putIfAbsent(
-                    DirectoryId.of(known.hello),
-                    new Heard(known.hello, new Standing(0, 0, 0, DownloadProgress.NOTHING), now));
-        }
-    }
-
-    /**
-     * Returns all waiting nodes.
-     *
-     * @return the nodes as future members, sorted
-     */
-    public List<Member> waiting() {
-        return waiting.isEmpty()
-                ? List.of()
-                : waiting.values().stream().map(Waiting::member).toList();
-    }
-
-    /**
-     * Returns the waiting node with a name.
-     *
-     * @param node the name
-     * @return the node as a future member
-     */
-    public Optional<Member> waiting(NodeId node) {
-        return Optional.ofNullable(waiting.get(node)).map(Waiting::member);
+        DirectoryId directory = DirectoryId.of(member);
+        waiting.hello(directory)
+                .ifPresent(hello -> heard.putIfAbsent(
+                        directory, new Heard(hello, new Standing(0, 0, 0, DownloadProgress.NOTHING), now)));
+        waiting.joined(member);
     }
 
     /**
@@ -434,11 +341,7 @@ public final class PeerReports {
     }
 
     private Optional<Hello> hello(Member member) {
-        return fresh(member)
-                .map(Heard::hello)
-                .or(() -> Optional.ofNullable(waiting.get(member.id()))
-                        .filter(one -> one.hello.incarnation().equals(member.incarnation()))
-                        .map(Waiting::hello));
+        return fresh(member).map(Heard::hello).or(() -> waiting.hello(DirectoryId.of(member)));
     }
 
     private Optional<Heard> fresh(Member member) {

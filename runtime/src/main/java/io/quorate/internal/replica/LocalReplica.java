@@ -499,6 +499,7 @@ public final class LocalReplica<S> implements Replica<S>, Transport.Receiver, Ca
                                 + " if that node runs a newer release, upgrade this one, too");
             }
         } catch (MalformedException e) {
+            parts.observer().unreadable(from, e);
             warnings.warn(
                     "malformed " + from.node(),
                     () -> "dropped a frame from " + from.node() + " that cannot be read: " + e.getMessage());

@@ -16,6 +16,7 @@ import io.quorate.internal.health.StateReports;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
 import io.quorate.internal.join.Lineage;
+import io.quorate.internal.join.SecondCluster;
 import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
@@ -38,6 +39,7 @@ final class MessageRouter {
     private final CurrentEpoch epoch;
     private final Outbox outbox;
     private final ClusterFormation formation;
+    private final SecondCluster secondCluster;
     private final DirectoryCheck directories;
     private final TypeAgreement types;
     private final PeerConnections connections;
@@ -65,6 +67,7 @@ final class MessageRouter {
             CurrentEpoch epoch,
             Outbox outbox,
             ClusterFormation formation,
+            SecondCluster secondCluster,
             DirectoryCheck directories,
             TypeAgreement types,
             PeerConnections connections,
@@ -84,6 +87,7 @@ final class MessageRouter {
         this.epoch = epoch;
         this.outbox = outbox;
         this.formation = formation;
+        this.secondCluster = secondCluster;
         this.directories = directories;
         this.types = types;
         this.connections = connections;
@@ -148,6 +152,7 @@ final class MessageRouter {
                     + " to the members in its settings, start it again, and replace it through " + from.node()
                     + " (reconfigure --replace " + me.node() + "). Otherwise stop " + from.node());
         }
+        secondCluster.heard(from);
     }
 
     void connected(Hello peer) {
@@ -160,10 +165,11 @@ final class MessageRouter {
 
     /** Handles a new connection to a peer, if its start counts. */
     void joined(Hello peer) {
-        peerReports.answered(peer);
+        peerReports.waiting().answered(peer);
         outbox.connected(peer.node());
         epoch.active().ifPresent(now -> {
             now.connected(peer);
+            secondCluster.connected(peer, now, formation.genesis().orElseThrow());
             outbox.tell(peer.node(), types.message());
         });
     }
@@ -190,9 +196,11 @@ final class MessageRouter {
         if (!control.hears() || !directories.heard(from, frame.writes())) {
             return;
         }
-        outbox.heard(from.node(), frame.newest(), frame.clientsWait());
-        if (announcer.heard(from.node(), address.epoch())) {
-            epoch.active().ifPresent(now -> now.connected(from));
+        changes.heard(from);
+        if (connections.isHidden(from)) {
+            epoch.running().ifPresent(now -> announce(now, from));
+        } else {
+            heardUnderItsName(from, frame);
         }
         if (formation.heard(from)) {
             formation.others().ifPresent(connections::dial);
@@ -207,6 +215,14 @@ final class MessageRouter {
         }
     }
 
+    /** Tells the parts that know other nodes only by their names. */
+    private void heardUnderItsName(Hello from, Frame.Reader frame) {
+        outbox.heard(from.node(), frame.newest(), frame.clientsWait());
+        if (announcer.heard(from.node(), frame.address().epoch())) {
+            epoch.active().ifPresent(now -> now.connected(from));
+        }
+    }
+
     private void receivedOfProtocol(EpochRun now, Hello from, Frame.Reader frame) {
         boolean isOfThisEpoch = now.received(from, frame);
         if (isOfThisEpoch && !now.isPeer(from)) {
@@ -217,8 +233,9 @@ final class MessageRouter {
     /** Handles a message of the runtime, from any node. */
     private void receivedOfRuntime(Hello from, long inEpoch, RuntimeMessage message) {
         if (message instanceof RuntimeMessage.Blank blank) {
+            formation.genesis().ifPresent(genesis -> answer(from, new RuntimeMessage.Genesis(genesis)));
             formation.blank(from, blank);
-            epoch.running().filter(now -> formation.isNewcomer(from)).ifPresent(now -> announcer.tell(from.node()));
+            epoch.running().filter(now -> formation.isNewcomer(from)).ifPresent(now -> announce(now, from));
             connections.blank(from);
         } else if (message instanceof RuntimeMessage.Genesis genesis) {
             formation.genesis(genesis.configuration());
@@ -257,15 +274,17 @@ final class MessageRouter {
     /** Passes a message of a member to the parts that outlive an epoch. {@link EpochRun} gets every message, too. */
     private void passToReplica(EpochRun now, Hello from, RuntimeMessage message) {
         if (message instanceof RuntimeMessage.Standing standing) {
-            connections.heard(from, standing);
+            peerReports.heard(from, standing);
             transfers.heard(from.node(), standing.fetched());
             metrics.heard(from.node(), standing.applied(), now.status().decided());
             if (now.isNewsTo(standing)) {
-                announcer.tell(from.node());
+                announce(now, from);
             }
         } else if (message instanceof RuntimeMessage.StateReport report) {
             peerReports.reported(from, report);
             reports.reported(from.node(), report);
+        } else if (message instanceof RuntimeMessage.Moved moved) {
+            connections.told(from, moved.entry());
         } else if (message instanceof RuntimeMessage.Exporting) {
             peerReports.exports(from.node());
         } else if (message instanceof RuntimeMessage.Want want) {
@@ -278,9 +297,31 @@ final class MessageRouter {
     /** Handles a node that is not a member. It may wait to become one, or have to learn of its removal. */
     private void answerNonMember(EpochRun now, Hello from) {
         connections.stranger(from);
-        if (now.isSettled()) {
-            announcer.tell(from.node());
+        announce(now, from);
+        if (connected.reaches(from)) {
+            now.answerNonMember(from.node());
         }
-        now.answerNonMember(from.node());
+    }
+
+    /**
+     * Announces the newest epoch to one process. One that this node does not dial gets no reports, so it hears of the
+     * progress, too. It may be waiting for the end of the change that has removed it.
+     */
+    private void announce(EpochRun now, Hello to) {
+        if (connected.reaches(to)) {
+            announcer.tell(to.node());
+        } else if (now.mayReplyTo(to)) {
+            outbox.reply(to, formation.announcement(now.newestEpoch()));
+            outbox.reply(to, now.progress());
+        }
+    }
+
+    /** Prefers this node's own connection, because a reply must be small. */
+    private void answer(Hello to, RuntimeMessage message) {
+        if (connected.reaches(to)) {
+            outbox.tell(to.node(), message);
+        } else {
+            outbox.reply(to, message);
+        }
     }
 }

@@ -35,13 +35,13 @@ import io.quorate.internal.health.StatusPublisher;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
 import io.quorate.internal.join.Lineage;
+import io.quorate.internal.join.SecondCluster;
 import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.lanes.Loop;
 import io.quorate.internal.log.LocalLog;
 import io.quorate.internal.log.LogCache;
 import io.quorate.internal.log.LogWriter;
-import io.quorate.internal.peers.AddressSearch;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReleases;
@@ -71,6 +71,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
@@ -116,6 +117,7 @@ final class ReplicaAssembly {
     final DecidedLogReader logReader;
 
     final PeerConnections connections;
+    final SecondCluster secondCluster;
     final ConfigurationChanges changes;
     final ClusterFormation formation;
     final TypeAgreement types;
@@ -171,8 +173,10 @@ final class ReplicaAssembly {
         pipeline = new ApplyPipeline(feeder, tasks, scheduler, fetchedSnapshots, timers, stamps, subscriptions);
         logReader = new DecidedLogReader(log.entries(), feeder::decided, epoch::base);
 
-        AddressSearch search = new AddressSearch(settings.initialCluster().members());
-        connections = new PeerConnections(me.node(), parts.transport(), loop, epoch, peerReports, entryServer, search);
+        Map<NodeId, String> listed = settings.initialCluster().members();
+        connections = new PeerConnections(
+                me.node(), listed, parts.transport(), loop, epoch, peerReports, connected, entryServer);
+        secondCluster = new SecondCluster(me, listed, connections, peerReports.waiting());
         changes = new ConfigurationChanges(
                 parts, me.node(), epoch, peerReports, connected, connections::probe, this::health);
         formation = new ClusterFormation(me, recovered.identity(), writer, outbox::tell, replica::enter);
@@ -332,6 +336,7 @@ final class ReplicaAssembly {
                 epoch,
                 outbox,
                 formation,
+                secondCluster,
                 directories,
                 types,
                 connections,
@@ -380,7 +385,7 @@ final class ReplicaAssembly {
     }
 
     private void announce(NodeId to) {
-        epoch.running().ifPresent(now -> formation.announce(to, now.newestEpoch()));
+        epoch.running().ifPresent(now -> outbox.tell(to, formation.announcement(now.newestEpoch())));
     }
 
     /** A learner asks all members in turn, and one export of a database is enough. */

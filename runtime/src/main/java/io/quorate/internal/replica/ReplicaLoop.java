@@ -30,6 +30,7 @@ import io.quorate.internal.health.StatusPublisher;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
 import io.quorate.internal.join.Lineage;
+import io.quorate.internal.join.SecondCluster;
 import io.quorate.internal.join.StoreCheck;
 import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.lanes.Guard;
@@ -80,6 +81,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
     private final MessageRouter router;
     private final ClientRequests<?> requests;
     private final ClusterFormation formation;
+    private final SecondCluster secondCluster;
     private final DirectoryCheck directories;
     private final TypeAgreement types;
     private final PeerReports peerReports;
@@ -130,6 +132,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         this.router = assembly.router;
         this.requests = assembly.requests;
         this.formation = assembly.formation;
+        this.secondCluster = assembly.secondCluster;
         this.directories = assembly.directories;
         this.types = assembly.types;
         this.peerReports = assembly.peerReports;
@@ -227,7 +230,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         outbox.address(router.refreshHome().in(begun.number));
         parts.observer().opened(begun.number);
         announcer.begun(begun.newestEpoch().number());
-        connections.dial(begun.addresses());
+        connections.dial(begun.nodes());
         // They answer. Their earlier reports came too early for this replica.
         begun.tellOthers(begun.requests().clocks());
         begun.tellOthers(types.message());
@@ -370,9 +373,13 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
             }
             epoch.active().ifPresent(now -> now.tick(announcer.haveOpened(now.otherMembers(), now.number)));
             epoch.running().ifPresent(now -> announcer.tick(now.others()));
-            connections.tick();
-            changes.tick(connections.search().found());
+            epoch.running().ifPresent(now -> peerReports.tick());
+            if (ended.isEmpty()) {
+                connections.tick();
+            }
+            changes.tick(connections::moved);
             epoch.running().ifPresent(now -> {
+                secondCluster.tick(now, formation.genesis().orElseThrow());
                 monitor.tick(now, feeder.applied());
                 types.tick(now::tellOthers);
                 versions.tick(
@@ -451,7 +458,7 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
         pipeline.install(now);
         Status afterInputs = now.status();
         if (now.follow(afterInputs.configuration())) {
-            connections.dial(now.addresses());
+            connections.dial(now.nodes());
         }
         pacing.releaseCommands(afterInputs);
         monitor.contradictsLeader(reports.contradicts(afterInputs.leader()));
@@ -491,8 +498,8 @@ final class ReplicaLoop implements ReplicaControl, ApplierTasks.Results {
                         imports.isPresent() ? imports.get() : transfers.note(),
                         tasks.failure(),
                         imports.isPresent() ? Optional.empty() : reports.busy(),
-                        scheduler.note(types.note(reports.alarm()))));
-        progress.waiting = peerReports.waiting();
+                        scheduler.note(types.note(secondCluster.note(reports.alarm())))));
+        progress.waiting = peerReports.waiting().oneForEachName();
         progress.applied = applied;
         progress.base = now.compactedTo();
         progress.snapshot = scheduler.catalog().newestIndex();

@@ -2,6 +2,8 @@ package io.quorate.internal.setup;
 
 import io.quorate.internal.lanes.Guard;
 import io.quorate.spi.EntryBlock;
+import io.quorate.spi.Hello;
+import io.quorate.spi.MalformedException;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Status;
 
@@ -34,5 +36,10 @@ record GuardedObserver(ReplicaObserver observer) implements ReplicaObserver {
     @Override
     public void halted(Throwable cause) {
         guarded(() -> observer.halted(cause));
+    }
+
+    @Override
+    public void unreadable(Hello from, MalformedException cause) {
+        guarded(() -> observer.unreadable(from, cause));
     }
 }

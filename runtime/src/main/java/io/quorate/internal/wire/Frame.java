@@ -28,7 +28,8 @@ import java.util.Optional;
  * </pre>
  *
  * <p>The first two bytes are the same in all formats. The receiver learns from them which format it may use for its own
- * frames. Format 2 has the layout of format 1, and adds the message {@link RuntimeMessage.Runs}.
+ * frames. Format 2 has the layout of format 1, and adds the messages {@link RuntimeMessage.Runs} and
+ * {@link RuntimeMessage.Moved}.
  */
 public final class Frame {
     /** The offset of the channel code in a frame. */

@@ -25,6 +25,7 @@ import io.quorate.internal.wire.RuntimeMessage.Fetch;
 import io.quorate.internal.wire.RuntimeMessage.Forward;
 import io.quorate.internal.wire.RuntimeMessage.Genesis;
 import io.quorate.internal.wire.RuntimeMessage.Gone;
+import io.quorate.internal.wire.RuntimeMessage.Moved;
 import io.quorate.internal.wire.RuntimeMessage.Offer;
 import io.quorate.internal.wire.RuntimeMessage.Ranges;
 import io.quorate.internal.wire.RuntimeMessage.ReadAnswer;
@@ -178,6 +179,7 @@ public final class RuntimeCodec {
                     Runs.class,
                     (it, out) -> out.text(it.release()),
                     in -> new Runs(ForeignText.line(in.text(MAX_RELEASE))))
+            .add(105, Moved.class, (it, out) -> out.configuration(it.entry()), in -> new Moved(configuration(in)))
             .add(
                     112,
                     ConfigurationRequest.class,

@@ -151,6 +151,14 @@ public sealed interface RuntimeMessage extends Message {
         public static final int FORMAT = 2;
     }
 
+    /**
+     * Tells a silent member that an entry of the sender's log gives the sender a new address. The entry may be decided,
+     * although no running node knows that. Releases before 0.3.0 skip this message.
+     *
+     * @param entry the configuration in that entry
+     */
+    record Moved(Configuration entry) implements RuntimeMessage {}
+
     /** The messages with which members judge a start of a directory. */
     sealed interface OfStart extends RuntimeMessage {}
 

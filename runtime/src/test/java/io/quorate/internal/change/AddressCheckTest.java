@@ -120,7 +120,7 @@ class AddressCheckTest {
     @Test
     void aNewcomerThatCannotBeReachedAtItsOwnAddressIsRefused() {
         Member n4 = Nodes.member("n4");
-        replica.peerReports.waits(Nodes.hello(n4));
+        replica.peerReports.waiting().heard(Nodes.hello(n4), true);
         nobodyAnswers(n4.address());
         changes.begin(change, new ChangeRequest.AddLearner(n4.id(), false));
         ticks(A_WHILE);
@@ -169,7 +169,7 @@ class AddressCheckTest {
         ticks(150);
         assertThat(change.isOpen()).isTrue();
         assertThat(change.progress().detail()).contains("no node named n4 waits");
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n4")));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n4")), true);
         ticks(1);
         assertThat(replica.lastWish().next().learners()).containsExactly(Nodes.member("n4"));
     }

@@ -17,6 +17,8 @@ import io.quorate.spi.support.BuiltInPolicy.Voters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ChangeDriverTest {
@@ -27,7 +29,7 @@ class ChangeDriverTest {
     private final PendingChange change = new PendingChange();
 
     private void waits(String name) {
-        replica.peerReports.waits(Nodes.hello(Nodes.member(name)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member(name)), true);
     }
 
     private void begin(ChangeRequest request) {
@@ -177,8 +179,29 @@ class ChangeDriverTest {
     }
 
     @Test
+    void aProcessThatWasRemovedDoesNotReplaceItsSuccessor() {
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), false);
+        reconfigure(replica.newest.withReplaced("n3"));
+        ticks(201);
+        assertThat(refusal())
+                .contains(
+                        "only a removed process named n3 waits",
+                        Nodes.member("n3", 7).address());
+    }
+
+    @Test
+    void aMemberWhoseAddressANewNodeHasTakenIsFirstLeftOut() {
+        Member taker =
+                new Member(NodeId.of("n4"), new UUID(4, 4), Nodes.member("n3").address());
+        replica.peerReports.waiting().heard(Nodes.hello(taker), true);
+        replica.sightings.put(taker.address(), CompletableFuture.completedFuture(Nodes.hello(taker)));
+        reconfigure(replica.newest.withVoters("n1", "n2", "n4"));
+        assertThat(replica.lastWish().next().members()).containsExactly(Nodes.member("n1"), Nodes.member("n2"));
+    }
+
+    @Test
     void aMemberIsReplacedUnderItsOwnNameByFirstLeavingItOut() {
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         reconfigure(replica.newest.withReplaced("n3"));
         assertThat(replica.lastWish().next().voterIds())
                 .extracting(NodeId::text)
@@ -206,7 +229,7 @@ class ChangeDriverTest {
     @Test
     void whoStillRunsIsNotReplaced() {
         replica.stands("n3", 5);
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         reconfigure(replica.newest.withReplaced("n3"));
         ticks(A_WHILE);
         assertThat(refusal()).contains("n3 still runs with its directory as a member; stop it");
@@ -228,7 +251,7 @@ class ChangeDriverTest {
         reconfigure(replica.newest.withReplaced("n3"));
         for (int i = 0; i < A_WHILE && replica.wishes.isEmpty(); i++) {
             replica.peerReports.tick();
-            replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+            replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
             ticks(1);
         }
         assertThat(result()).isNull();
@@ -237,7 +260,7 @@ class ChangeDriverTest {
 
     @Test
     void aReplacementThatEndsHalfWaySaysWhatIsLeft() {
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         reconfigure(replica.newest.withReplaced("n3"));
         answer(Admission.ACCEPTED);
         replica.inForce(replica.lastWish().next());
@@ -455,7 +478,7 @@ class ChangeDriverTest {
     void aReplacementKeepsAChangeThatCameBetweenItsSteps() {
         replica.newest = replica.newest.withProtocol("omnipaxos");
         replica.stands("n2", 10_000);
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         reconfigure(replica.newest.withReplaced("n3"));
         answer(Admission.ACCEPTED);
         replica.epoch = 1;

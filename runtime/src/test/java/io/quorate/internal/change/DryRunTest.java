@@ -69,7 +69,7 @@ class DryRunTest {
     void aLearnerIsAddedAndRemovedOnce() {
         NodeId n4 = NodeId.of("n4");
         assertThat(steps(new ChangeRequest.RemoveLearner(n4))).containsExactly("nothing changes");
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n4")));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n4")), true);
         assertThat(steps(new ChangeRequest.AddLearner(n4, true)))
                 .containsExactly(
                         "connect to the new addresses: n4 at n4:7400",
@@ -99,7 +99,7 @@ class DryRunTest {
 
     @Test
     void theDryRunSaysWhatWouldBeDoneAndDoesNothing() {
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n4")));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n4")), true);
         DryRun dryRun = dryRun(replica.newest.withVoters("n1", "n2", "n4"));
         assertThat(dryRun.possible()).isTrue();
         assertThat(dryRun.steps())
@@ -115,7 +115,7 @@ class DryRunTest {
     @Test
     void theDryRunOfAReplacementHasTwoChanges() {
         assertThat(dryRun(replica.newest.withReplaced("n3")).steps().get(0)).contains("no node named n3 waits");
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         DryRun dryRun = dryRun(replica.newest.withReplaced("n3"));
         assertThat(dryRun.possible()).isTrue();
         assertThat(dryRun.steps())
@@ -132,7 +132,7 @@ class DryRunTest {
     /** The policy judges the result of both changes, not the two voters in between. */
     @Test
     void aPolicyForThreeVotersAllowsAReplacement() {
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         ChangeDriver careful =
                 new ChangeDriver(replica.context(new ThreeVoters(new BuiltInPolicy(BuiltInPolicy.Voters.AUTOMATIC))));
         ChangeRequest replacement = new ChangeRequest.Reconfigure(replica.newest.withReplaced("n3"));
@@ -147,7 +147,7 @@ class DryRunTest {
         replica.newest =
                 Configuration.genesis("omnipaxos", List.of(Nodes.member("n1"), Nodes.member("n2"), Nodes.member("n3")));
         replica.stands("n2", 10_000);
-        replica.peerReports.waits(Nodes.hello(Nodes.member("n3", 7)));
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         assertThat(dryRun(replica.newest.withReplaced("n3")).steps())
                 .contains(
                         "first change: open epoch 1 under omnipaxos with voters [n1, n2]",

@@ -96,7 +96,7 @@ final class FakeChangeContext {
     private CompletionStage<Hello> probe(String address) {
         probes.add(address);
         NodeId name = NodeId.of(address.split(":")[0]);
-        Member there = peerReports.waiting(name).orElse(member(name.text()));
+        Member there = peerReports.waiting().meant(name).stream().findFirst().orElse(member(name.text()));
         return sightings.getOrDefault(address, CompletableFuture.completedFuture(hello(there)));
     }
 

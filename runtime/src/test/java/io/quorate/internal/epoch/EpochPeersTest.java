@@ -54,13 +54,13 @@ class EpochPeersTest {
         EpochPeers peers = new EpochPeers(SELF, RETENTION, THREE, Optional.empty());
         Member first = new Member(NodeId.of("n2"), new UUID(2, 7), "elsewhere:1");
         Member second = new Member(NodeId.of("n2"), new UUID(2, 8), "elsewhere:2");
-        peers.told(THREE.withMember(first).at(20));
-        peers.told(THREE.withMember(second).at(30));
+        peers.told(THREE.withMember(first).at(20), false);
+        peers.told(THREE.withMember(second).at(30), false);
         Hello successor = new Hello(
                 "c", second.id(), second.incarnation(), hello("n2").start(), second.address(), List.of("raft"));
         assertThat(peers.has(successor)).isTrue();
         assertThat(peers.counts(successor)).isFalse();
-        assertThat(peers.addresses()).containsEntry(second.id(), "elsewhere:2");
+        assertThat(peers.nodes(false).announced()).contains(second);
         ticks(peers, RETENTION + 1, true);
         assertThat(peers.has(successor))
                 .as("a member that is not in this log yet")
@@ -79,10 +79,10 @@ class EpochPeersTest {
         membership.follow(TWO);
         ticks(membership, RETENTION - 1, true);
         assertThat(membership.has(hello("n3"))).isTrue();
-        assertThat(membership.addresses()).containsKey(NodeId.of("n3"));
+        assertThat(membership.nodes(false).former()).extracting(Member::id).containsExactly(NodeId.of("n3"));
         assertThat(membership.tick(true)).as("a peer is removed").isTrue();
         assertThat(membership.has(hello("n3"))).isFalse();
-        assertThat(membership.addresses()).doesNotContainKey(NodeId.of("n3"));
+        assertThat(membership.nodes(false).former()).isEmpty();
     }
 
     @Test
@@ -105,8 +105,8 @@ class EpochPeersTest {
     void whatThisNodeIsToldCountsWhileItsLogHasNothingNewer() {
         EpochPeers membership = new EpochPeers(NodeId.of("n3"), RETENTION, THREE, Optional.empty());
         assertThat(membership.isMember(hello("n3"))).isTrue();
-        assertThat(membership.told(TWO)).isTrue();
-        assertThat(membership.told(TWO)).isFalse();
+        assertThat(membership.told(TWO, false)).isTrue();
+        assertThat(membership.told(TWO, false)).isFalse();
         assertThat(membership.isMember(hello("n3"))).isFalse();
         assertThat(membership.ahead()).contains(TWO);
         membership.follow(TWO);
@@ -116,7 +116,9 @@ class EpochPeersTest {
         membership.follow(THREE.at(11));
         assertThat(membership.ahead()).isEmpty();
         assertThat(membership.isMember(hello("n3"))).isTrue();
-        assertThat(membership.told(TWO)).as("an announcement that is not new").isFalse();
+        assertThat(membership.told(TWO, false))
+                .as("an announcement that is not new")
+                .isFalse();
     }
 
     @Test
@@ -126,7 +128,8 @@ class EpochPeersTest {
         Hello replaced = new Hello(
                 "c", before.id(), before.incarnation(), hello("n2").start(), before.address(), List.of("raft"));
         assertThat(peers.has(replaced)).isTrue();
-        assertThat(peers.addresses()).containsEntry(before.id(), "n2:1");
+        assertThat(peers.nodes(false).former()).contains(before);
+        assertThat(peers.nodes(false).members()).doesNotContain(before);
         ticks(peers, RETENTION + 1, true);
         assertThat(peers.has(replaced)).isFalse();
     }
@@ -149,13 +152,25 @@ class EpochPeersTest {
     @Test
     void anOlderAnnouncementIsNotNews() {
         EpochPeers peers = new EpochPeers(SELF, RETENTION, THREE.at(11), Optional.empty());
-        assertThat(peers.told(TWO)).isFalse();
-        assertThat(peers.told(THREE.at(11))).isTrue();
+        assertThat(peers.told(TWO, false)).isFalse();
+        assertThat(peers.told(THREE.at(11), false)).isTrue();
         assertThat(peers.others()).hasSize(2);
-        assertThat(peers.told(configuration("n1", "n2", "n3", "n4").at(12))).isTrue();
+        assertThat(peers.told(configuration("n1", "n2", "n3", "n4").at(12), false))
+                .isTrue();
         assertThat(peers.others()).hasSize(3);
         peers.addDonors(Optional.of(configuration("n5")));
         assertThat(peers.others()).hasSize(4);
-        assertThat(peers.addresses()).containsKeys(NodeId.of("n4"), NodeId.of("n5"));
+        assertThat(peers.nodes(false).former()).extracting(Member::id).contains(NodeId.of("n4"), NodeId.of("n5"));
+    }
+
+    /** The log ends with the entry of a former leader, at a higher index than the decided configuration that it lacks. */
+    @Test
+    void aDecidedConfigurationCountsMoreThanLaterEntriesThatContradictIt() {
+        EpochPeers peers = new EpochPeers(SELF, RETENTION, THREE.at(11), Optional.empty());
+        assertThat(peers.told(TWO, true)).isTrue();
+        assertThat(peers.lacksAnnounced(true)).isTrue();
+        assertThat(peers.ahead()).contains(TWO);
+        assertThat(peers.lacksAnnounced(false)).as("the log has it now").isTrue();
+        assertThat(peers.ahead()).isEmpty();
     }
 }

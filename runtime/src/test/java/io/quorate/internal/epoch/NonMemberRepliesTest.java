@@ -9,7 +9,7 @@ class NonMemberRepliesTest {
     private static final NodeId A = NodeId.of("a");
     private static final NodeId B = NodeId.of("b");
 
-    private final NonMemberReplies strangers = new NonMemberReplies();
+    private final NonMemberReplies<NodeId> strangers = new NonMemberReplies<>();
 
     @Test
     void eachIsAnsweredOnceInAWhile() {

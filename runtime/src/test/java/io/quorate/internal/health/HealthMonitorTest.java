@@ -33,7 +33,7 @@ class HealthMonitorTest {
 
     private final PeerReports reports = new PeerReports();
     private final HealthMonitor monitor = new HealthMonitor(hello(SELF), reports);
-    private final EpochRun epoch = Epochs.withStatus(hello(SELF), FOLLOWING);
+    private EpochRun epoch = Epochs.withStatus(hello(SELF), FOLLOWING);
 
     private static Hello hello(Member member) {
         return new Hello(
@@ -73,5 +73,19 @@ class HealthMonitorTest {
         Health health = healthAfterATick();
         assertThat(health.state()).isEqualTo(Health.State.NO_QUORUM);
         assertThat(health.detail()).startsWith("n2 does not lead any more");
+    }
+
+    /** The other voter reports to this leader, but accepts none of its entries. */
+    @Test
+    void aLeaderStopsServingWhileItsEntriesStayUndecided() {
+        Status leading =
+                new Status(Role.LEADER, Optional.of(SELF.id()), Ballot.BOTTOM, Ballot.BOTTOM, GENESIS, 1, 1, 0);
+        epoch = Epochs.withStatus(hello(SELF), leading);
+        for (int i = 0; i < PeerReports.REACHABLE_TICKS; i++) {
+            assertThat(healthAfterATick()).isEqualTo(Health.SERVING);
+        }
+        healthAfterATick();
+        assertThat(healthAfterATick().detail()).contains("have not accepted entry 1");
+        assertThat(healthAfterATick().state()).isEqualTo(Health.State.NO_QUORUM);
     }
 }

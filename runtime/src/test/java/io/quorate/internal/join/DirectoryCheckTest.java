@@ -13,7 +13,6 @@ import io.quorate.internal.epoch.Epochs;
 import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.log.LogWriter;
-import io.quorate.internal.peers.AddressSearch;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReports;
@@ -77,8 +76,8 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
 
     private DirectoryCheck check() {
         EntryServer entries = new EntryServer(null, 1_000, null, outbox::tell, lagging -> {});
-        PeerConnections connections = new PeerConnections(
-                N1.node(), this, loop, epoch, new PeerReports(), entries, new AddressSearch(Map.of()));
+        PeerConnections connections =
+                new PeerConnections(N1.node(), Map.of(), this, loop, epoch, new PeerReports(), connected, entries);
         return new DirectoryCheck(
                 N1, Map.of(), List.of(), epoch, outbox, writer, connections, connected, types, this, joined::add);
     }

@@ -45,6 +45,44 @@ class FormationProtocolTest {
         forming.blank(hello(from), new RuntimeMessage.Blank(incarnation(from), plan.fingerprint()));
     }
 
+    /** Returns a node that has listened long enough to form a cluster. */
+    private FormationProtocol founder(InitialCluster plan) {
+        FormationProtocol founder = forming("n1", plan);
+        for (int i = 0; i < FormationProtocol.LISTENING_TICKS; i++) {
+            founder.tick();
+        }
+        return founder;
+    }
+
+    @Test
+    void theFounderFirstListensForAnEarlierCluster() {
+        InitialCluster plan = plan("raft", "n1", "n2");
+        FormationProtocol n1 = forming("n1", plan);
+        blank(n1, "n2", plan);
+        for (int i = 0; i < FormationProtocol.LISTENING_TICKS; i++) {
+            assertThat(n1.formed()).isEmpty();
+            n1.tick();
+        }
+        assertThat(n1.formed()).isPresent();
+    }
+
+    @Test
+    void theAdviceForANewDirectoryFollowsTheNewestConfiguration() {
+        InitialCluster plan = plan("raft", "n1", "n2", "n3");
+        Configuration first = plan.genesis(Map.of(
+                NodeId.of("n1"), new UUID(9, 1), NodeId.of("n2"), new UUID(9, 2), NodeId.of("n3"), new UUID(9, 3)));
+        FormationProtocol n1 = forming("n1", plan);
+        n1.genesis(first);
+        assertThat(n1.waitsFor()).contains("already a member", "reconfigure --replace n1");
+        n1.leftOut(first.withVoters("n1", "n2").at(10));
+        assertThat(n1.waitsFor())
+                .contains("already a member", "quorate recover")
+                .doesNotContain("--replace");
+        n1.leftOut(first.withVoters("n2").at(20));
+        n1.leftOut(first);
+        assertThat(n1.waitsFor()).startsWith("waits to become a member");
+    }
+
     @Test
     void aSingleNodeFormsAtOnce() {
         assertThat(forming("n1", plan("raft", "n1")).formed()).isPresent();
@@ -53,7 +91,7 @@ class FormationProtocolTest {
     @Test
     void theLowestFormsOnlyWhenAllAreBlank() {
         InitialCluster plan = plan("raft", "n1", "n2", "n3");
-        FormationProtocol n1 = forming("n1", plan);
+        FormationProtocol n1 = founder(plan);
         blank(n1, "n3", plan);
         assertThat(n1.formed()).isEmpty();
         assertThat(n1.waitsFor()).contains("waits for [n2]");
@@ -106,7 +144,7 @@ class FormationProtocolTest {
         n2.tick();
         assertThat(told).hasSize(2);
         assertThat(told.get(0)).startsWith("n1 Genesis");
-        FormationProtocol n1 = forming("n1", plan);
+        FormationProtocol n1 = founder(plan);
         n1.genesis(earlier);
         blank(n1, "n2", plan);
         assertThat(n1.formed()).isEmpty();
@@ -114,7 +152,7 @@ class FormationProtocolTest {
 
     @Test
     void filesThatDisagreeFormNothingAndSaySo() {
-        FormationProtocol n1 = forming("n1", plan("raft", "n1", "n2"));
+        FormationProtocol n1 = founder(plan("raft", "n1", "n2"));
         blank(n1, "n2", plan("omnipaxos", "n1", "n2"));
         assertThat(n1.formed()).isEmpty();
         assertThat(n1.waitsFor()).contains("the settings of [n2] differ from those of n1");
@@ -135,7 +173,7 @@ class FormationProtocolTest {
     @Test
     void strangersDoNotCount() {
         InitialCluster plan = plan("raft", "n1", "n2");
-        FormationProtocol n1 = forming("n1", plan);
+        FormationProtocol n1 = founder(plan);
         blank(n1, "n9", plan);
         assertThat(n1.formed()).isEmpty();
         n1.genesis(plan("raft", "n2", "n3")

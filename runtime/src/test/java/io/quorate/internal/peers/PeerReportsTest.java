@@ -11,9 +11,6 @@ import io.quorate.internal.wire.RuntimeMessage.DecidedLog;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
-import io.quorate.spi.Hello;
-import io.quorate.spi.support.Randomness;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -30,86 +27,11 @@ class PeerReportsTest {
     }
 
     @Test
-    void whoFallsSilentIsForgottenAfterTenSeconds() {
-        assertThat(peerReports.waits(Nodes.hello(N4))).isTrue();
-        pass(600);
-        assertThat(peerReports.waits(Nodes.hello(N4))).as("not new").isFalse();
-        pass(1_000);
-        assertThat(peerReports.waiting()).containsExactly(N4);
-        assertThat(peerReports.tick()).isTrue();
-        assertThat(peerReports.waiting()).isEmpty();
-    }
-
-    @Test
-    void aSecondDirectoryOfOneNameWaitsForTheFirstToFallSilent() {
-        Member other = Nodes.member("n4", 9);
-        peerReports.waits(Nodes.hello(N4));
-        assertThat(peerReports.waits(Nodes.hello(other))).isFalse();
-        assertThat(peerReports.waiting(N4.id())).contains(N4);
-        pass(1_001);
-        assertThat(peerReports.waits(Nodes.hello(other))).isTrue();
-        assertThat(peerReports.waiting(N4.id())).contains(other);
-    }
-
-    @Test
-    void aCrowdIsBounded() {
-        for (int i = 0; i < 100; i++) {
-            Hello one = Nodes.hello(Nodes.member("x" + i));
-            peerReports.waits(one);
-            peerReports.answered(one);
-        }
-        assertThat(peerReports.waiting()).hasSize(64);
-    }
-
-    /** This node connects to the address of each name that an attacker invents. */
-    @Test
-    void inventedNamesLeaveRoomForARealNode() {
-        Randomness random = new Randomness(1);
-        List<Member> crowd = new ArrayList<>(List.of(N4));
-        for (int i = 0; i < 64; i++) {
-            crowd.add(Nodes.member("invented-" + i));
-        }
-        int dialled = 0;
-        for (int i = 0; i < 60_000; i++) {
-            Member one = crowd.get((int) random.below(crowd.size()));
-            dialled += peerReports.waits(Nodes.hello(one)) ? 1 : 0;
-            if (one.equals(N4) && peerReports.waiting(N4.id()).isPresent()) {
-                peerReports.answered(Nodes.hello(N4));
-            }
-            pass(i % 6 == 0 ? 1 : 0);
-        }
-        assertThat(peerReports.waiting()).contains(N4).hasSize(9);
-        assertThat(dialled).as("in 100 s").isLessThan(9 * 100);
-    }
-
-    @Test
     void aMemberIsOneOnlyUnderItsIncarnation() {
         peerReports.heard(Nodes.hello(N4), new Standing(0, 7, 7, DownloadProgress.NOTHING));
         assertThat(peerReports.standing(N4)).map(Standing::held).contains(7L);
         assertThat(peerReports.standing(Nodes.member("n4", 9))).isEmpty();
         assertThat(peerReports.reaches(Nodes.member("n4", 9))).isFalse();
-    }
-
-    @Test
-    void whoBecomesAMemberWaitsNoMore() {
-        peerReports.waits(Nodes.hello(N4));
-        peerReports.joined(Nodes.member("n4", 9));
-        assertThat(peerReports.waiting(N4.id())).contains(N4);
-        peerReports.joined(N4);
-        assertThat(peerReports.waiting(N4.id())).isEmpty();
-        assertThat(peerReports.waiting(NodeId.of("n4"))).isEmpty();
-    }
-
-    /** This node is connected to the member. It must connect to the waiting node as soon as the member is silent. */
-    @Test
-    void aNodeThatWaitsWithTheNameOfAMemberIsReportedOnceTheMemberIsSilent() {
-        peerReports.heard(Nodes.hello(N4), new Standing(0, 7, 7, DownloadProgress.NOTHING));
-        peerReports.waits(Nodes.hello(Nodes.member("n4", 9)));
-        for (int i = 0; i < 300; i++) {
-            assertThat(peerReports.tick()).isFalse();
-        }
-        assertThat(peerReports.tick()).isTrue();
-        assertThat(peerReports.tick()).isFalse();
     }
 
     @Test
@@ -193,73 +115,19 @@ class PeerReportsTest {
                 .contains("nothing can be decided until this node hears 1 more of [n3]: 3 of 3 voters must agree");
     }
 
-    /** Otherwise, this node would connect to the namesake before the new member can report, and never hear the member. */
+    /** Otherwise, a change would count the new member as dead until its first report. */
     @Test
     void aNewMemberCountsAsReachableWhileANamesakeWaits() {
-        peerReports.waits(Nodes.hello(N4));
+        peerReports.waiting().heard(Nodes.hello(N4), true);
         peerReports.joined(N4);
-        peerReports.waits(Nodes.hello(Nodes.member("n4", 9)));
+        peerReports.waiting().heard(Nodes.hello(Nodes.member("n4", 9)), true);
         assertThat(peerReports.reaches(N4)).isTrue();
         pass(301);
         assertThat(peerReports.reaches(N4)).as("it has never reported").isFalse();
     }
 
-    /** This node may have connected to the namesake meanwhile. */
-    @Test
-    void aMemberThatIsBackIsNewsWhileANamesakeWaits() {
-        assertThat(hears(N4, DownloadProgress.NOTHING)).as("no namesake").isFalse();
-        peerReports.waits(Nodes.hello(Nodes.member("n4", 9)));
-        assertThat(hears(N4, DownloadProgress.NOTHING)).as("it was never away").isFalse();
-        pass(301);
-        assertThat(hears(N4, DownloadProgress.NOTHING)).isTrue();
-    }
-
-    private boolean hears(Member member, DownloadProgress fetched) {
-        return peerReports.heard(Nodes.hello(member), new Standing(0, 7, 7, fetched));
-    }
-
-    /** A waiting node is replaced only until it has answered at its present address. */
-    @Test
-    void aNodeThatHasMovedMustAnswerAgain() {
-        Member moved = new Member(N4.id(), N4.incarnation(), "elsewhere:1");
-        peerReports.waits(Nodes.hello(N4));
-        peerReports.answered(Nodes.hello(N4));
-        peerReports.waits(Nodes.hello(N4));
-        invent("a", 9);
-        assertThat(peerReports.waiting()).contains(N4).hasSize(9);
-        assertThat(peerReports.waits(Nodes.hello(moved))).isTrue();
-        peerReports.answered(Nodes.hello(N4));
-        pass(101);
-        invent("b", 9);
-        assertThat(peerReports.waiting(N4.id())).isEmpty();
-    }
-
-    private void invent(String name, int count) {
-        for (int i = 0; i < count; i++) {
-            peerReports.waits(Nodes.hello(Nodes.member(name + i)));
-        }
-    }
-
-    @Test
-    void theOldestNodeWithoutAnAnswerGivesWay() {
-        invent("a", 1);
-        pass(1);
-        invent("b", 7);
-        pass(101);
-        invent("c", 1);
-        assertThat(peerReports.waiting(NodeId.of("a0"))).isEmpty();
-        assertThat(peerReports.waiting()).hasSize(8);
-    }
-
-    /** One program can answer for many names. */
-    @Test
-    void anAddressConfirmsOneNode() {
-        for (int i = 0; i < 64; i++) {
-            Member one = new Member(NodeId.of("x" + i), N4.incarnation(), N4.address());
-            peerReports.waits(Nodes.hello(one));
-            peerReports.answered(Nodes.hello(one));
-        }
-        assertThat(peerReports.waiting()).hasSize(9);
+    private void hears(Member member, DownloadProgress fetched) {
+        peerReports.heard(Nodes.hello(member), new Standing(0, 7, 7, fetched));
     }
 
     @Test

@@ -227,13 +227,7 @@ public abstract class DepartureScenarios extends ClusterScenarios {
         cluster.crash("n5");
         cluster.restart(away);
         until(away + " takes part", () -> cluster.epochs().epoch(away) >= 0);
-        if (factory().changesVoters()) {
-            // After a change within an epoch, the runtime does not always connect the two; see docs/evidence.md.
-            cluster.restart("n5");
-            until("a leader", () -> status(replaced).canServe());
-        } else {
-            serves(away);
-        }
+        serves(away);
         serves(replaced);
     }
 }

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,7 +82,8 @@ public final class SimCluster {
             NodeId id = NodeId.of("n" + i);
             TreeMap<NodeId, String> listed = new TreeMap<>(members);
             listed.put(id, id + ":7400");
-            SimNode node = new SimNode(world, id, new InitialCluster("sim", plan.protocol(), listed, quorums), id);
+            InitialCluster file = new InitialCluster("sim", plan.protocol(), listed, quorums, false);
+            SimNode node = new SimNode(world, id, file, id);
             nodes.put(id, node);
             world.add(node);
         }
@@ -238,12 +240,23 @@ public final class SimCluster {
         TreeMap<NodeId, String> listed = new TreeMap<>();
         nodes.forEach((known, node) -> listed.put(known, node.place + ":7400"));
         listed.put(id, place + ":7400");
+        join(id, place, listed);
+    }
+
+    /** Starts a new node at a place, with the members of its file. */
+    SimNode join(NodeId id, NodeId place, SortedMap<NodeId, String> listed) {
         InitialCluster settings = new InitialCluster("sim", plan.protocol(), listed, Quorums.majority(listed.size()));
         SimNode node = new SimNode(world, id, settings, place);
         node.isMachine("#" + ++joined);
         nodes.put(id, node);
         world.add(node);
         node.start();
+        return node;
+    }
+
+    /** Lets the name of a machine mean that machine again. */
+    void name(SimNode machine) {
+        nodes.put(machine.id, machine);
     }
 
     /** Replaces a stopped node by another machine. */

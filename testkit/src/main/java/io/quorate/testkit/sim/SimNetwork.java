@@ -23,7 +23,8 @@ import java.util.concurrent.CompletionStage;
  * a real transport, because it loses and reorders frames during a connection.
  *
  * <p>Two processes are connected while both run and their link works in both directions. If both directions fail for
- * a while, the connection ends. If only one direction fails, it stays.
+ * a while, the connection ends. If only one direction fails, it stays. As with TCP, a process sends only to the
+ * nodes that it dials, and replies only to a process that dials it.
  */
 final class SimNetwork {
     private static final long WAY_MICROS = 300;
@@ -70,6 +71,7 @@ final class SimNetwork {
     final SimTraffic traffic;
     private final WildNumbers wild;
     private boolean isWild;
+    private boolean wasWild;
     /** The kind of runtime message that is late. Empty if all have the usual speed. */
     private Optional<Class<?>> lateKind = Optional.empty();
 
@@ -116,11 +118,12 @@ final class SimNetwork {
         }
     }
 
-    /** Tells a process that it can send to another place, if that place has already connected to it. */
-    void moved(SimTransport transport, NodeId there) {
+    /** Tells a process that it can send to another place, if the two are connected already. */
+    void dialledAnew(SimTransport transport, NodeId there) {
         scheduler.after(1000, () -> {
             SimTransport other = up.get(there);
-            if (other != null && connections.containsKey(pair(transport.place, there))) {
+            boolean runs = up.get(transport.place) == transport;
+            if (runs && other != null && connections.containsKey(pair(transport.place, there))) {
                 transport.connected(other);
             }
         });
@@ -209,6 +212,12 @@ final class SimNetwork {
     /** Puts wrong numbers into some frames, or ends this. */
     void wildNumbers(boolean now) {
         isWild = now;
+        wasWild |= now;
+    }
+
+    /** True once frames may have had wrong numbers. A replica can store such a number, and send it on. */
+    boolean hasDamagedFrames() {
+        return wasWild;
     }
 
     /** Delays frames with one kind of message. Other frames keep their speed. */
@@ -278,10 +287,7 @@ final class SimNetwork {
         Link link = new Link(from.place, from.placeOf(to));
         ByteBuffer frame = joined(parts);
         traffic.sent(from.place, frame.remaining());
-        SimTransport there = up.get(link.to);
-        boolean connected = connections.containsKey(pair(link.from, link.to))
-                && there != null
-                && there.hello().node().equals(to);
+        boolean connected = from.reaches(to);
         if (!connected) {
             traffic.sentToNobody();
         }
@@ -307,7 +313,7 @@ final class SimNetwork {
                 heldFor(from.place) + WAY_MICROS / 3 + random.below(WAY_MICROS),
                 () -> up.values().stream()
                         .filter(one -> one.hello().isSameStart(to))
-                        .filter(one -> connections.containsKey(pair(from.place, one.place)))
+                        .filter(one -> one.reaches(from) && frame.remaining() <= Transport.MAX_REPLY_BYTES)
                         .filter(one -> !isBlocked(new Link(from.place, one.place)))
                         .findFirst()
                         .ifPresent(one -> one.received(from.hello(), frame)));

@@ -16,7 +16,9 @@ import io.quorate.internal.setup.ClientSettings;
 import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.spi.EntryBlock;
+import io.quorate.spi.Hello;
 import io.quorate.spi.LogWrite.Cell;
+import io.quorate.spi.MalformedException;
 import io.quorate.spi.Protocol;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ProtocolSetup;
@@ -216,6 +218,13 @@ final class SimNode {
         }
 
         @Override
+        public void unreadable(Hello from, MalformedException cause) {
+            if (!world.network.hasDamagedFrames() && !world.isLosingData()) {
+                world.failed(place + " cannot read a frame of " + from.node() + ": " + cause.getMessage(), cause);
+            }
+        }
+
+        @Override
         public void halted(Throwable cause) {
             haltReason = Optional.of(String.valueOf(cause.getMessage()));
             if (refusesTypes(cause)) {
@@ -293,7 +302,8 @@ final class SimNode {
 
     /** Creates the same node with an image of a disk, at the same place or another one. */
     SimNode withImage(MemoryStorage image, NodeId where) {
-        SimNode other = new SimNode(world, id, plan, where, Optional.of(image));
+        InitialCluster file = new InitialCluster(plan.cluster(), plan.protocol(), plan.members(), plan.quorums());
+        SimNode other = new SimNode(world, id, file, where, Optional.of(image));
         other.install(release);
         return other;
     }

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -25,6 +26,8 @@ final class SimTransport implements Transport {
     final NodeId place;
     /** The places of the dialled nodes. */
     private final Map<NodeId, NodeId> peers = new TreeMap<>();
+    /** The dialled nodes that have answered under their names. */
+    private final Set<NodeId> open = new TreeSet<>();
 
     private Hello hello;
     private Receiver receiver;
@@ -42,8 +45,18 @@ final class SimTransport implements Transport {
         return peers.getOrDefault(node, node);
     }
 
-    private boolean finds(SimTransport other) {
-        return placeOf(other.hello.node()).equals(other.place);
+    /** True if this process has opened a connection to a node. */
+    boolean reaches(NodeId node) {
+        return open.contains(node);
+    }
+
+    /** True if this process has opened a connection to another one. */
+    boolean reaches(SimTransport other) {
+        return reaches(other.hello.node()) && dials(other);
+    }
+
+    private boolean dials(SimTransport other) {
+        return other.place.equals(peers.get(other.hello.node()));
     }
 
     Hello hello() {
@@ -66,10 +79,14 @@ final class SimTransport implements Transport {
         Map<NodeId, NodeId> before = new TreeMap<>(peers);
         peers.clear();
         wanted.forEach((node, address) -> peers.put(node, place(address)));
-        before.keySet().retainAll(peers.keySet());
+        before.forEach((node, there) -> {
+            if (!there.equals(peers.get(node))) {
+                end(node);
+            }
+        });
         peers.forEach((node, there) -> {
-            if (!there.equals(before.getOrDefault(node, there))) {
-                network.moved(this, there);
+            if (!there.equals(before.get(node))) {
+                network.dialledAnew(this, there);
             }
         });
         network.dialled(this);
@@ -138,18 +155,19 @@ final class SimTransport implements Transport {
     }
 
     void connected(SimTransport peer) {
-        if (finds(peer)) {
+        if (dials(peer) && open.add(peer.hello.node())) {
             receiver.connected(peer.hello);
         }
     }
 
     void disconnected(NodeId from) {
-        NodeId peer = peers.entrySet().stream()
-                .filter(entry -> entry.getValue().equals(from))
-                .map(Map.Entry::getKey)
-                .findFirst()
-                .orElse(from);
-        receiver.disconnected(peer);
+        List.copyOf(open).stream().filter(node -> from.equals(peers.get(node))).forEach(this::end);
+    }
+
+    private void end(NodeId node) {
+        if (open.remove(node)) {
+            receiver.disconnected(node);
+        }
     }
 
     void received(Hello from, ByteBuffer frame) {

@@ -101,6 +101,7 @@ final class MessageSamples {
                 new RuntimeMessage.Entering(),
                 new RuntimeMessage.Exporting(),
                 new RuntimeMessage.Runs("1.2.0"),
+                new RuntimeMessage.Moved(Values.CONFIGURATION),
                 new RuntimeMessage.Entered(-5, true),
                 new RuntimeMessage.Types("remembered", "proposed"),
                 new RuntimeMessage.Want(8, 300, 4),

@@ -1,0 +1,105 @@
+package io.quorate.internal.change;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.internal.data.DirectoryId;
+import io.quorate.internal.peers.ConnectedNodes;
+import io.quorate.internal.wire.RuntimeMessage.ConfigurationRequest;
+import io.quorate.internal.wire.RuntimeMessage.OfChange;
+import io.quorate.spi.Admission;
+import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Holds a request back at the leader until a quorum of the next voters has sent a frame after it. A stop-sign cannot be
+ * undone, and a joint configuration stops all decisions, so a report from before the request is not enough: its sender may
+ * have died since. Owned by the loop.
+ */
+final class RollCall {
+    /** Longer than the pause between two reports of a member, and shorter than that between two requests. */
+    static final int PATIENCE_TICKS = Ticks.ofMillis(900);
+    /** A frame that arrives sooner was probably sent before the request. */
+    private static final int UNDER_WAY_TICKS = 2;
+
+    private static final int MOST_HELD = 16;
+
+    private record Held(ConfigurationRequest request, Consumer<Admission> answer, long since, Set<DirectoryId> heard) {}
+
+    private final ChangeContext replica;
+    private final ConnectedNodes connected;
+    private final List<Held> held = new ArrayList<>();
+    private long now;
+
+    RollCall(ChangeContext replica, ConnectedNodes connected) {
+        this.replica = replica;
+        this.connected = connected;
+    }
+
+    /** True if this replica leads, and a request would let other voters or other quorums decide, or begin an epoch. */
+    static boolean isNeeded(ChangeContext replica, OfChange request) {
+        if (!(request instanceof ConfigurationRequest asked)
+                || replica.leader().filter(replica.self()::equals).isEmpty()) {
+            return false;
+        }
+        Configuration present = replica.newest();
+        Configuration next = asked.next();
+        boolean isSame = next.epoch() == present.epoch()
+                && next.voterIds().equals(present.voterIds())
+                && next.quorums().equals(present.quorums());
+        return next.id() == present.id() && !isSame && next.members().stream().allMatch(Member::isKnown);
+    }
+
+    /** Answers a request as the leader: at once, or after a roll call. */
+    void answer(OfChange request, Consumer<Admission> answer) {
+        if (!isNeeded(replica, request)) {
+            answer.accept(replica.answer(request));
+        } else if (held.size() >= MOST_HELD) {
+            answer.accept(Admission.BUSY);
+        } else {
+            held.add(new Held((ConfigurationRequest) request, answer, now, new HashSet<>()));
+        }
+    }
+
+    /** Notes a frame of a start that counts. */
+    void heard(Hello from) {
+        for (int i = 0; i < held.size(); i++) {
+            if (now - held.get(i).since >= UNDER_WAY_TICKS) {
+                held.get(i).heard.add(DirectoryId.of(from));
+            }
+        }
+    }
+
+    /** Advances time by one tick, and answers the requests whose roll call is over. */
+    void tick() {
+        now++;
+        for (Held one : List.copyOf(held)) {
+            if (hasQuorum(one)) {
+                held.remove(one);
+                one.answer.accept(replica.answer(one.request));
+            } else if (now - one.since >= PATIENCE_TICKS) {
+                held.remove(one);
+                one.answer.accept(Admission.LAGGING);
+            }
+        }
+    }
+
+    private boolean hasQuorum(Held one) {
+        Configuration next = one.request.next();
+        long there = next.voters().stream()
+                .filter(voter -> voter.id().equals(replica.self())
+                        || (one.heard.contains(DirectoryId.of(voter))
+                                && connected.reaches(voter)
+                                && !replica.peerReports().isUnheardBy(voter)))
+                .count();
+        return there >= Math.max(next.quorums().prepare(), next.quorums().accept());
+    }
+
+    boolean isIdle() {
+        return held.isEmpty();
+    }
+}

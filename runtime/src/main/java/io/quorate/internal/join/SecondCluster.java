@@ -1,0 +1,153 @@
+package io.quorate.internal.join;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.PeerConnections;
+import io.quorate.internal.peers.WaitingNodes;
+import io.quorate.internal.wire.RuntimeMessage.EpochAnnouncement;
+import io.quorate.internal.wire.RuntimeMessage.Genesis;
+import io.quorate.spi.Hello;
+import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.logging.WarningLimiter;
+import io.quorate.spi.support.Ticks;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Keeps the machines of the first members from forming a second cluster, and reports one that exists. Once a cluster has
+ * moved on, their files name only each other, so with empty directories they would find no node that knows it. Therefore each
+ * member probes their addresses, and tells a new directory there of the cluster. Owned by the loop.
+ */
+public final class SecondCluster {
+    private static final GuardedLogger LOG = new GuardedLogger(SecondCluster.class);
+
+    /** Half of the time for which a founder waits. */
+    static final int PERIOD_TICKS = Ticks.ofMillis(500);
+    /** A node of this cluster, or a new one, answers sooner. */
+    private static final int PATIENCE_TICKS = Ticks.ofMillis(5_000);
+
+    private static final int REPORT_TICKS = Ticks.ofMillis(10_000);
+
+    /** A process at the address of a first member that has sent no message yet. */
+    private record Guest(Hello process, long since) {}
+
+    private final Hello me;
+    private final Map<NodeId, String> settings;
+    private final PeerConnections connections;
+    private final WaitingNodes waiting;
+    private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
+
+    private final Map<String, Guest> guests = new TreeMap<>();
+    /** The addresses with an open probe. */
+    private final Set<String> asked = new TreeSet<>();
+
+    private String report = "";
+    private long reportedAt;
+    private long now;
+
+    /** Creates a watch over the addresses in the genesis and in the settings. */
+    public SecondCluster(Hello me, Map<NodeId, String> settings, PeerConnections connections, WaitingNodes waiting) {
+        this.me = me;
+        this.settings = settings;
+        this.connections = connections;
+        this.waiting = waiting;
+    }
+
+    /** Advances time by one tick, on a replica that takes part. */
+    public void tick(EpochRun epoch, Configuration genesis) {
+        if (++now % PERIOD_TICKS != 0) {
+            return;
+        }
+        report = now - reportedAt > REPORT_TICKS ? "" : report;
+        Set<String> addresses = new TreeSet<>(settings.values());
+        genesis.members().forEach(member -> addresses.add(member.address()));
+        addresses.removeIf(address -> !epoch.isMember()
+                || address.equals(me.address())
+                || waiting.hasAddress(address)
+                || (connections.dials(address) && !guests.containsKey(address)));
+        if (guests.keySet().retainAll(addresses)) {
+            invite();
+        }
+        addresses.forEach(address -> probe(address, epoch, genesis));
+        guests.values().forEach(guest -> greet(guest.process.node(), epoch, genesis));
+    }
+
+    private void probe(String address, EpochRun epoch, Configuration genesis) {
+        if (asked.add(address)) {
+            connections.probe(address).whenComplete((there, failure) -> {
+                asked.remove(address);
+                seen(
+                        address,
+                        Optional.ofNullable(there)
+                                .filter(one -> !one.isSameDirectory(me) && !epoch.isPeer(one))
+                                .filter(one -> !genesis.contains(one.node(), one.incarnation())));
+            });
+        }
+    }
+
+    private void seen(String address, Optional<Hello> unknown) {
+        Guest before = guests.get(address);
+        if (before != null && unknown.filter(before.process::isSameStart).isPresent()) {
+            if (now - before.since > PATIENCE_TICKS) {
+                report(
+                        before.process,
+                        "listens at the address of a first member, but has not asked to join, so it may");
+            }
+        } else if (before != null || unknown.isPresent()) {
+            guests.remove(address);
+            unknown.ifPresent(process -> guests.put(address, new Guest(process, now)));
+            invite();
+        }
+    }
+
+    private void invite() {
+        List<Member> nodes = guests.entrySet().stream()
+                .map(guest -> new Member(
+                        guest.getValue().process.node(),
+                        guest.getValue().process.incarnation(),
+                        guest.getKey()))
+                .toList();
+        connections.invite(nodes);
+    }
+
+    /** Greets a guest as soon as it is connected. */
+    public void connected(Hello peer, EpochRun epoch, Configuration genesis) {
+        if (guests.values().stream().anyMatch(guest -> guest.process.isSameStart(peer))) {
+            greet(peer.node(), epoch, genesis);
+        }
+    }
+
+    /** A new directory learns of the cluster and its members, and a removed member answers the last message. */
+    private void greet(NodeId guest, EpochRun epoch, Configuration genesis) {
+        if (epoch.configuration().member(guest).isEmpty()) {
+            epoch.tell(guest, new Genesis(genesis));
+            epoch.tell(guest, new EpochAnnouncement(epoch.newestEpoch(), genesis));
+            epoch.answerNonMember(guest);
+        }
+    }
+
+    /** Notes a frame of another cluster with the same name. */
+    public void heard(Hello from) {
+        report(from, "has sent messages, and seems to");
+    }
+
+    private void report(Hello other, String sign) {
+        report = ForeignText.line(other.node() + " at " + other.address() + " " + sign
+                + " belong to another cluster with the name " + me.cluster()
+                + ". The two share no data: make sure that clients use only one, and stop the nodes of the other");
+        reportedAt = now;
+        warnings.warn("second cluster", () -> me.node() + ": " + report);
+    }
+
+    /** Adds the sign of a second cluster, if there is one, to the other notes of the health. */
+    public String note(String other) {
+        return report.isEmpty() || other.isEmpty() ? report + other : report + "; " + other;
+    }
+}
