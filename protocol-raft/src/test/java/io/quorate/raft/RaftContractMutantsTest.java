@@ -403,6 +403,7 @@ final class RaftContractMutantsTest {
         "aTransferDoesNotWaitForASnapshot, transfers to a node that needs a snapshot",
         "learnersDoNotVote, learners vote",
         "aLearnerReplacesAVoter, a removed leader goes on",
+        "aHealthyMajorityServes, a removed leader goes on",
         "aJointDecisionNeedsBothMajorities, asks only the new voters",
         "aNodeWithoutTheLogDoesNotBecomeAVoter, a node without entries becomes a voter",
         "aNodeWithAHigherPromiseFollowsAgain, ignores a higher term of others",

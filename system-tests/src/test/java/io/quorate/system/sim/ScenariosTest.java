@@ -7,6 +7,7 @@ import io.quorate.testkit.contract.ClientScenarios;
 import io.quorate.testkit.contract.ContradictionScenarios;
 import io.quorate.testkit.contract.DepartureScenarios;
 import io.quorate.testkit.contract.DirectoryScenarios;
+import io.quorate.testkit.contract.MajorityScenarios;
 import io.quorate.testkit.contract.SnapshotScenarios;
 import io.quorate.testkit.contract.SubscriptionScenarios;
 import io.quorate.testkit.contract.TimeScenarios;
@@ -59,6 +60,22 @@ class ScenariosTest {
 
     @Nested
     class RaftClients extends ClientScenarios {
+        @Override
+        protected ProtocolFactory factory() {
+            return Protocols.RAFT.factory();
+        }
+    }
+
+    @Nested
+    class OmniPaxosMajorities extends MajorityScenarios {
+        @Override
+        protected ProtocolFactory factory() {
+            return Protocols.OMNIPAXOS.factory();
+        }
+    }
+
+    @Nested
+    class RaftMajorities extends MajorityScenarios {
         @Override
         protected ProtocolFactory factory() {
             return Protocols.RAFT.factory();

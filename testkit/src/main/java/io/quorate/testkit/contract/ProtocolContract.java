@@ -11,6 +11,7 @@ import io.quorate.spi.Ready;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
+import io.quorate.testkit.sim.HealthyMajority;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -406,5 +407,16 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         assertThat(factory().problems(Configuration.genesis(factory().name(), CoreCluster.members(3))))
                 .as("the problems of a configuration with three voters")
                 .isEmpty();
+    }
+
+    /**
+     * After many changes of the members, a smallest quorum of whole replicas serves and accepts a new node; see
+     * {@link HealthyMajority}. Runs one seed for each ten of {@code -Dcontract.seeds}.
+     */
+    @Test
+    public void aHealthyMajorityServes() {
+        if (elects()) {
+            HealthyMajority.search(factory(), 1, Math.max(1, Integer.getInteger("contract.seeds", 80) / 10));
+        }
     }
 }

@@ -28,6 +28,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.LongStream;
 
 /** The disk of a node in memory. All completed writes survive a crash. Each write takes some virtual time. */
 final class MemoryStorage implements ObservedDisk {
@@ -119,6 +120,15 @@ final class MemoryStorage implements ObservedDisk {
         return index != null && index > epoch().stopSignIndex() && holds(index)
                 ? decoded(index)
                 : epoch().configuration();
+    }
+
+    /** Returns the configurations in the log after an index, decided or not. */
+    List<Configuration> configurationsAfter(long index) {
+        return LongStream.rangeClosed(Math.max(index, base.index()) + 1, last())
+                .mapToObj(this::entry)
+                .filter(entry -> entry.kind(0).configures())
+                .map(entry -> ConfigurationFormat.decode(entry.payload(0)))
+                .toList();
     }
 
     private Configuration decoded(long index) {

@@ -22,6 +22,7 @@ final class ProtocolContractBitesTest {
      * {@code RaftContractMutantsTest} and {@code PaxosContractMutantsTest} cover these clauses.
      */
     private static final List<String> ELSEWHERE = List.of(
+            "aHealthyMajorityServes",
             "aReplacedLeaderGrantsNoStaleRead",
             "aNodeWithAHigherPromiseFollowsAgain",
             "aNodeThatPromisedADeadNodeFollowsAgain",

@@ -6,6 +6,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.support.Invariant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -18,7 +19,9 @@ import java.util.stream.Stream;
  * runs a core of the next epoch.
  */
 final class ChainOracle {
-    private Configuration newest;
+    /** All decided configurations that are entries of the log, in their order. */
+    final List<Configuration> decided = new ArrayList<>();
+
     /** The index of the stop-sign before each epoch, by the number of the epoch. */
     private final Map<Long, Long> signs = new TreeMap<>();
 
@@ -27,7 +30,7 @@ final class ChainOracle {
 
     /** Forgets the chain, because a recovery has written a stop-sign at an index. The caller repeats the kept entries. */
     void recoveredAt(long index) {
-        newest = null;
+        decided.clear();
         signs.clear();
         recoveries.tailSet(index).clear();
         recoveries.add(index);
@@ -40,13 +43,13 @@ final class ChainOracle {
         }
         Configuration next = ConfigurationFormat.decode(entry.payload(0));
         Invariant.check(next.id() == index, () -> "configuration " + next.id() + " is at index " + index);
-        if (newest != null) {
-            checkNeighbours(newest, next, kind == EntryKind.STOP_SIGN);
+        if (!decided.isEmpty()) {
+            checkNeighbours(decided.get(decided.size() - 1), next, kind == EntryKind.STOP_SIGN);
         }
         if (kind == EntryKind.STOP_SIGN) {
             signs.put(next.epoch(), index);
         }
-        newest = next;
+        decided.add(next);
     }
 
     private void checkNeighbours(Configuration before, Configuration next, boolean stops) {

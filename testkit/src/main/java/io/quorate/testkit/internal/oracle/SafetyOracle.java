@@ -9,6 +9,7 @@ import io.quorate.spi.Status;
 import io.quorate.spi.support.Invariant;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -77,6 +78,11 @@ public final class SafetyOracle {
     /** Returns the number of decided entries. */
     public long decided() {
         return agreed.size();
+    }
+
+    /** Returns a view of the decided configurations, the oldest first. The genesis is no entry, so it is missing. */
+    public List<Configuration> configurations() {
+        return Collections.unmodifiableList(chain.decided);
     }
 
     /** Returns the number of rounds with a leader. */

@@ -1,0 +1,175 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.spi.LogWrite.Cell;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * All machines of a cluster that still have their directories, also those whose names have passed to others. A machine is
+ * <i>present</i> if it runs and is not cut off.
+ */
+final class SimMachines {
+    private final SimCluster cluster;
+    private final List<SimNode> all = new ArrayList<>();
+    private final Set<SimNode> cutOff = new LinkedHashSet<>();
+    private int places;
+
+    SimMachines(SimCluster cluster) {
+        this.cluster = cluster;
+        cluster.names().forEach(name -> all.add(cluster.node(name)));
+    }
+
+    List<SimNode> all() {
+        return List.copyOf(all);
+    }
+
+    List<SimNode> absent() {
+        return all.stream().filter(machine -> !isPresent(machine)).toList();
+    }
+
+    static Member member(SimNode machine) {
+        return new Member(machine.id, machine.disk.incarnation().orElseThrow(), machine.place + ":7400");
+    }
+
+    /** True if the directory of a machine has never belonged to a cluster. */
+    static boolean isBlank(SimNode machine) {
+        return machine.disk.cell(Cell.EPOCH).isEmpty();
+    }
+
+    static boolean isIn(Configuration configuration, SimNode machine) {
+        return configuration.contains(machine.id, machine.disk.incarnation().orElseThrow());
+    }
+
+    /** Returns the machine with the directory of a member, at any address. */
+    Optional<SimNode> of(Member member) {
+        return all.stream()
+                .filter(machine -> machine.disk.incarnation().equals(Optional.of(member.incarnation())))
+                .findFirst();
+    }
+
+    boolean isPresent(SimNode machine) {
+        return machine.running() && !cutOff.contains(machine);
+    }
+
+    /** Returns the machines of some members, if they are present at their addresses. */
+    List<SimNode> present(List<Member> members) {
+        return all.stream()
+                .filter(machine -> isPresent(machine) && members.contains(member(machine)))
+                .toList();
+    }
+
+    /** Lets each name stand for its member in the requests of clients. */
+    void name(Configuration configuration) {
+        all.stream().filter(machine -> isIn(configuration, machine)).forEach(cluster::name);
+    }
+
+    /** Returns a place where no machine has ever been. */
+    NodeId newPlace(NodeId name) {
+        return NodeId.of(name + "-" + ++places);
+    }
+
+    /** Starts a node with an empty directory, whose file lists some members. A machine at the same place is lost. */
+    SimNode start(NodeId name, NodeId place, List<SimNode> known) {
+        all().stream().filter(machine -> machine.place.equals(place)).forEach(this::lose);
+        SortedMap<NodeId, String> listed = new TreeMap<>();
+        known.forEach(machine -> listed.put(machine.id, member(machine).address()));
+        listed.put(name, place + ":7400");
+        SimNode machine = cluster.join(name, place, listed);
+        all.add(machine);
+        link();
+        return machine;
+    }
+
+    /** Moves the directory of a machine to a new place, and returns the machine there. */
+    SimNode move(SimNode machine) {
+        cluster.name(machine);
+        cluster.directories().move(machine.id.text(), newPlace(machine.id).text());
+        return succeed(machine);
+    }
+
+    /** Adopts the machine that the cluster has made from the directory of another one. */
+    SimNode succeed(SimNode before) {
+        SimNode next = cluster.node(before.id.text());
+        all.set(all.indexOf(before), next);
+        cutOff.remove(before);
+        link();
+        return next;
+    }
+
+    /** Destroys a machine together with its directory. */
+    void lose(SimNode machine) {
+        machine.crash();
+        all.remove(machine);
+        cutOff.remove(machine);
+        if (cluster.names().contains(machine.id.text()) && cluster.node(machine.id.text()) == machine) {
+            cluster.switchOff(machine.id.text());
+        }
+    }
+
+    void cut(List<SimNode> machines) {
+        cutOff.addAll(machines);
+        link();
+    }
+
+    /** Makes machines present. */
+    void heal(List<SimNode> machines) {
+        machines.forEach(cutOff::remove);
+        link();
+        machines.forEach(SimNode::start);
+    }
+
+    private void link() {
+        cluster.heal();
+        for (SimNode one : all) {
+            for (SimNode other : all) {
+                if (one != other && (cutOff.contains(one) || cutOff.contains(other))) {
+                    cluster.world.network.block(one.place, other.place);
+                }
+            }
+        }
+    }
+
+    static String places(List<SimNode> machines) {
+        return machines.stream().map(machine -> machine.place.text()).toList().toString();
+    }
+
+    /** Describes all machines, for the message of a failure. */
+    String statuses() {
+        return all.stream()
+                .map(machine ->
+                        "\n  " + machine.id + " at " + machine.place + (cutOff.contains(machine) ? ", cut off" : "")
+                                + ", epoch " + machine.epoch() + ": "
+                                + machine.replicaStatus()
+                                        .map(status -> status.role() + " of " + status.leader() + ", decided "
+                                                + status.decided()
+                                                + " of " + status.last() + ", configuration "
+                                                + status.configuration()
+                                                        .map(SimMachines::text)
+                                                        .orElse("unknown") + ", "
+                                                + status.health())
+                                        .orElse("down"))
+                .collect(Collectors.joining());
+    }
+
+    static String text(Configuration configuration) {
+        return configuration.id() + " of epoch " + configuration.epoch() + " (" + configuration.protocol() + ") "
+                + addresses(configuration.voters()) + " " + configuration.quorums()
+                + (configuration.isJoint() ? " leaving " + addresses(configuration.leaving()) : "")
+                + (configuration.learners().isEmpty() ? "" : " learners " + addresses(configuration.learners()));
+    }
+
+    private static List<String> addresses(List<Member> members) {
+        return members.stream()
+                .map(member -> member.id() + "@" + member.address().replace(":7400", ""))
+                .toList();
+    }
+}
