@@ -36,7 +36,9 @@ public final class Meters {
         ThreadInfo[] infos = threads.getThreadInfo(ids);
         for (int i = 0; i < ids.length; i++) {
             if (infos[i] != null && bytes[i] > 0) {
-                now.merge(allocated(infos[i].getThreadName()), bytes[i], Long::sum);
+                // Reading the meters takes more than a megabyte, which is no cost of the replicas.
+                boolean measures = ids[i] == Thread.currentThread().getId();
+                now.merge(measures ? Counter.ALLOCATED_CLIENT : allocated(infos[i].getThreadName()), bytes[i], Long::sum);
             }
         }
         // Linux does not include calls that work only on sockets.
