@@ -49,6 +49,7 @@ import java.util.stream.Collectors;
  *          | no start has answered for PATIENCE_TICKS: a move             | counts
  *          | otherwise                                                    | claim, and is probed again
  * counts   | a claim for its directory is accepted                        | unknown
+ *          | the directory is new, and joins with another address         | unknown
  * refused  | the start that counts has been silent for MEMORY_TICKS       | unknown, unless it lacks writes
  *          | it is heard                                                  | refused, and is told again
  * </pre>
@@ -126,6 +127,8 @@ final class StartGuard {
 
         /** True if this directory is or was a member. */
         boolean isKnown;
+        /** True if its start began to count before this node knew an address for it. */
+        boolean isProvisional;
 
         final Map<Long, Claim> claims = new TreeMap<>();
         /** Refusals by start, the oldest first. */
@@ -140,6 +143,14 @@ final class StartGuard {
             long writer = start.start().writer(writes).orElse(0);
             counting = new KnownStart(
                     start.node(), start.incarnation(), start.start().id(), start.address(), writes, writer);
+        }
+
+        /** Notes the address with which the directory has become a member. A new start elsewhere must be judged. */
+        void named(String address) {
+            isProvisional = false;
+            if (writes() == 0 && !counting.address().equals(address)) {
+                counting = null;
+            }
         }
 
         long writes() {
@@ -266,6 +277,9 @@ final class StartGuard {
     }
 
     private boolean counts(Directory directory, Hello from, long writes) {
+        if (directory.isProvisional) {
+            members.address(from).ifPresent(directory::named);
+        }
         if (directory.isCounting(from) || isFirst(directory, from)) {
             if (writes > directory.writes()) {
                 directory.hold(from, writes);
@@ -289,6 +303,7 @@ final class StartGuard {
         boolean first = directory.counting == null && members.address(from).isEmpty();
         if (first) {
             accept(directory, new Claim(from, now));
+            directory.isProvisional = true;
         }
         return first;
     }

@@ -227,6 +227,21 @@ class StartGuardTest implements Transport {
         assertThat(told.get(0)).startsWith("12 ").contains("is a copy").contains("a:1");
     }
 
+    /** Only the copy was heard while the node waited. Its first write would make the original look outdated. */
+    @Test
+    void aCopyStopsCountingWhenTheNodeJoinsWithAnotherAddress() {
+        beginWithoutAddresses();
+        Hello original = start(1, 11, 0, "a:1");
+        Hello copy = start(2, 12, 0, "b:1");
+        listening.putAll(Map.of("a:1", original, "b:1", copy));
+        ticks(1, copy);
+        form();
+        assertThat(guard.heard(copy, 1)).isFalse();
+        ticks(100, copy, original);
+        assertThat(accepted).containsExactly(copy, original);
+        assertThat(told.get(0)).startsWith("12 ").contains("is a copy");
+    }
+
     /** No process has answered at the address of the copy. This says nothing about the address that is named now. */
     @Test
     void theOriginalHasTimeToAnswerOnceItsAddressIsNamed() {
