@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -19,14 +20,17 @@ import java.util.concurrent.atomic.LongAdder;
  * <p>Thread-safe, like every transport.
  */
 public final class NextRelease extends ForwardingTransport {
-    private static final int NEXT = Release.PRESENT.newest() + 1;
+    static final int NEXT = Release.PRESENT.newest() + 1;
     private static final int HEADER = 31;
     private static final long FIELD = 0x6e65787420666965L;
     private static final int KIND_BYTES = 2;
     /** The length of the head, the head, the index of the first entry, and the length of the entries. */
     private static final int MESSAGE_BYTES = 4 + KIND_BYTES + 8 + 4;
 
-    private final Map<NodeId, Integer> formats = new ConcurrentHashMap<>();
+    private final Map<NodeId, Hello> peers = new ConcurrentHashMap<>();
+    /** The starts that know the next format. A late frame of an ended start says nothing about its successor. */
+    private final Set<Long> upgraded = ConcurrentHashMap.newKeySet();
+
     private final LongAdder spoken = new LongAdder();
 
     /**
@@ -52,7 +56,7 @@ public final class NextRelease extends ForwardingTransport {
         super.start(self, new Receiver() {
             @Override
             public void connected(Hello peer) {
-                formats.remove(peer.node());
+                peers.put(peer.node(), peer);
                 receiver.connected(peer);
             }
 
@@ -63,7 +67,9 @@ public final class NextRelease extends ForwardingTransport {
 
             @Override
             public void received(Hello from, ByteBuffer frame) {
-                formats.put(from.node(), (int) frame.get(frame.position() + 1));
+                if (frame.get(frame.position() + 1) >= NEXT) {
+                    upgraded.add(from.start().id());
+                }
                 receiver.received(from, read(frame));
             }
         });
@@ -92,7 +98,11 @@ public final class NextRelease extends ForwardingTransport {
 
     @Override
     public void send(NodeId to, List<ByteBuffer> frame) {
-        super.send(to, List.of(written(frame, formats.getOrDefault(to, 0) >= NEXT)));
+        Hello peer = peers.get(to);
+        super.send(
+                to,
+                List.of(written(
+                        frame, peer != null && upgraded.contains(peer.start().id()))));
     }
 
     @Override

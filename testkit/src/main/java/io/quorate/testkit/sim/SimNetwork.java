@@ -301,7 +301,7 @@ final class SimNetwork {
         if (random.chance(worst(Kind.DUPLICATION) / 100.0)) {
             // The copy needs its own bytes, because a leader writes its round into the proposals of a frame.
             ByteBuffer again = joined(List.of(frame));
-            scheduler.after(heldFor(link.from) + late(), () -> arrive(link, sender, again));
+            scheduler.after(heldFor(link.from) + late(), arrival(link, sender, again));
         }
     }
 
@@ -328,12 +328,12 @@ final class SimNetwork {
         }
         boolean isLate = lateKind.isPresent() && SimFrames.holds(frame, lateKind.get());
         if (random.chance(worst(Kind.REORDERING) / 100.0) || isLate) {
-            scheduler.at(leaves + way + late(), () -> arrive(link, sender, frame));
+            scheduler.at(leaves + way + late(), arrival(link, sender, frame));
             return;
         }
         long arrival = Math.max(leaves + way, arrivals.getOrDefault(link, 0L) + 1);
         arrivals.put(link, arrival);
-        scheduler.at(arrival, () -> arrive(link, sender, frame));
+        scheduler.at(arrival, arrival(link, sender, frame));
     }
 
     /**
@@ -344,11 +344,19 @@ final class SimNetwork {
         return WAY_MICROS << random.below(LATENESS);
     }
 
-    private void arrive(Link link, Hello sender, ByteBuffer frame) {
-        SimTransport receiver = up.get(link.to);
-        if (receiver != null && !isBlocked(link)) {
-            receiver.received(sender, frame);
-        }
+    /**
+     * Returns the arrival of a frame. A later process at the place gets it, too, unless it has a format of the next
+     * release: the sender has agreed on that with one process only.
+     */
+    private Runnable arrival(Link link, Hello sender, ByteBuffer frame) {
+        SimTransport meant = up.get(link.to);
+        boolean isForAny = !frame.hasRemaining() || frame.get(frame.position()) != NextRelease.NEXT;
+        return () -> {
+            SimTransport receiver = up.get(link.to);
+            if (receiver != null && !isBlocked(link) && (isForAny || receiver == meant)) {
+                receiver.received(sender, frame);
+            }
+        };
     }
 
     static ByteBuffer joined(List<ByteBuffer> parts) {
