@@ -250,6 +250,7 @@ public abstract class ClientScenarios extends ClusterScenarios {
     void aLaggingReplicaDoesNotClaimToServe() {
         form(SessionBounds.DEFAULT);
         String node = follower();
+        until("the replica to be ready", () -> status(node).canServe());
         cluster.begin(new Fault(cluster.nowMillis(), Fault.Kind.HANG_STATE_MACHINE, 2_500, List.of(node), 0));
         write(3);
         until("the replica to lag", () -> status(node).health().state() == State.CATCHING_UP);
