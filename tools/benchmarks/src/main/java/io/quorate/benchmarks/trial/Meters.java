@@ -38,7 +38,8 @@ public final class Meters {
             if (infos[i] != null && bytes[i] > 0) {
                 // Reading the meters takes more than a megabyte, which is no cost of the replicas.
                 boolean measures = ids[i] == Thread.currentThread().getId();
-                now.merge(measures ? Counter.ALLOCATED_CLIENT : allocated(infos[i].getThreadName()), bytes[i], Long::sum);
+                now.merge(
+                        measures ? Counter.ALLOCATED_CLIENT : allocated(infos[i].getThreadName()), bytes[i], Long::sum);
             }
         }
         // Linux does not include calls that work only on sockets.
