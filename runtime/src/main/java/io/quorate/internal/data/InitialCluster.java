@@ -19,7 +19,8 @@ import java.util.UUID;
  * @param quorums the sizes of the quorums
  * @param mayExist false if no earlier cluster of these nodes can exist, which only the simulator knows
  */
-public record InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums, boolean mayExist) {
+public record InitialCluster(
+        String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums, boolean mayExist) {
     /** Creates the settings of a node that cannot know if the cluster exists. */
     public InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums) {
         this(cluster, protocol, members, quorums, true);

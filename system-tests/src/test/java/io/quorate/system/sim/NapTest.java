@@ -129,7 +129,8 @@ class NapTest {
                 .result()
                 .toCompletableFuture();
         // The change ends with the next report of the learner, which may come half a second later.
-        assertThat(millisUntil(cluster, () -> cluster.replicaStatus("n4").orElseThrow().canServe()))
+        assertThat(millisUntil(
+                        cluster, () -> cluster.replicaStatus("n4").orElseThrow().canServe()))
                 .isBetween(4_000L, 4_400L);
         assertThat(millisUntil(cluster, joined::isDone)).isLessThan(600);
         assertThat(cluster.snapshotsFetched()).isOne();
