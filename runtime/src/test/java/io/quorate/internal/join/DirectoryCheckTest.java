@@ -136,6 +136,18 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
     }
 
     @Test
+    void aStartAsksAMemberWhileAFormerProcessAnswersUnderItsName() {
+        connect(new Hello("c", N2.node(), new UUID(1, 1), new Hello.Start(1, 21, 1), "former:1", List.of("raft")));
+        listening.put(N2.address(), N2);
+        check.heard(N2, 1);
+        loop.runAll();
+        sent.clear();
+        assertThat(check.heard(N2, 1)).isTrue();
+        ticks(Ticks.ofMillis(1_000));
+        assertThat(sent).contains("reply to n2 " + new Entering());
+    }
+
+    @Test
     void aStartWaitsOnlyAWhileForAMemberThatItDoesNotReach() {
         connect(N2);
         accepts(N2);
