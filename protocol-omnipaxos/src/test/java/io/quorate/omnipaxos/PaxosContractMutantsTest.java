@@ -345,17 +345,17 @@ final class PaxosContractMutantsTest {
                 .isNotEmpty();
     }
 
-    /** Without its clause, the contract would miss each of these bugs. */
+    /** Without exactly these clauses, the contract would miss each bug. The search for a majority shrinks to one node, too. */
     @ParameterizedTest
     @CsvSource({
-        "aSingleNodeAnswersReads, answers no read as a single node",
+        "aHealthyMajorityServes aSingleNodeAnswersReads, answers no read as a single node",
         "anotherIncarnationDoesNotReplaceAVoterInPlace, takes another incarnation of a voter in place"
     })
     @Tag("mutant")
-    void onlyTheClauseDetectsTheBug(String clause, String bug) {
+    void onlyTheClauseDetectsTheBug(String clauses, String bug) {
         Mutant mutant =
                 all().filter(some -> some.description().equals(bug)).findFirst().orElseThrow();
-        assertThat(Verdicts.brokenClauses(contract(mutant))).containsExactly(clause);
+        assertThat(Verdicts.brokenClauses(contract(mutant))).containsExactly(clauses.split(" "));
     }
 
     /** The bug is in the election, because OmniPaxos leaves it to the election to find a ballot for all nodes. */

@@ -70,11 +70,18 @@ public record NodeDiagnostics(
         }
         for (Member node : status.waiting()) {
             if (configuration.member(node.id()).isPresent()) {
-                notes.add("a node named " + node.id() + " is waiting, but its directory is not that of member "
-                        + node.id() + ": bring that directory back. If it is lost, run "
-                        + command(configuration, node.id(), "reconfigure --replace " + node.id()));
+                notes.add(namesake(configuration, node));
             }
         }
+    }
+
+    /** Describes a waiting node with the name of a member. Only a new directory can replace that member. */
+    private String namesake(Configuration configuration, Member node) {
+        return peerReports.waiting().isNew(node)
+                ? "a node named " + node.id() + " is waiting, but its directory is not that of member " + node.id()
+                        + ": bring that directory back. If it is lost, run "
+                        + command(configuration, node.id(), "reconfigure --replace " + node.id())
+                : "a removed process named " + node.id() + " still runs at " + node.address() + ": stop it";
     }
 
     private void compareAddress(Configuration configuration, Member member, String says) {

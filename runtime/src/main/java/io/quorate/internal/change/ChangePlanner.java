@@ -271,7 +271,7 @@ final class ChangePlanner {
             }
             List<NodeId> there = ids(replica.peerReports().waiting().oneForEachName());
             String reason = "no node named " + node + " waits to join (waiting: " + (there.isEmpty() ? "none" : there)
-                    + "); start it with an empty directory, its own name and address, and the members of this cluster";
+                    + "); start it with an empty directory, its own name and address, and a running node of this cluster in its members";
             // The name of a member is no typing error, so its replacement may still be starting.
             throw namesake.isPresent()
                     ? ChangeRefusedException.notHeard(reason)

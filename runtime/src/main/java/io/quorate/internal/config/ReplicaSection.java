@@ -149,12 +149,16 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
             problem(
                     ADDRESS,
                     "members already contains the address of " + node.get() + ", " + listed.get()
-                            + "; remove this setting");
+                            + "; remove this setting. If the node has a new address, write it into members");
         }
         if (node.isPresent()
                 && listed.isEmpty()
                 && own.filter(members::containsValue).isPresent()) {
-            problem(ADDRESS, "'" + own.get() + "' is the address of a member; every node needs its own");
+            problem(
+                    ADDRESS,
+                    "'" + own.get()
+                            + "' is the address of a member; every node needs its own. If this node takes the address of a member that it"
+                            + " replaces, leave that member out of members");
         }
         return listed.or(() -> own);
     }

@@ -150,7 +150,8 @@ final class MessageRouter {
                     + " at " + from.address() + " belongs to another cluster with the same name. If " + me.node()
                     + " has lost its directory, delete the new one, add " + from.node()
                     + " to the members in its settings, start it again, and replace it through " + from.node()
-                    + " (reconfigure --replace " + me.node() + "). Otherwise stop " + from.node());
+                    + " (reconfigure --replace " + me.node() + "). If it was removed, add it instead. Otherwise stop "
+                    + from.node());
         }
         secondCluster.heard(from);
     }

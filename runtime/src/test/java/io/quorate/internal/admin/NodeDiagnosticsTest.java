@@ -13,6 +13,7 @@ import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Hello;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 class NodeDiagnosticsTest {
@@ -36,13 +37,13 @@ class NodeDiagnosticsTest {
         return NodeDiagnostics.look(hello("n1", address), status, peerReports, List.of(), "");
     }
 
-    private static ReplicaStatus status(String leader, Health.State state) {
+    private static ReplicaStatus status(String leader, Health.State state, Member... waiting) {
         return new ReplicaStatus(
                 NodeId.of("n1"),
                 Role.FOLLOWER,
                 Optional.of(leader).filter(name -> !name.isEmpty()).map(NodeId::of),
                 Optional.of(AdministeredReplica.configuration()),
-                List.of(),
+                List.of(waiting),
                 0,
                 0,
                 0,
@@ -88,5 +89,18 @@ class NodeDiagnosticsTest {
                 .anyMatch(note -> note.contains("n1 says that it listens at here:1, but the others dial it at n1:7400"))
                 .anyMatch(note -> note.endsWith("quorate admin --connect n2:7400 update-address n1 here:1"))
                 .anyMatch(note -> note.endsWith("quorate admin --connect here:1 update-address n2 moved:1"));
+    }
+
+    @Test
+    void onlyANewDirectoryIsAdvisedToReplaceItsNamesake() {
+        Hello other = new Hello(
+                "orders", NodeId.of("n2"), new UUID(7, 7), new Hello.Start(1, 1, 1), "old:1", List.of("raft"));
+        ReplicaStatus status =
+                status("n2", Health.State.SERVING, new Member(other.node(), other.incarnation(), other.address()));
+        peerReports.waiting().heard(other, true);
+        assertThat(look("n1:7400", status).notes()).singleElement().asString().endsWith("reconfigure --replace n2");
+        peerReports.waiting().heard(other, false);
+        assertThat(look("n1:7400", status).notes())
+                .containsExactly("a removed process named n2 still runs at old:1: stop it");
     }
 }
