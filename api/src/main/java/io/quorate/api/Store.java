@@ -39,6 +39,38 @@ public interface Store<S> extends AutoCloseable {
     }
 
     /**
+     * Numbered pieces of a large position. They are part of the open transaction, like the content, but no view contains
+     * them, and {@link Store#clear} and {@link Store#load} keep them. After an exception, the replica only closes the store.
+     */
+    interface Pieces {
+        /**
+         * Returns a piece.
+         *
+         * @param number 0 or more
+         * @return empty if there is no piece with this number
+         * @throws IOException if it cannot be read
+         */
+        Optional<byte[]> get(long number) throws IOException;
+
+        /**
+         * Adds or replaces a piece. The store should not keep it in the heap.
+         *
+         * @param number 0 or more
+         * @param piece from one byte to 256 KiB; the caller does not change it afterwards
+         * @throws IOException if the database fails
+         */
+        void put(long number, byte[] piece) throws IOException;
+
+        /**
+         * Removes all pieces with lower numbers.
+         *
+         * @param number {@link Long#MAX_VALUE} removes all pieces
+         * @throws IOException if the database fails
+         */
+        void removeBefore(long number) throws IOException;
+    }
+
+    /**
      * Returns the state for commands. It shows their changes at once, and is valid until the store is closed.
      *
      * @return always the same object
@@ -80,6 +112,16 @@ public interface Store<S> extends AutoCloseable {
     void commit(byte[] position) throws IOException;
 
     /**
+     * Offers room for a large position. With it, a commit writes only the sessions, timers and parts that have changed.
+     * Without it, each commit writes all of them, from one array.
+     *
+     * @return always the same; empty by default
+     */
+    default Optional<Pieces> pieces() {
+        return Optional.empty();
+    }
+
+    /**
      * Returns a view of the content, without the position. Called directly after a commit, and must be quick. Several
      * views may be open at once, and none changes when the store does.
      *
@@ -90,6 +132,18 @@ public interface Store<S> extends AutoCloseable {
      * @throws IOException if there can be no view now. The store remains in use
      */
     SnapshotFormat.Frozen freeze() throws IOException;
+
+    /**
+     * Returns a view for a comparison of the replicas. It writes the same bytes as that of {@link #freeze}, but also looks
+     * for damage that these bytes do not show, such as a wrong index. Its {@code save} then throws an {@link IOException}
+     * that describes the damage.
+     *
+     * @return the view; by default that of {@link #freeze}
+     * @throws IOException if there can be no view now. The store remains in use
+     */
+    default SnapshotFormat.Frozen inspect() throws IOException {
+        return freeze();
+    }
 
     /**
      * Removes all content, but not the position. The replica has committed a position that marks the content as
