@@ -98,6 +98,13 @@ public final class Application<S> {
         return stored;
     }
 
+    /** Throws a failure of the store that a command may have caught. Does nothing if the state is in memory. */
+    public void checkStore() throws IOException {
+        if (stored.isPresent()) {
+            stored.get().store().check();
+        }
+    }
+
     /** Returns the name of the class of a state, for messages. */
     public static String nameOfState(StateMachine<?> machine) {
         return machine.store().isPresent()

@@ -16,7 +16,8 @@
  *   <li>A failed snapshot is retried after a pause.
  * </ul>
  *
- * <p>A stored state has no scheduled snapshots: {@code StoreSnapshots} has its rules.
+ * <p>{@code SnapshotContent} and {@code LogRetention} stand for the place of the state. This package implements them for the
+ * heap. A stored state has no scheduled snapshots, and the package {@code database} has its rules.
  *
  * <p>At the start, a replica loads its newest good snapshot and the entries after it. It refuses to start if entries
  * between them are missing.

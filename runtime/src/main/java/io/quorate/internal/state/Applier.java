@@ -276,7 +276,7 @@ public final class Applier {
     private Object execute(Command<?, ?> command) {
         try {
             Object result = application.apply(command, context);
-            checkStore();
+            application.checkStore();
             if (results.isPresent()) {
                 results.get().add(context.index, application.commands().encodeResult(command, result));
             }
@@ -286,16 +286,10 @@ public final class Applier {
         }
     }
 
-    private void checkStore() throws IOException {
-        if (application.stored().isPresent()) {
-            application.stored().get().store().check();
-        }
-    }
-
     /** Finds out if the database is the reason for an exception, because then the command needs no correction. */
     private Optional<ApplyFailure> failureOfStore() {
         try {
-            checkStore();
+            application.checkStore();
         } catch (IOException e) {
             return Optional.of(ApplyFailure.ofStore(context.index, e));
         } catch (RuntimeException e) {
