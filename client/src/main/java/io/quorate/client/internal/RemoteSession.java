@@ -10,6 +10,7 @@ import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteAnswer.Welcome;
+import io.quorate.internal.messages.SessionAnswers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -154,23 +155,15 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
         }
 
         private void judge(Failure failure) {
-            String command = "command " + sequence + " of session " + session;
             switch (failure.cause()) {
                 case REFUSED -> refused(failure.reason());
                 case FAILED ->
                     endWith(() -> {
                         throw new IllegalStateException(failure.reason());
                     });
-                case FORGOTTEN ->
-                    endWith(() -> new Answer.Forgotten<>("the cluster does not know the session of " + command
-                            + " (sessions.max, sessions.max-bytes). Open a new one, and read the state to see if the last"
-                            + " command was applied"));
-                case SETTLED ->
-                    endWith(() -> new Answer.Forgotten<>("a later command has released the answer to " + command
-                            + ". Read the state to see if it was applied"));
-                case TAKEN ->
-                    endWith(() -> new Answer.Refused<>("another command was applied as " + command
-                            + ": two clients use the same token, or the command was changed before it was repeated"));
+                case FORGOTTEN -> endWith(() -> SessionAnswers.unknown(session));
+                case SETTLED -> endWith(() -> SessionAnswers.settled(session, sequence));
+                case TAKEN -> endWith(() -> SessionAnswers.taken(session, sequence));
                 case DROPPED, NOT_LEADER, UNCERTAIN, AHEAD -> repeatAfter(failure);
             }
         }

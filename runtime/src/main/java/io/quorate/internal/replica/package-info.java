@@ -10,7 +10,8 @@
  * </ul>
  *
  * <p>A new part gets its collaborators in its constructor, a line in the assembly, and its calls in the loop. If it
- * must stop the replica, it gets a {@code ReplicaControl}.
+ * must stop the replica, it gets a {@code ReplicaControl}. A part with timed work belongs in both {@code ReplicaLoop.tick} and
+ * {@code ReplicaLoop.isIdle}; otherwise a nap delays that work.
  *
  * <p>All parts live until the replica ends, except the {@code EpochRun} in {@code CurrentEpoch}. The state machine, the
  * waiting commands and the download of a snapshot therefore continue when an epoch ends.

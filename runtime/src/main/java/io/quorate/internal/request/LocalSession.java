@@ -5,6 +5,7 @@ import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Reply;
+import io.quorate.internal.messages.SessionAnswers;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.List;
@@ -173,18 +174,11 @@ final class LocalSession<S> implements Session<S> {
 
         private Answer<R> refused(SessionVerdict verdict) {
             if (verdict == SessionVerdict.Refusal.UNKNOWN) {
-                return new Answer.Forgotten<>(
-                        "session unknown: " + id + " was never opened in this cluster, or it was removed as"
-                                + " the least recently used one (sessions.max, sessions.max-bytes). Open a new session, and read"
-                                + " the state to see if the last command was applied");
+                return SessionAnswers.unknown(id);
             }
-            if (verdict == SessionVerdict.Refusal.SETTLED) {
-                return new Answer.Forgotten<>("the answer to command " + sequence + " of session " + id
-                        + " is not kept: a later command said that the client no longer needs it. Read the state to see"
-                        + " if the command was applied");
-            }
-            return new Answer.Refused<>("another command was applied as number " + sequence + " of session " + id
-                    + ": two clients use the same token, or the command was changed before it was repeated");
+            return verdict == SessionVerdict.Refusal.SETTLED
+                    ? SessionAnswers.settled(id, sequence)
+                    : SessionAnswers.taken(id, sequence);
         }
 
         @Override

@@ -95,21 +95,15 @@ public final class Applier {
      * Begins a new log with an empty state.
      *
      * @param configuration the current configuration
+     * @param recoveries the indexes at which an operator has recovered the cluster, the oldest recovery first
+     * @param datedFrom the index from which fencing numbers contain the date
      */
-    public void begin(Configuration configuration) {
+    public void begin(Configuration configuration, List<Long> recoveries, long datedFrom) {
+        sessions.recoveredAt(recoveries);
+        context.datedFrom = datedFrom;
         origins.become(new SnapshotHead(Mark.NONE, 0, LogTime.BEGIN, 1, configuration, new TreeMap<>(), List.of()));
         sessions.become(SessionSnapshot.NONE);
         context.timers.become(Timers.Kept.NONE);
-    }
-
-    /** Notes the indexes at which an operator has recovered the cluster, the oldest recovery first. */
-    public void recoveredAt(List<Long> indexes) {
-        sessions.recoveredAt(indexes);
-    }
-
-    /** Notes the index from which fencing numbers contain the date. */
-    public void datedFrom(long index) {
-        context.datedFrom = index;
     }
 
     /**

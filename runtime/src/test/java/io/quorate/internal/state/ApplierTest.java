@@ -125,7 +125,7 @@ class ApplierTest {
 
     @BeforeEach
     void begin() {
-        applier.begin(GENESIS);
+        applier.begin(GENESIS, List.of(), Long.MAX_VALUE);
     }
 
     private void apply(EntryBlock block) {
@@ -315,9 +315,9 @@ class ApplierTest {
         Applier restarted = applier(2, sent.open());
         CompletionStage<Outcome<Object>> outcome = sent.propose(new byte[] {'a'}, 1);
         loop.runAll();
-        restarted.begin(Configuration.genesis("toy", List.of(member("n1", 9))));
+        restarted.begin(Configuration.genesis("toy", List.of(member("n1", 9))), List.of(), Long.MAX_VALUE);
         restarted.apply(commands("n1", 2, 1, "another directory"));
-        restarted.begin(GENESIS);
+        restarted.begin(GENESIS, List.of(), Long.MAX_VALUE);
         restarted.apply(commands("n1", 1, 1, "an earlier start"));
         restarted.apply(commands("n1", 2, 1, "a"));
         assertThat(state).hasSize(3);
@@ -383,7 +383,7 @@ class ApplierTest {
                                 + " node to the release that runs on n2. If that is the same one, start a release that still has this command");
         assertThat(applier.failure()).map(ApplyFailure::index).contains(2L);
         Applier other = applier(1, new OpenCommands(System::nanoTime));
-        other.begin(GENESIS);
+        other.begin(GENESIS, List.of(), Long.MAX_VALUE);
         assertThatThrownBy(() -> other.apply(ofSession(1, new byte[] {99})))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("at index 1, proposed by n2, cannot be read");

@@ -73,7 +73,7 @@ class ApplierTimeTest {
 
     @BeforeEach
     void begin() {
-        applier.begin(GENESIS);
+        applier.begin(GENESIS, List.of(), Long.MAX_VALUE);
     }
 
     private void propose(Command<Bells, ?> command) {
@@ -158,7 +158,7 @@ class ApplierTimeTest {
         propose(new Wait(0));
         byte[] snapshot = snapshot();
         Applier later = applier(new Application<>(StateMachine.of(Bells::new).command(1, Wait.class)));
-        later.begin(GENESIS);
+        later.begin(GENESIS, List.of(), Long.MAX_VALUE);
         later.load(new Mark(1, 1), new ByteArrayInputStream(snapshot));
         assertThatThrownBy(() -> later.apply(ofLeader(SystemEntry.OF_LEADER, SystemEntry.due(1))))
                 .isInstanceOf(ApplyFailure.class)

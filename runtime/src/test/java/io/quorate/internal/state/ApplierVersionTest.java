@@ -68,7 +68,7 @@ class ApplierVersionTest {
 
     private static Applier applier(Application<Seen> application) {
         Applier applier = new Applier(N1.id(), N1.incarnation(), 1, application, new OpenCommands(System::nanoTime));
-        applier.begin(Configuration.genesis("toy", List.of(N1, N2)));
+        applier.begin(Configuration.genesis("toy", List.of(N1, N2)), List.of(), Long.MAX_VALUE);
         return applier;
     }
 

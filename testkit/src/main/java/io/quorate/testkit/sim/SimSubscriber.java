@@ -31,7 +31,6 @@ final class SimSubscriber implements Subscriber {
     private final Randomness random;
     private final TreeMap<Long, Command<?, ?>> applied;
     private long position;
-    private int states;
     /** The number of fetched snapshots at the start of the process. */
     private long fetchedBefore;
     /** The position at which this subscriber waits after a failure, while the log has the next command; or -1. */
@@ -120,7 +119,6 @@ final class SimSubscriber implements Subscriber {
             if (outcome instanceof Outcome.Decided<Ledger.View> state && state.index() >= index) {
                 world.judged(() -> world.applied.read(state.index(), state.result()));
                 position = state.index();
-                states++;
                 begin(replica);
             } else {
                 world.scheduler.after(PAUSE_MICROS, () -> {
@@ -136,10 +134,5 @@ final class SimSubscriber implements Subscriber {
     boolean has(long index) {
         Long last = applied.floorKey(index);
         return subscription == null || last == null || last <= position;
-    }
-
-    /** Returns the number of times when the log did not have the next command. */
-    int states() {
-        return states;
     }
 }

@@ -70,7 +70,7 @@ final class LogSamples {
     /** Returns an applier that accepts the commands of {@link #ORIGIN}. */
     static Applier applier(Application<?> application) {
         Applier applier = new Applier(N2, new UUID(2, -2), 1, application, new OpenCommands(System::nanoTime));
-        applier.begin(GENESIS);
+        applier.begin(GENESIS, List.of(), Long.MAX_VALUE);
         return applier;
     }
 
