@@ -39,6 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * links, renames or removes a file. They need Linux and gcc. With {@code -Dtests.level=verify}, they try a sample of the
  * steps.
  *
+ * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
+ *
  * @param <S> the type of the state
  */
 @ExtendWith(ClauseFailure.class)
@@ -254,7 +256,7 @@ public abstract class StoreContract<S> {
         try (Store<S> store = open(directory())) {
             assertPosition(store, LOADING, "after a load without a commit, and a restart");
             StoreHistory.load(store, image);
-            store.commit(position(LOADED));
+            StoreHistory.commitPosition(store, LOADED);
         }
         history().assertStored(directory(), LOADED, "after a load, a commit and a restart");
     }
@@ -278,6 +280,88 @@ public abstract class StoreContract<S> {
     private void mustNotLoad(String what, byte[] bytes) throws IOException {
         try (Store<S> store = open(directory())) {
             mustFail("load of " + what, () -> StoreHistory.load(store, bytes));
+        }
+    }
+
+    /**
+     * Pieces show their changes at once. A commit makes them durable, and {@code close} drops the later changes.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void piecesBelongToTheTransaction() throws Exception {
+        assumePieces();
+        long high = 1L << 40;
+        Optional<byte[]> large = Optional.of(StoreHistory.bytes(1, PieceHistory.LARGEST));
+        try (Store<S> store = open(directory())) {
+            Store.Pieces pieces = store.pieces().orElseThrow();
+            pieces.removeBefore(Long.MAX_VALUE);
+            for (int commit = 1; commit <= 2; commit++) {
+                PieceHistory.change(store, commit);
+                PieceHistory.assertPieces(store, commit, "before the commit");
+                assertPosition(store, commit - 1, "after a change of the pieces");
+                pieces.put(high, large.get().clone());
+                store.commit(position(commit));
+            }
+            pieces.removeBefore(high);
+            PieceHistory.assertPieces(store, 0, "after their removal");
+            PieceHistory.assertPiece(pieces, high, large, "after the removal of the lower ones");
+            pieces.put(0, new byte[1]);
+        }
+        try (Store<S> store = open(directory())) {
+            PieceHistory.assertPieces(store, 2, "after a close with uncommitted pieces");
+            PieceHistory.assertPiece(store.pieces().orElseThrow(), high, large, "after a restart");
+            store.pieces().orElseThrow().removeBefore(Long.MAX_VALUE);
+            store.commit(position(LAST));
+        }
+        try (Store<S> store = open(directory())) {
+            assertPosition(store, LAST, "after the removal of all pieces");
+            PieceHistory.assertPieces(store, 0, "after the removal of all");
+            PieceHistory.assertPiece(store.pieces().orElseThrow(), high, Optional.empty(), "after the removal of all");
+        }
+    }
+
+    /**
+     * Neither commands nor views see the pieces. Commands, {@code clear} and {@code load} keep the committed ones.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void piecesAreApartFromTheContent() throws Exception {
+        assumePieces();
+        byte[] image = image();
+        try (Store<S> store = open(directory())) {
+            store.commit(position(1));
+            byte[] empty = export(store);
+            StoreHistory.commitPosition(store, LOADING);
+            history().assertContent(store.state(), 0, "in a store with only pieces");
+            assertSameBytes("the view of a store with only pieces", export(store), empty);
+            history().change(store, LOADING);
+            PieceHistory.assertPieces(store, LOADING, "after commands");
+            store.commit(position(LOADING));
+            store.clear();
+            PieceHistory.assertPieces(store, LOADING, "after a clear");
+            store.load(new ByteArrayInputStream(image));
+            store.commit(position(LOADING));
+            PieceHistory.assertPieces(store, LOADING, "after a load");
+        }
+    }
+
+    /**
+     * The heap does not grow with the pieces, neither before nor after their commit.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    public void piecesAreNotKeptInTheHeap() throws Exception {
+        assumePieces();
+        run(Task.MANY_PIECES, 0, Map.of());
+    }
+
+    private void assumePieces() throws IOException {
+        try (Store<S> store = open(directory())) {
+            assumeTrue(store.pieces().isPresent(), "the store offers no pieces");
         }
     }
 

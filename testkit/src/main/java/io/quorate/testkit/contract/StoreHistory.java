@@ -83,12 +83,19 @@ final class StoreHistory<S> {
 
     void commit(Store<S> store, int commit) throws IOException {
         change(store, commit);
+        commitPosition(store, commit);
+    }
+
+    /** Commits the position and the pieces of a commit, with the content as it is. */
+    static void commitPosition(Store<?> store, int commit) throws IOException {
+        PieceHistory.change(store, commit);
         store.commit(position(commit));
     }
 
     /** Changes all keys, and adds 80 MiB. */
     void changeMuch(Store<S> store, int commit) throws IOException {
         change(store, commit);
+        PieceHistory.change(store, commit);
         for (int key = KEYS; key < KEYS + BULK_KEYS; key++) {
             test.put(store.state(), key, bytes(key, 64 << 10));
             store.check();
@@ -105,7 +112,7 @@ final class StoreHistory<S> {
 
     /** Replaces the content as a replica does, except for the final commit. */
     static void load(Store<?> store, byte[] image) throws IOException {
-        store.commit(position(LOADING));
+        commitPosition(store, LOADING);
         store.clear();
         store.load(new ByteArrayInputStream(image));
     }
@@ -120,7 +127,7 @@ final class StoreHistory<S> {
             } else if (commit != LOADING) {
                 changeCarelessly(store, commit);
             }
-            store.commit(position(commit));
+            commitPosition(store, commit);
             acknowledge.accept(commit);
         }
         changeCarelessly(store, LAST + 1);
@@ -150,7 +157,7 @@ final class StoreHistory<S> {
         }
     }
 
-    private static String describe(Optional<byte[]> value) {
+    static String describe(Optional<byte[]> value) {
         return value.map(bytes -> bytes.length + " bytes with the hash " + Arrays.hashCode(bytes))
                 .orElse("no value");
     }
@@ -178,6 +185,7 @@ final class StoreHistory<S> {
         try (Store<S> store = test.open(directory)) {
             assertPosition(store, commit, when);
             assertContent(store.state(), commit, when);
+            PieceHistory.assertPieces(store, commit, when);
         }
     }
 
@@ -188,6 +196,7 @@ final class StoreHistory<S> {
             assertThat(commit)
                     .as("the number of the last commit %s; %s were acknowledged", when, acknowledged)
                     .isBetween(acknowledged, acknowledged + 1);
+            PieceHistory.assertPieces(store, commit, when);
             if (commit == LOADING) {
                 load(store, image);
                 commit = LOADED;

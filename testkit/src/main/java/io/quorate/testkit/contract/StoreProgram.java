@@ -26,6 +26,8 @@ final class StoreProgram<S> {
         COMMIT,
         /** Commits once, and makes large changes. */
         CHANGE_MUCH,
+        /** Puts many pieces, and fails if the heap grows with them. */
+        MANY_PIECES,
         /** Plays the history; all syncs fail after the commit with the number. */
         FAIL_SYNCS,
         /** Plays the history, and is killed at the step with the number. */
@@ -69,6 +71,11 @@ final class StoreProgram<S> {
                     history.commit(store, 1);
                     history.changeMuch(store, 2);
                     awaitKill();
+                }
+            }
+            case MANY_PIECES -> {
+                try (Store<S> store = test.open(files.store(0))) {
+                    PieceHistory.assertStayOutOfHeap(store);
                 }
             }
             case FAIL_SYNCS -> playUntilFailure(0, at(number, () -> trigger("sync")));

@@ -39,6 +39,7 @@ final class ToyStore implements Store<ToyStore.Table> {
     private final FileChannel lock;
     private final Thread opener = Thread.currentThread();
     private final Map<Integer, byte[]> content;
+    private final ToyPieces pieces;
     private final Table readOnly = new Table();
     private Table state = new Table();
     private Map<Integer, byte[]> committed = Map.of();
@@ -80,6 +81,7 @@ final class ToyStore implements Store<ToyStore.Table> {
         if (!OPEN.add(directory)) {
             throw new IOException("this process uses " + directory);
         }
+        pieces = new ToyPieces(directory.resolve("pieces"), flaw);
         lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE);
         try {
             recover();
@@ -101,6 +103,7 @@ final class ToyStore implements Store<ToyStore.Table> {
         if (Files.exists(directory.resolve("state"))) {
             try (DataInputStream in = new DataInputStream(Files.newInputStream(directory.resolve("state")))) {
                 position = Optional.of(in.readNBytes(in.readInt()));
+                pieces.readIndex(in);
                 read(in);
             }
         } else if (has(StoreFlaw.INVENTS_A_POSITION)) {
@@ -135,11 +138,20 @@ final class ToyStore implements Store<ToyStore.Table> {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         new DataOutputStream(bytes).writeInt(kept.length);
         bytes.write(kept);
+        pieces.writeIndex(new DataOutputStream(bytes));
         write(content, bytes);
+        if (Files.exists(directory.resolve("pieces")) && !has(StoreFlaw.DOES_NOT_SYNC_ITS_PIECES)) {
+            sync(directory.resolve("pieces"));
+        }
         replaceFile(bytes.toByteArray());
         position = Optional.of(kept);
         committed = Map.copyOf(content);
         loaded = false;
+    }
+
+    @Override
+    public Optional<Pieces> pieces() {
+        return Optional.of(pieces);
     }
 
     private void replaceFile(byte[] bytes) throws IOException {
@@ -224,6 +236,9 @@ final class ToyStore implements Store<ToyStore.Table> {
     public void clear() {
         if (!has(StoreFlaw.CLEARS_NOTHING)) {
             content.clear();
+        }
+        if (has(StoreFlaw.CLEARS_THE_PIECES)) {
+            pieces.removeBefore(Long.MAX_VALUE);
         }
         if (has(StoreFlaw.CLEARS_THE_POSITION)) {
             position = Optional.empty();

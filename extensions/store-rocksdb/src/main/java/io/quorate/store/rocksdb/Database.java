@@ -101,8 +101,13 @@ final class Database implements AutoCloseable {
         return families.get(0);
     }
 
+    /** Returns the column family of the position and its pieces. */
+    ColumnFamilyHandle own() {
+        return families.get(1);
+    }
+
     Optional<byte[]> position() throws IOException, RocksDBException {
-        byte[] stored = rocks.get(families.get(1), POSITION);
+        byte[] stored = rocks.get(own(), POSITION);
         if (stored != null && (stored.length == 0 || stored[0] != VERSION)) {
             throw new IOException("the RocksDB in " + directory + " does not have the layout " + VERSION
                     + ". If a newer release has used it, start that release");
@@ -114,7 +119,7 @@ final class Database implements AutoCloseable {
         byte[] stored = new byte[1 + position.length];
         stored[0] = VERSION;
         System.arraycopy(position, 0, stored, 1, position.length);
-        changes.put(families.get(1), POSITION, stored);
+        changes.put(own(), POSITION, stored);
         rocks.write(tuning.synced, changes);
     }
 

@@ -26,6 +26,8 @@ public final class RocksStore implements Store<KeyValues> {
     private final Object lock = new Object();
 
     private final Database database;
+    private final PieceKeys pieceKeys;
+    private final Pieces pieces = new GuardedPieces();
     private final KeyValues state = new State(true);
     private final KeyValues readOnlyState = new State(false);
     private final Set<View> views = ConcurrentHashMap.newKeySet();
@@ -48,6 +50,7 @@ public final class RocksStore implements Store<KeyValues> {
 
     private RocksStore(Database database) {
         this.database = database;
+        pieceKeys = new PieceKeys(database);
     }
 
     /**
@@ -98,6 +101,11 @@ public final class RocksStore implements Store<KeyValues> {
     }
 
     @Override
+    public Optional<Pieces> pieces() {
+        return Optional.of(pieces);
+    }
+
+    @Override
     public Frozen freeze() throws IOException {
         return guarded(() -> {
             View view = new View(database, views::remove);
@@ -108,12 +116,18 @@ public final class RocksStore implements Store<KeyValues> {
 
     @Override
     public void clear() throws IOException {
-        endTransaction(() -> database.clear(!views.isEmpty()));
+        endTransaction(() -> {
+            pieceKeys.rollBack();
+            database.clear(!views.isEmpty());
+        });
     }
 
     @Override
     public void load(InputStream in) throws IOException {
-        endTransaction(() -> Import.run(in, database));
+        endTransaction(() -> {
+            pieceKeys.rollBack();
+            Import.run(in, database);
+        });
     }
 
     @Override
@@ -171,6 +185,31 @@ public final class RocksStore implements Store<KeyValues> {
 
     private IOException failed(Exception cause) {
         return new IOException("the RocksDB in " + database.directory + " has failed: " + cause.getMessage(), cause);
+    }
+
+    /** The committed pieces, with the open transaction on top. */
+    private final class GuardedPieces implements Pieces {
+        @Override
+        public Optional<byte[]> get(long number) throws IOException {
+            return guarded(() -> pieceKeys.get(transaction, number));
+        }
+
+        @Override
+        public void put(long number, byte[] piece) throws IOException {
+            Objects.requireNonNull(piece, "piece");
+            guarded(() -> {
+                pieceKeys.put(transaction, number, piece);
+                return null;
+            });
+        }
+
+        @Override
+        public void removeBefore(long number) throws IOException {
+            guarded(() -> {
+                pieceKeys.removeBefore(transaction, number);
+                return null;
+            });
+        }
     }
 
     /** The committed content, with the open transaction on top. */

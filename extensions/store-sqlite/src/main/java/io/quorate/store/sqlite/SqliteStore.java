@@ -43,6 +43,7 @@ public final class SqliteStore implements Store<Sql> {
     private final Transaction transaction;
     private final Sql commands;
     private final Sql reads;
+    private final Pieces pieces;
 
     private SqliteStore(Path directory, Duration readLimit, Deque<AutoCloseable> resources)
             throws IOException, SQLException {
@@ -73,6 +74,7 @@ public final class SqliteStore implements Store<Sql> {
         resources.push(transaction::close);
         commands = new Sql(transaction, false);
         reads = commands.forReads();
+        pieces = new PieceRows(database, transaction);
     }
 
     /**
@@ -127,8 +129,8 @@ public final class SqliteStore implements Store<Sql> {
                 .isEmpty()) {
             return Optional.empty();
         }
-        List<Object[]> rows =
-                database.run("select format, position from " + Database.POSITION + " order by format desc");
+        List<Object[]> rows = database.run(
+                "select format, position from " + Database.POSITION + " where format >= 0 order by format desc");
         if (rows.isEmpty()) {
             return Optional.empty();
         }
@@ -170,6 +172,11 @@ public final class SqliteStore implements Store<Sql> {
             database.run("replace into " + Database.POSITION + " values(?, ?)", FORMAT, position);
             database.run("commit");
         });
+    }
+
+    @Override
+    public Optional<Pieces> pieces() {
+        return Optional.of(pieces);
     }
 
     @Override
