@@ -13,14 +13,21 @@ import java.util.List;
 import java.util.Optional;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.FlushOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
+import org.rocksdb.Status;
 import org.rocksdb.WriteBatchWithIndex;
 
 /** An open database and its layout: the content, and the position in a column family of its own. */
 final class Database implements AutoCloseable {
+    /** What an operator can do about lost or damaged files. */
+    static final String ADVICE =
+            "Stop the node if it runs, and bring back all files of that directory, or move the directory"
+                    + " away. The next start then rebuilds the database from the log and the snapshots, or tells you to replace the node";
+
     private static final byte[] FAMILY = "quorate".getBytes(US_ASCII);
     private static final byte[] POSITION = "position".getBytes(US_ASCII);
 
@@ -33,6 +40,9 @@ final class Database implements AutoCloseable {
 
     /** The content, and then the position. */
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
+
+    /** Null until the database is claimed. */
+    private LiveLog log;
 
     private Database(Path directory, Tuning tuning) throws RocksDBException {
         this.directory = directory;
@@ -53,6 +63,7 @@ final class Database implements AutoCloseable {
         // Within a process, RocksDB recognizes a locked directory only by its name.
         Path real = directory.toRealPath();
         NativeLibrary.load();
+        LogCheck.run(real);
         Tuning tuning = new Tuning();
         Database database;
         try {
@@ -90,11 +101,13 @@ final class Database implements AutoCloseable {
         boolean hasFamily = families.size() > 1;
         if ((!hasFamily || position().isEmpty()) && lastKey().isPresent()) {
             throw new IOException("the RocksDB in " + directory + " has content that no replica has committed. Name an"
-                    + " empty directory, and add the content through commands");
+                    + " empty directory, and add the content through commands. If a replica has used this one, it has lost"
+                    + " files. " + ADVICE);
         }
         if (!hasFamily) {
             families.add(rocks.createColumnFamily(new ColumnFamilyDescriptor(FAMILY, tuning.position)));
         }
+        log = new LiveLog(directory);
     }
 
     ColumnFamilyHandle content() {
@@ -115,12 +128,25 @@ final class Database implements AutoCloseable {
         return Optional.ofNullable(stored).map(bytes -> Arrays.copyOfRange(bytes, 1, bytes.length));
     }
 
-    void commit(WriteBatchWithIndex changes, byte[] position) throws RocksDBException {
+    void commit(WriteBatchWithIndex changes, byte[] position) throws IOException, RocksDBException {
         byte[] stored = new byte[1 + position.length];
         stored[0] = VERSION;
         System.arraycopy(position, 0, stored, 1, position.length);
         changes.put(own(), POSITION, stored);
+        boolean isShortened = log.isShortened();
         rocks.write(tuning.synced, changes);
+        if (log.isLost() || isShortened) {
+            // The write buffers still have all that the log had.
+            flush();
+            log.followNewLog();
+        }
+    }
+
+    /** Writes both column families to tables, atomically. */
+    void flush() throws RocksDBException {
+        try (FlushOptions options = new FlushOptions()) {
+            rocks.flush(options.setWaitForFlush(true).setAllowWriteStall(true), families);
+        }
     }
 
     /**
@@ -131,16 +157,15 @@ final class Database implements AutoCloseable {
      */
     void clear(boolean isViewed) throws RocksDBException {
         if (!isViewed) {
+            // The position that marks the content as incomplete must not depend on the log when the files are gone.
+            flush();
             Optional<byte[]> last = lastKey();
             if (last.isPresent()) {
                 rocks.deleteFilesInRanges(content(), List.of(new byte[0], last.get()), true);
             }
         }
         // The deletion of a file can uncover a higher key.
-        Optional<byte[]> last = lastKey();
-        if (last.isPresent()) {
-            rocks.deleteRange(content(), tuning.synced, new byte[0], after(last.get()));
-        }
+        rocks.deleteRange(content(), tuning.synced, new byte[0], after(lastKey().orElse(new byte[0])));
         if (!isViewed) {
             rocks.compactRange(content());
         }
@@ -152,6 +177,18 @@ final class Database implements AutoCloseable {
             entries.status();
             return entries.isValid() ? Optional.of(entries.key()) : Optional.empty();
         }
+    }
+
+    /** Returns a sentence to append to the message of an error of RocksDB; empty for other errors. */
+    static String adviceFor(Exception cause) {
+        if (cause instanceof RocksDBException e && e.getStatus() != null) {
+            boolean isDamaged = e.getStatus().getCode() == Status.Code.Corruption
+                    || String.valueOf(e.getMessage()).contains("No such file");
+            return isDamaged
+                    ? ". A file is damaged or missing. " + ADVICE
+                    : ". Check the space and the permissions of that directory, and start the node again";
+        }
+        return "";
     }
 
     /** Returns the lowest possible key above a key. */

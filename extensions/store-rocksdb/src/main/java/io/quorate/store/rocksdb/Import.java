@@ -4,7 +4,6 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
-import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -35,12 +34,11 @@ final class Import {
 
     static void run(InputStream in, Database database) throws IOException, RocksDBException {
         try (WriteOptions unlogged = new WriteOptions();
-                WriteBatch batch = new WriteBatch();
-                FlushOptions waiting = new FlushOptions()) {
+                WriteBatch batch = new WriteBatch()) {
             Import running = new Import(database, unlogged.setDisableWAL(true), batch);
             ExportFormat.read(new BufferedInputStream(in, 64 << 10), running::add);
             running.write();
-            database.rocks.flush(waiting.setWaitForFlush(true), database.content());
+            database.flush();
         }
     }
 

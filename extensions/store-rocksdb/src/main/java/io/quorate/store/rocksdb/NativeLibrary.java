@@ -43,10 +43,9 @@ final class NativeLibrary {
         try {
             NativeLibraryLoader.getInstance().loadLibrary(directory.getPath());
         } finally {
-            // A loaded library needs no file. Only Windows refuses to delete it, so a later process must do that.
-            if (!delete(directory)) {
-                deleteAbandonedCopies(directory.getParentFile());
-            }
+            // A loaded library needs no file. A copy remains on Windows, and after a kill during the load.
+            delete(directory);
+            deleteAbandonedCopies(directory.getParentFile());
         }
     }
 
@@ -60,12 +59,11 @@ final class NativeLibrary {
         }
     }
 
-    /** Returns false if the directory remains. */
-    private static boolean delete(File directory) {
+    private static void delete(File directory) {
         for (File copy : list(directory, "librocksdbjni.*")) {
             copy.delete();
         }
-        return directory.delete();
+        directory.delete();
     }
 
     private static File[] list(File directory, String pattern) {

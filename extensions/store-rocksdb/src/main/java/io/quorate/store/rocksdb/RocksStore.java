@@ -67,7 +67,9 @@ public final class RocksStore implements Store<KeyValues> {
             boolean isLocked = String.valueOf(e.getMessage()).contains("LOCK: ");
             throw new IOException(
                     "RocksDB reports for " + directory + ": " + e.getMessage()
-                            + (isLocked ? ". If another replica uses this directory, stop it or name another one" : ""),
+                            + (isLocked
+                                    ? ". If another replica uses this directory, stop it or name another one"
+                                    : Database.adviceFor(e)),
                     e);
         }
     }
@@ -138,12 +140,24 @@ public final class RocksStore implements Store<KeyValues> {
                 closed = true;
                 views.forEach(View::close);
                 transaction.close();
+                flushIfPossible();
                 try {
                     database.close();
                 } catch (RocksDBException e) {
                     throw failed(e);
                 }
             }
+        }
+    }
+
+    /** Lets a stopped node do without its {@code *.log} files, which cleaners and copies often take for mere text. */
+    private void flushIfPossible() {
+        try {
+            if (failure.isEmpty()) {
+                database.flush();
+            }
+        } catch (RocksDBException e) {
+            failure = Optional.of(e); // Nothing is lost, because the log has all commits.
         }
     }
 
@@ -184,7 +198,10 @@ public final class RocksStore implements Store<KeyValues> {
     }
 
     private IOException failed(Exception cause) {
-        return new IOException("the RocksDB in " + database.directory + " has failed: " + cause.getMessage(), cause);
+        return new IOException(
+                "the RocksDB in " + database.directory + " has failed: " + cause.getMessage()
+                        + Database.adviceFor(cause),
+                cause);
     }
 
     /** The committed pieces, with the open transaction on top. */

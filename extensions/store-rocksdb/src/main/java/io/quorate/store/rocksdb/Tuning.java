@@ -20,12 +20,16 @@ final class Tuning implements AutoCloseable {
 
     final DBOptions database = new DBOptions()
             .setCreateIfMissing(true)
+            // The tables always have the content and the position of the same commit, whatever happens to the log.
+            .setAtomicFlush(true)
             // A restart replays about this much at most.
             .setMaxTotalWalSize(24 * MIB)
             // A damaged record ends the replay at an earlier commit. The replica repeats the rest, or refuses to start.
             .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-            // With a limit, files are opened on demand instead of at the start.
-            .setMaxOpenFiles(512)
+            // With a limit, files are opened on demand instead of at the start. RocksDB rounds it up to a multiple of
+            // 64
+            // tables, and also opens its logs and the outputs of compactions. All of them must stay within 512.
+            .setMaxOpenFiles(448)
             .setSkipStatsUpdateOnDbOpen(true)
             // Only an interrupted import leaves data that is not in the write-ahead log, and it is repeated anyway.
             .setAvoidFlushDuringShutdown(true)

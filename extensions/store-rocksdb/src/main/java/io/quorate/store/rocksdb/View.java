@@ -59,7 +59,10 @@ final class View implements Frozen {
             entries.status();
             return Optional.empty();
         } catch (RocksDBException e) {
-            throw new IOException("the RocksDB in " + database.directory + " cannot be read: " + e.getMessage(), e);
+            throw new IOException(
+                    "the RocksDB in " + database.directory + " cannot be read: " + e.getMessage()
+                            + Database.adviceFor(e),
+                    e);
         }
     }
 

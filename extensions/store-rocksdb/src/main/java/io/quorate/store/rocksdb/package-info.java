@@ -5,6 +5,6 @@
  * <p>The default column family has the application's keys, unchanged. The column family {@code quorate} has the position
  * and its pieces.
  * The open transaction is an indexed batch in native memory, and a commit writes it as one synced record of the
- * write-ahead log.
+ * write-ahead log. Both column families are flushed together, and {@code LogCheck} refuses logs with a gap.
  */
 package io.quorate.store.rocksdb;
