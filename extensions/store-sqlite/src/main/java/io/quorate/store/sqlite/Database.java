@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteConnection;
+import org.sqlite.SQLiteErrorCode;
 
 /** A connection for the store's own SQL. Transactions begin and end only by statements. */
 final class Database implements AutoCloseable {
@@ -16,9 +17,16 @@ final class Database implements AutoCloseable {
     /** Selects the application's rows of {@code sqlite_schema}. */
     static final String OF_APPLICATION = "name not like 'sqlite\\_%' escape '\\' and name <> '" + POSITION + "'";
 
+    /** What an operator can do about lost or damaged files. */
+    static final String ADVICE =
+            "Stop the node if it runs, and bring back all files of its state directory, or move that"
+                    + " directory away. The next start then rebuilds the database from the log and the snapshots, or tells you to"
+                    + " replace the node";
+
     private final SQLiteConnection connection;
 
     private Database(String name, boolean isReadOnly) throws SQLException {
+        NativeLibrary.load();
         SQLiteConfig config = new SQLiteConfig();
         config.setReadOnly(isReadOnly);
         config.setBusyTimeout(10_000);
@@ -68,7 +76,15 @@ final class Database implements AutoCloseable {
     }
 
     static IOException failure(Throwable cause) {
-        return new IOException("SQLite has failed: " + cause.getMessage(), cause);
+        return new IOException("SQLite has failed: " + describe(cause), cause);
+    }
+
+    /** Returns the message of an error, with advice if it reports damage. */
+    static String describe(Throwable cause) {
+        boolean isDamage = cause instanceof SQLException e
+                && (e.getErrorCode() == SQLiteErrorCode.SQLITE_CORRUPT.code
+                        || e.getErrorCode() == SQLiteErrorCode.SQLITE_NOTADB.code);
+        return cause.getMessage() + (isDamage ? ". " + ADVICE : "");
     }
 
     /** Closes all statements, and rolls an open transaction back. */

@@ -2,6 +2,8 @@ package io.quorate.store.sqlite;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,15 +12,18 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Keeps other stores out of a directory. It locks a file of its own, so that programs can still read the database. */
+/**
+ * Keeps other stores out of a directory. It locks a file of its own, so that programs can still read the database. That
+ * file may hold a note for the next owner: a number and its complement.
+ */
 final class DirectoryLock implements Closeable {
     /** The files that this process has locked. On POSIX systems, closing a second channel would release the lock. */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
 
     private final Path file;
 
-    /** Null until the file is open. */
-    private FileChannel channel;
+    /** Null until the file is open. Unlike a channel, it stays open if a thread is interrupted. */
+    private RandomAccessFile content;
 
     private DirectoryLock(Path file) {
         this.file = file;
@@ -32,8 +37,11 @@ final class DirectoryLock implements Closeable {
             throw inUse(directory, "this process");
         }
         try {
-            lock.channel = FileChannel.open(lock.file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (lock.channel.tryLock() == null) {
+            // Unlike RandomAccessFile, this call names the reason for a failure by the type of its exception.
+            FileChannel.open(lock.file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)
+                    .close();
+            lock.content = new RandomAccessFile(lock.file.toFile(), "rw");
+            if (lock.content.getChannel().tryLock() == null) {
                 throw inUse(directory, "another process");
             }
             return lock;
@@ -41,6 +49,31 @@ final class DirectoryLock implements Closeable {
             lock.close();
             throw e;
         }
+    }
+
+    Path file() {
+        return file;
+    }
+
+    /** Returns 0 if there is no note, or if it is damaged. */
+    int note() throws IOException {
+        if (content.length() < Long.BYTES) {
+            return 0;
+        }
+        content.seek(0);
+        int number = content.readInt();
+        return content.readInt() == ~number ? number : 0;
+    }
+
+    /** Replaces the note. It survives a kill, but a power failure only after {@link #sync}. */
+    void setNote(int number) throws IOException {
+        content.seek(0);
+        content.write(
+                ByteBuffer.allocate(Long.BYTES).putInt(number).putInt(~number).array());
+    }
+
+    void sync() throws IOException {
+        content.getFD().sync();
     }
 
     private static IOException inUse(Path directory, String user) {
@@ -67,8 +100,8 @@ final class DirectoryLock implements Closeable {
     @Override
     public void close() throws IOException {
         try {
-            if (channel != null) {
-                channel.close();
+            if (content != null) {
+                content.close();
             }
         } finally {
             HELD.remove(file);

@@ -28,7 +28,7 @@ final class PieceRows implements Store.Pieces {
         if (rows.get(0)[0] instanceof byte[] piece) {
             return Optional.of(piece);
         }
-        throw new IOException("the piece " + number + " of the position is damaged");
+        throw new IOException("the piece " + number + " of the position is damaged. " + Database.ADVICE);
     }
 
     @Override

@@ -20,6 +20,7 @@ import java.util.Optional;
  * </pre>
  *
  * <p>Other programs may read the file while the replica runs, and see its last commit. They must never change it.
+ * The process of the replica must open it only through SQLite: closing it in another way ends the locks of SQLite.
  */
 public final class SqliteStore implements Store<Sql> {
     private static final Duration READ_LIMIT = Duration.ofSeconds(5);
@@ -39,6 +40,7 @@ public final class SqliteStore implements Store<Sql> {
     /** All that is open, in the order for closing. */
     private final Deque<AutoCloseable> resources;
 
+    private final FileWatch files;
     private final Database database;
     private final Transaction transaction;
     private final Sql commands;
@@ -49,7 +51,11 @@ public final class SqliteStore implements Store<Sql> {
             throws IOException, SQLException {
         this.resources = resources;
         this.file = directory.resolve("state.db");
-        resources.push(DirectoryLock.acquire(directory));
+        DirectoryLock lock = DirectoryLock.acquire(directory);
+        resources.push(lock);
+        FileCheck.run(file, lock.note());
+        files = new FileWatch(file, lock);
+        resources.push(files);
         Functions functions = new Functions();
         resources.push(functions);
         database = Database.writing(file);
@@ -69,6 +75,7 @@ public final class SqliteStore implements Store<Sql> {
         }
         // A killed process may have written its last commit without syncing it. The replica will rely on that commit.
         database.run("pragma wal_checkpoint(passive)");
+        files.begin(database);
         functions.install(database);
         transaction = new Transaction(database, readLimit);
         resources.push(transaction::close);
@@ -94,7 +101,7 @@ public final class SqliteStore implements Store<Sql> {
             return new SqliteStore(directory, readLimit, resources);
         } catch (SQLException e) {
             IOException failure =
-                    new IOException("SQLite cannot open state.db in " + directory + ": " + e.getMessage(), e);
+                    new IOException("SQLite cannot open state.db in " + directory + ": " + Database.describe(e), e);
             closeAll(resources).ifPresent(failure::addSuppressed);
             throw failure;
         } catch (IOException | RuntimeException | Error e) {
@@ -170,7 +177,7 @@ public final class SqliteStore implements Store<Sql> {
     public void commit(byte[] position) throws IOException {
         transaction.end(() -> {
             database.run("replace into " + Database.POSITION + " values(?, ?)", FORMAT, position);
-            database.run("commit");
+            files.commit(database);
         });
     }
 
@@ -197,12 +204,16 @@ public final class SqliteStore implements Store<Sql> {
             }
             database.run("delete from sqlite_sequence");
             database.run("commit");
+            files.settle(database);
         });
     }
 
     @Override
     public void load(InputStream in) throws IOException {
-        transaction.replace(new Import(database, in)::run);
+        transaction.replace(() -> {
+            new Import(database, in).run();
+            files.afterImport(database);
+        });
     }
 
     @Override

@@ -88,6 +88,24 @@ class SqliteStoreTest extends OpenStore {
     }
 
     @Test
+    void piecesAreRowsOfThePositionsTableAndLeaveNoTrace() throws IOException, SQLException {
+        store.pieces().orElseThrow().put(2, new byte[] {9});
+        assertThat(store.position()).isEmpty();
+        store.commit(POSITION);
+        assertThatThrownBy(() -> reads.list(Long.class, "select format from quorate_position"))
+                .hasMessageContaining("is refused");
+        String rows = "select format || ' ' || quote(position) from quorate_position";
+        try (Database other = Database.reading(file())) {
+            assertThat(other.texts("select name from sqlite_schema"))
+                    .containsExactly("quorate_position", "sqlite_sequence");
+            assertThat(other.texts(rows)).containsExactly("-9223372036854775806 X'09'", "1 X'010203'");
+            store.pieces().orElseThrow().removeBefore(Long.MAX_VALUE);
+            store.commit(POSITION);
+            assertThat(other.texts(rows)).containsExactly("1 X'010203'");
+        }
+    }
+
+    @Test
     void theDirectoryMayHaveAnyName() throws IOException {
         Path odd = directory.resolve("new").resolve("a b#c%41&mode=memory");
         try (SqliteStore other = SqliteStore.open(odd)) {
