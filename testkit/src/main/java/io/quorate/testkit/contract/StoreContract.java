@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>Some tests strike at each <em>step</em> of a short history: each call of the C library that writes, syncs, truncates,
  * links, renames or removes a file. They need Linux and gcc. With {@code -Dtests.level=verify}, they try a sample of the
- * steps.
+ * steps, and of the damages to files.
  *
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
  *
@@ -439,7 +439,8 @@ public abstract class StoreContract<S> {
      * A process is killed at each step of an open, five commits, a clear, a load and a close. The store then has the last
      * acknowledged commit or the next one, with its content, and works again. The same holds for a power failure at that
      * step, after which each file has the content of its last {@code fsync}, {@code fdatasync} or write with
-     * {@code O_DSYNC}. All names remain, so this test does not notice a missing sync of a directory.
+     * {@code O_DSYNC}. The power fails twice: once all names remain, and once each directory has only the entries of
+     * its last sync.
      *
      * @throws Exception fails the test
      */
@@ -449,13 +450,17 @@ public abstract class StoreContract<S> {
     public void aKillOrPowerFailureAtAnyStepLeavesAWholeCommit() throws Exception {
         Map<String, String> faulty = faultyDisk();
         byte[] image = image();
-        Files.createDirectory(files().synced());
         for (int run = 0; files().struckSteps().size() == run; run++) {
+            files().forgetSyncs();
             int step = StoreFiles.step(run, triesEveryStep ? 1 : 37);
             int acknowledged = run(Task.KILL, step, faulty).acknowledged(step);
             Path synced = files().afterPowerFailure(step);
+            Path names = files().withSyncedNames(step);
+            files().copySyncedNames(step, names);
             assertRecovers(files().store(step), acknowledged, run, image, "a kill at step " + step);
             assertRecovers(synced, acknowledged, run, image, "a power failure at step " + step);
+            assertRecovers(
+                    names, acknowledged, run, image, "a power failure that loses unsynced names at step " + step);
         }
     }
 
@@ -538,6 +543,66 @@ public abstract class StoreContract<S> {
         Files.createDirectory(files().synced());
         run(Task.COMMIT, LOADED, faulty);
         history().assertStored(files().afterPowerFailure(0), LOADED, "after a power failure");
+    }
+
+    /**
+     * The power fails after each commit, and each directory has only the entries of its last {@code fsync}. So a store
+     * syncs its directory after it creates or renames a file that a commit needs. If it creates the directory, it syncs
+     * the parent.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    public void aCommitSyncsTheNamesOfItsFiles() throws Exception {
+        Map<String, String> faulty = faultyDisk();
+        byte[] image = image();
+        files().forgetSyncs();
+        run(Task.COPY_SYNCED, 0, faulty);
+        for (int commit = 1; commit <= LAST; commit++) {
+            Path copy = files().withSyncedNames(commit);
+            assertThat(Files.exists(copy))
+                    .withFailMessage("the store has created its directory, but has not synced the parent")
+                    .isTrue();
+            history().assertRecovers(copy, commit, image, "after a power failure that loses unsynced names");
+        }
+    }
+
+    /**
+     * Each file of a closed store is removed, emptied, shortened and overwritten in turn, and so are all files whose names
+     * differ only in numbers. The store then has a whole commit, which may be an earlier one or none. Or it refuses with an
+     * {@link IOException}, whose message should tell the operator what to do. It may refuse as late as the read that meets
+     * the damage, through {@code check}. It need not notice overwritten bytes within a large value.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("slow")
+    @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    public void aClosedStoreWithDamagedFilesHasAWholeCommitOrRefuses() throws Exception {
+        byte[] image = image();
+        for (int last : triesEveryStep ? List.of(LOADED, LongHistory.END) : List.of(LongHistory.END)) {
+            new LongHistory<>(this).play(directory(), image, last, () -> {});
+            new DamagedStores<>(this, directory()).check(last, "a close");
+        }
+    }
+
+    /**
+     * The same holds for the files that a kill leaves, such as a write-ahead log.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    @Timeout(value = 1800, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    public void aKilledStoreWithDamagedFilesHasAWholeCommitOrRefuses() throws Exception {
+        image();
+        for (int last : triesEveryStep
+                ? List.of(LOADED, LongHistory.LARGE, LongHistory.END)
+                : List.of(LOADED, LongHistory.LARGE)) {
+            run(Task.COMMIT_LONG, last, Map.of());
+            new DamagedStores<>(this, directory()).check(last, "a kill");
+        }
     }
 
     private StoreHistory<S> history() {

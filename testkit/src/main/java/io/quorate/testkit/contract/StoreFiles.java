@@ -1,8 +1,10 @@
 package io.quorate.testkit.contract;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,7 +38,7 @@ record StoreFiles(Path root) {
         return root.resolve("trace");
     }
 
-    /** The temporary directory of the processes. Databases leave their native libraries there when they are killed. */
+    /** The temporary directory of the processes. Databases may leave their native libraries there when they are killed. */
     Path temporary() {
         return root.resolve("tmp");
     }
@@ -60,11 +62,71 @@ record StoreFiles(Path root) {
     }
 
     private void copySynced(Path file, Path copy) throws IOException {
-        Path content = synced().resolve(Files.getAttribute(file, "unix:ino").toString());
         if (Files.isDirectory(file)) {
             Files.createDirectory(copy);
         } else {
-            Files.write(copy, Files.exists(content) ? Files.readAllBytes(content) : new byte[0]);
+            Files.write(copy, syncedContent(inode(file)));
+        }
+    }
+
+    private static String inode(Path file) throws IOException {
+        return Files.getAttribute(file, "unix:ino").toString();
+    }
+
+    private byte[] syncedContent(String name) throws IOException {
+        Path content = synced().resolve(name);
+        return Files.exists(content) ? Files.readAllBytes(content) : new byte[0];
+    }
+
+    /** The place for a copy of a store in which each directory, too, has only the entries of its last sync. */
+    Path withSyncedNames(int number) {
+        return root.resolve("names-" + number);
+    }
+
+    /** Makes that copy. It is missing if the store has not synced the parent of its directory. */
+    void copySyncedNames(int step, Path copy) throws IOException {
+        for (Entry entry : syncedEntries(inode(root))) {
+            if (root.resolve(entry.name).equals(store(step))) {
+                restore(entry, copy);
+            }
+        }
+    }
+
+    private record Entry(boolean isDirectory, String inode, String name) {}
+
+    private List<Entry> syncedEntries(String inode) throws IOException {
+        return new String(syncedContent("names-" + inode), StandardCharsets.UTF_8)
+                .lines()
+                .map(line -> line.split(" ", 3))
+                .map(words -> new Entry(words[0].equals("d"), words[1], words[2]))
+                .toList();
+    }
+
+    private void restore(Entry entry, Path copy) throws IOException {
+        if (entry.isDirectory) {
+            Files.createDirectory(copy);
+            for (Entry child : syncedEntries(entry.inode)) {
+                restore(child, copy.resolve(child.name));
+            }
+        } else {
+            Files.write(copy, syncedContent(entry.inode));
+        }
+    }
+
+    /** Forgets all syncs, because the files of the next process may get the same inodes. */
+    void forgetSyncs() throws IOException {
+        delete(synced());
+        Files.createDirectory(synced());
+    }
+
+    /** Deletes a directory with its content, if it exists. */
+    static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> all = Files.walk(directory)) {
+                for (Path file : all.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
         }
     }
 

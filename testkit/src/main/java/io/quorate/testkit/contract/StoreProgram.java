@@ -24,6 +24,10 @@ final class StoreProgram<S> {
     enum Task {
         /** Plays the history up to the commit with the number. */
         COMMIT,
+        /** Plays the long history up to the commit with the number. */
+        COMMIT_LONG,
+        /** Plays the history. After each commit, it copies what the syncs of files and directories have made durable. */
+        COPY_SYNCED,
         /** Commits once, and makes large changes. */
         CHANGE_MUCH,
         /** Puts many pieces, and fails if the heap grows with them. */
@@ -66,6 +70,10 @@ final class StoreProgram<S> {
     private void run(Task task, int number) throws IOException {
         switch (task) {
             case COMMIT -> play(0, at(number, StoreProgram::awaitKill));
+            case COMMIT_LONG ->
+                new LongHistory<>(test)
+                        .play(files.store(0), Files.readAllBytes(files.image()), number, StoreProgram::awaitKill);
+            case COPY_SYNCED -> play(0, this::copySynced);
             case CHANGE_MUCH -> {
                 try (Store<S> store = test.open(files.store(0))) {
                     history.commit(store, 1);
@@ -85,6 +93,14 @@ final class StoreProgram<S> {
             }
             case FULL -> failSteps("full ", number);
             case ERROR -> failSteps("error ", number);
+        }
+    }
+
+    private void copySynced(int commit) {
+        try {
+            files.copySyncedNames(0, files.withSyncedNames(commit));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -16,9 +16,11 @@
  *
  * If $DISK_FAULT_TRACE names a file, it gets a line for each fsync, fdatasync, write with O_DSYNC and statx
  * under that directory, and a line that begins with "step" when step N is reached. If the directory
- * $DISK_FAULT_TRACE.synced exists, each sync copies its file there, under the number of its inode.
+ * $DISK_FAULT_TRACE.synced exists, each sync copies its file there, under the number of its inode. The sync of any
+ * directory lists it there, in names-INODE: each line has "d" or "f", the inode and the name of an entry.
  */
 #define _GNU_SOURCE
+#include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
@@ -162,6 +164,36 @@ static void keep_synced(int fd, const char *path) {
     }
 }
 
+static void keep_names(int fd, const char *path) {
+    const char *file = getenv("DISK_FAULT_TRACE");
+    char draft[MAX_PATH], name[MAX_PATH];
+    struct stat found, child;
+    if (file == NULL || fstat(fd, &found) != 0 || !S_ISDIR(found.st_mode)) {
+        return;
+    }
+    snprintf(draft, sizeof draft, "%s.synced/draft-%lu", file, (unsigned long) pthread_self());
+    int to = open(draft, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    if (to < 0) {
+        return;
+    }
+    DIR *entries = opendir(path);
+    for (struct dirent *entry; entries != NULL && (entry = readdir(entries)) != NULL;) {
+        int is_dots = strcmp(entry->d_name, ".") == 0 || strcmp(entry->d_name, "..") == 0;
+        if (!is_dots && fstatat(fd, entry->d_name, &child, 0) == 0) {
+            dprintf(to, "%c %lu %s\n", S_ISDIR(child.st_mode) ? 'd' : 'f', (unsigned long) child.st_ino, entry->d_name);
+            if (is_ours(path)) {
+                openat(fd, entry->d_name, O_PATH | O_CLOEXEC); /* Never closed, so no other file gets this inode. */
+            }
+        }
+    }
+    if (entries != NULL) {
+        closedir(entries);
+    }
+    close(to);
+    snprintf(name, sizeof name, "%s.synced/names-%lu", file, (unsigned long) found.st_ino);
+    rename(draft, name);
+}
+
 static int sync_or_fail(const char *name, int fd) {
     int (*real)(int) = (int (*)(int)) dlsym(RTLD_NEXT, name);
     char path[MAX_PATH];
@@ -174,6 +206,7 @@ static int sync_or_fail(const char *name, int fd) {
     }
     trace(name, path);
     keep_synced(fd, path);
+    keep_names(fd, path);
     return real(fd);
 }
 

@@ -28,6 +28,11 @@ enum StoreFlaw {
     IGNORES_A_FAILED_WRITE("aFullDiskAtAnyStepLeavesAWholeCommit", "after a full disk"),
     IGNORES_A_FAILED_RENAME("anErrorAtAnyStepLeavesAWholeCommit", "(rename "),
     FORGETS_A_FAILED_CHANGE("anErrorAtAnyStepLeavesAWholeCommit", "/journal)"),
+    DOES_NOT_SYNC_ITS_DIRECTORY("aCommitSyncsTheNamesOfItsFiles", "loses unsynced names"),
+    DOES_NOT_SYNC_THE_PARENT("aCommitSyncsTheNamesOfItsFiles", "has not synced the parent"),
+    REFUSES_WITH_AN_UNCHECKED_EXCEPTION("aClosedStoreWithDamagedFilesHasAWholeCommitOrRefuses", "with an IOException"),
+    REFUSES_WITHOUT_A_MESSAGE("aClosedStoreWithDamagedFilesHasAWholeCommitOrRefuses", "message for the operator"),
+    KEEPS_ITS_POSITION_APART("aKilledStoreWithDamagedFilesHasAWholeCommitOrRefuses", "[state] removed"),
     NEVER_SYNCS("aCommitFailsIfItsSyncFails", "if all syncs fail"),
     DOES_NOT_SYNC_A_LOAD("aCommittedLoadSurvivesAPowerFailure", "EOFException");
 

@@ -3,6 +3,7 @@ package io.quorate.testkit.contract;
 import io.quorate.api.Store;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Path;
@@ -37,6 +38,8 @@ final class ToyPieces implements Store.Pieces {
         try (RandomAccessFile in = new RandomAccessFile(file.toFile(), "r")) {
             in.seek(place.offset);
             in.readFully(piece);
+        } catch (EOFException e) {
+            throw new EOFException(file + " is too short");
         }
         if (Arrays.hashCode(piece) != place.hash) {
             throw new IOException("a piece is damaged");

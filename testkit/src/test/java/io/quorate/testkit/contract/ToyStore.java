@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.Store;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -14,6 +15,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.zip.CRC32C;
 
 /** A map in memory that each commit writes to one file. Without a {@link StoreFlaw}, it keeps the contract. */
 final class ToyStore implements Store<ToyStore.Table> {
@@ -76,7 +79,10 @@ final class ToyStore implements Store<ToyStore.Table> {
     ToyStore(Path path, Optional<StoreFlaw> flaw) throws IOException {
         this.flaw = flaw;
         content = has(StoreFlaw.EXPORTS_IN_ORDER_OF_INSERTION) ? new LinkedHashMap<>() : new TreeMap<>();
-        Files.createDirectories(path);
+        if (Files.notExists(path)) {
+            Files.createDirectory(path);
+            syncDirectory(path.getParent(), StoreFlaw.DOES_NOT_SYNC_THE_PARENT);
+        }
         directory = has(StoreFlaw.LOCKS_ONLY_THE_NAME) ? path : path.toRealPath();
         if (!OPEN.add(directory)) {
             throw new IOException("this process uses " + directory);
@@ -101,14 +107,47 @@ final class ToyStore implements Store<ToyStore.Table> {
             throw new IOException("another process uses " + directory);
         }
         if (Files.exists(directory.resolve("state"))) {
-            try (DataInputStream in = new DataInputStream(Files.newInputStream(directory.resolve("state")))) {
+            try (DataInputStream in = readChecked(directory.resolve("state"))) {
                 position = Optional.of(in.readNBytes(in.readInt()));
                 pieces.readIndex(in);
                 read(in);
             }
+        } else if (Files.exists(directory.resolve("position"))) {
+            try (DataInputStream in = readChecked(directory.resolve("position"))) {
+                position = Optional.of(in.readNBytes(in.readInt()));
+                pieces.readIndex(in);
+            }
         } else if (has(StoreFlaw.INVENTS_A_POSITION)) {
             position = Optional.of(new byte[0]);
         }
+    }
+
+    private DataInputStream readChecked(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        if (bytes.length < Integer.BYTES) {
+            throw new EOFException(file + " is too short");
+        }
+        byte[] body = Arrays.copyOfRange(bytes, Integer.BYTES, bytes.length);
+        if (ByteBuffer.wrap(bytes).getInt() != checksum(body)) {
+            if (has(StoreFlaw.REFUSES_WITH_AN_UNCHECKED_EXCEPTION)) {
+                throw new IllegalStateException("wrong checksum");
+            }
+            throw new IOException(has(StoreFlaw.REFUSES_WITHOUT_A_MESSAGE) ? null : file + " is damaged: remove it");
+        }
+        return new DataInputStream(new ByteArrayInputStream(body));
+    }
+
+    private static byte[] withChecksum(byte[] body) {
+        return ByteBuffer.allocate(Integer.BYTES + body.length)
+                .putInt(checksum(body))
+                .put(body)
+                .array();
+    }
+
+    private static int checksum(byte[] body) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(body);
+        return (int) checksum.getValue();
     }
 
     @Override
@@ -139,11 +178,14 @@ final class ToyStore implements Store<ToyStore.Table> {
         new DataOutputStream(bytes).writeInt(kept.length);
         bytes.write(kept);
         pieces.writeIndex(new DataOutputStream(bytes));
+        if (has(StoreFlaw.KEEPS_ITS_POSITION_APART)) {
+            Files.write(directory.resolve("position"), withChecksum(bytes.toByteArray()));
+        }
         write(content, bytes);
         if (Files.exists(directory.resolve("pieces")) && !has(StoreFlaw.DOES_NOT_SYNC_ITS_PIECES)) {
             sync(directory.resolve("pieces"));
         }
-        replaceFile(bytes.toByteArray());
+        replaceFile(withChecksum(bytes.toByteArray()));
         position = Optional.of(kept);
         committed = Map.copyOf(content);
         loaded = false;
@@ -177,8 +219,12 @@ final class ToyStore implements Store<ToyStore.Table> {
         if (has(StoreFlaw.SYNCS_AFTER_THE_RENAME)) {
             sync(file);
         }
-        if (!System.getProperty("os.name").startsWith("Windows")) {
-            sync(directory);
+        syncDirectory(directory, StoreFlaw.DOES_NOT_SYNC_ITS_DIRECTORY);
+    }
+
+    private void syncDirectory(Path path, StoreFlaw unless) throws IOException {
+        if (!has(unless) && !System.getProperty("os.name").startsWith("Windows")) {
+            sync(path);
         }
     }
 
