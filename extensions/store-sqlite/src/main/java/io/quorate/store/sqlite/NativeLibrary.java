@@ -22,13 +22,10 @@ final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    static void load() throws SQLException {
-        // The driver reads the property under this lock, so its other users never see the changed value.
-        synchronized (SQLiteJDBCLoader.class) {
-            if (!loaded) {
-                loadTemporaryCopy();
-                loaded = true;
-            }
+    static synchronized void load() throws SQLException {
+        if (!loaded) {
+            loadTemporaryCopy();
+            loaded = true;
         }
     }
 
