@@ -11,6 +11,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.sqlite.core.Codes;
 
 /**
  * A view of the last commit: a read transaction on a connection of its own. It writes the tables with their rows in key
@@ -18,6 +19,9 @@ import java.util.stream.Collectors;
  *
  * <p>Objects are ordered by name, except where the order of their creation has an effect. It decides between the indexes
  * of a table, and it is the order in which triggers and the actions of foreign keys run.
+ *
+ * <p>An import computes the generated columns. If that would give a table other values than it stores, the export creates it
+ * with ordinary columns, has their values, and then restores its definition.
  */
 final class Export implements SnapshotFormat.Frozen {
     private static final String TABLES = "select name, sql from sqlite_schema s where type = 'table' and "
@@ -34,18 +38,29 @@ final class Export implements SnapshotFormat.Frozen {
             order by c.seqno""";
 
     private final Database database;
+    private final boolean inspects;
 
-    private Export(Database database) {
+    private Export(Database database, boolean inspects) {
         this.database = database;
+        this.inspects = inspects;
     }
 
     static Export open(Path file) throws SQLException {
+        return open(file, false);
+    }
+
+    /** Returns a view that writes the same bytes, and then runs an {@link Inspection}. */
+    static Export inspecting(Path file) throws SQLException {
+        return open(file, true);
+    }
+
+    private static Export open(Path file, boolean inspects) throws SQLException {
         Database database = Database.reading(file);
         try {
             database.run("begin");
             // Only the first read fixes the content.
             database.run("select 1 from sqlite_schema limit 1");
-            return new Export(database);
+            return new Export(database, inspects);
         } catch (SQLException e) {
             database.close();
             throw e;
@@ -58,20 +73,41 @@ final class Export implements SnapshotFormat.Frozen {
         ExportFormat.writeHeader(out);
         try {
             for (Object[] table : database.run(TABLES)) {
-                writeStatement(out, (String) table[1]);
-                writeRows(out, (String) table[0]);
+                writeTable(out, target, new TableText((String) table[0], (String) table[1]));
             }
             // The import of the rows above has filled this table with other values.
             writeStatement(out, "DELETE FROM sqlite_sequence");
-            writeRows(out, "sqlite_sequence");
+            writeRows(out, "sqlite_sequence", false);
             for (String sql : database.texts(OTHERS)) {
                 writeStatement(out, sql);
             }
+            if (inspects) {
+                out.flush();
+                Scan.whileWritable(database, target, () -> {
+                    Inspection.run(database);
+                    return null;
+                });
+            }
         } catch (SQLException e) {
-            throw Database.failure(e);
+            throw e.getErrorCode() == Codes.SQLITE_CORRUPT
+                    ? Inspection.damaged(e.getMessage(), e)
+                    : Database.failure(e);
         }
         out.write(ExportFormat.END);
         out.flush();
+    }
+
+    private void writeTable(DataOutputStream out, OutputStream target, TableText table)
+            throws SQLException, IOException {
+        boolean needsStoredValues = StoredColumns.dependOnHistory(table)
+                && !Scan.whileWritable(database, target, () -> StoredColumns.areReproducible(database, table));
+        writeStatement(out, needsStoredValues ? table.withoutStoredExpressions() : table.sql());
+        writeRows(out, table.name(), needsStoredValues);
+        if (needsStoredValues) {
+            for (String sql : table.redefinition(table.sql())) {
+                writeStatement(out, sql);
+            }
+        }
     }
 
     private static void writeStatement(DataOutputStream out, String sql) throws IOException {
@@ -79,7 +115,8 @@ final class Export implements SnapshotFormat.Frozen {
         ExportFormat.writeText(out, sql);
     }
 
-    private void writeRows(DataOutputStream out, String table) throws SQLException, IOException {
+    private void writeRows(DataOutputStream out, String table, boolean withStoredValues)
+            throws SQLException, IOException {
         String order = database.run(KEY, table).stream()
                 .map(key -> Database.quote((String) key[0]) + " collate " + Database.quote((String) key[1])
                         + (key[2].equals(1L) ? " desc" : ""))
@@ -89,8 +126,11 @@ final class Export implements SnapshotFormat.Frozen {
             order = "_rowid_";
             columns.add(order);
         }
-        // Generated columns are hidden.
-        columns.addAll(database.texts("select name from pragma_table_xinfo(?) where not hidden order by cid", table));
+        // Generated columns are hidden: virtual ones with 2, and stored ones with 3.
+        columns.addAll(database.texts(
+                "select name from pragma_table_xinfo(?) where hidden in (0, ?) order by cid",
+                table,
+                withStoredValues ? 3 : 0));
 
         out.write(ExportFormat.TABLE);
         ExportFormat.writeText(out, table);
@@ -98,7 +138,7 @@ final class Export implements SnapshotFormat.Frozen {
         for (String column : columns) {
             ExportFormat.writeText(out, column);
         }
-        String names = columns.stream().map(Database::quote).collect(Collectors.joining(","));
+        String names = Inserter.quoteAll(columns);
         try (Prepared rows =
                 database.prepare("select " + names + " from " + Database.quote(table) + " order by " + order)) {
             for (rows.start(); rows.hasRow(); rows.next()) {

@@ -5,13 +5,14 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.sqlite.Function;
 import org.sqlite.core.Codes;
 
 /**
- * Replaces the SQL functions whose results could differ between replicas. This also covers their calls in defaults, views
- * and triggers.
+ * Replaces or refuses each SQL function that is not among the {@link SafeFunctions}. This also covers their calls in
+ * defaults, views and triggers.
  */
 final class Functions implements AutoCloseable {
     private static final String USE_CONTEXT = "pass the time of the command's Context as a value";
@@ -27,6 +28,17 @@ final class Functions implements AutoCloseable {
     private static final List<String> DATES =
             List.of("date", "time", "datetime", "julianday", "unixepoch", "strftime", "timediff");
 
+    /**
+     * A function of the driver or of an extension yields only to one with the same number of arguments and the same encoding.
+     * The driver asks for {@code SQLITE_UTF16}, which this flag turns into {@code SQLITE_ANY}.
+     */
+    private static final int ALSO_UTF8 = 1;
+
+    /** Read once, because a process has one library. */
+    private static final AtomicReference<List<Signature>> UNSAFE = new AtomicReference<>();
+
+    private record Signature(String name, int arguments) {}
+
     /** Has the original date functions. */
     private final Database calculator;
 
@@ -38,6 +50,19 @@ final class Functions implements AutoCloseable {
     }
 
     void install(Database database) throws SQLException {
+        LongPatterns.refuseIn(database);
+        for (Signature function : unsafeFunctions()) {
+            String name = function.name;
+            int arguments = function.arguments;
+            if (TextFunction.NAMES.contains(name)) {
+                Function.create(database.connection(), name, new TextFunction(name), arguments, ALSO_UTF8);
+            } else if (REFUSED_BY_ADVICE.values().stream().noneMatch(names -> names.contains(name))) {
+                String message =
+                        name + " is refused, because it is not known to be safe and equal on all replicas: compute"
+                                + " the value outside of SQL";
+                Function.create(database.connection(), name, new Refused(message), arguments, ALSO_UTF8);
+            }
+        }
         for (var group : REFUSED_BY_ADVICE.entrySet()) {
             for (String name : group.getValue()) {
                 Function.create(
@@ -47,6 +72,21 @@ final class Functions implements AutoCloseable {
         for (String name : DATES) {
             Function.create(database.connection(), name, new DateFunction(name), Function.FLAG_DETERMINISTIC);
         }
+    }
+
+    /** Returns the functions of the library that neither are safe nor compute dates. */
+    private List<Signature> unsafeFunctions() throws SQLException {
+        if (UNSAFE.get() == null) {
+            UNSAFE.set(calculator.run("select distinct name, max(narg, -1) from pragma_function_list").stream()
+                    .map(row -> new Signature((String) row[0], ((Long) row[1]).intValue()))
+                    .filter(function -> !SafeFunctions.ALL.contains(function.name) && !DATES.contains(function.name))
+                    .toList());
+        }
+        return UNSAFE.get();
+    }
+
+    static boolean isAllowed(String name) {
+        return SafeFunctions.ALL.contains(name) || TextFunction.NAMES.contains(name) || DATES.contains(name);
     }
 
     /** Calls a function in a generated column, where SQLite itself refuses to use the clock and the time zone. */

@@ -6,8 +6,10 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.sql.SQLException;
-import java.util.Collections;
-import java.util.StringJoiner;
+import java.util.ArrayList;
+import java.util.List;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 import org.sqlite.core.Codes;
 
 /**
@@ -19,9 +21,6 @@ import org.sqlite.core.Codes;
  */
 final class Import {
     private static final long BYTES_PER_COMMIT = 8 << 20;
-
-    /** Text arrives as a blob in the first parameter, which keeps its bytes. Other values use the second. */
-    private static final String VALUE = "coalesce(cast(? as text), ?)";
 
     private final Database database;
     private final DataInputStream in;
@@ -40,6 +39,7 @@ final class Import {
             database.run("pragma ignore_check_constraints = on");
             database.run("begin exclusive");
             readContent();
+            rebuildFragileIndexes();
         } catch (EOFException e) {
             throw new IOException("the snapshot of the database ends too early", e);
         }
@@ -63,7 +63,7 @@ final class Import {
         int tag = in.readUnsignedByte();
         while (tag != ExportFormat.END) {
             if (tag == ExportFormat.STATEMENT) {
-                database.run(ExportFormat.readText(in));
+                LongPatterns.run(database, ExportFormat.readText(in));
                 commitIfInWal();
                 tag = in.readUnsignedByte();
             } else if (tag == ExportFormat.TABLE) {
@@ -77,43 +77,69 @@ final class Import {
         }
     }
 
+    /** The inserts have filled the indexes of {@code UNIQUE} constraints, possibly from marked values. */
+    private void rebuildFragileIndexes() throws SQLException {
+        for (FragileIndex index : FragileIndex.all(database, new Schema(database))) {
+            if (index.marksItself() && index.name().startsWith("sqlite_autoindex_")) {
+                LongPatterns.run(database, "reindex main." + Database.quote(index.name()));
+            }
+        }
+    }
+
     /** Inserts the rows of a table, and returns the tag that follows them. */
     private int readTable() throws SQLException, IOException {
-        String table = Database.quote(ExportFormat.readText(in));
-        int columns = in.readInt();
-        if (columns <= 0) {
-            throw ExportFormat.damaged("a table with " + columns + " columns");
+        String table = ExportFormat.readText(in);
+        int count = in.readInt();
+        if (count <= 0) {
+            throw ExportFormat.damaged("a table with " + count + " columns");
         }
-        StringJoiner names = new StringJoiner(",");
-        for (int i = 0; i < columns; i++) {
-            names.add(Database.quote(ExportFormat.readText(in)));
+        List<String> columns = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            columns.add(ExportFormat.readText(in));
         }
-        String values = String.join(",", Collections.nCopies(columns, VALUE));
-        try (Prepared insert = database.prepare("insert into " + table + "(" + names + ") values(" + values + ")")) {
+        TableText suspended = null;
+        try (Inserter inserter = new Inserter(database, table, columns)) {
             int tag;
             while ((tag = in.readUnsignedByte()) == ExportFormat.ROW) {
-                insert.start(readRow(columns));
+                Object[] row = readRow(count);
+                if (!insertUnlessNull(inserter, row)) {
+                    // ADD COLUMN accepts NOT NULL with a default that computes NULL, so a table can have such rows.
+                    suspended = TableText.read(database, table);
+                    suspended.redefine(database, suspended.withoutNotNull());
+                    inserter.insert(row);
+                }
                 if (uncommittedBytes > BYTES_PER_COMMIT) {
                     commitIfInWal();
                 }
+            }
+            if (suspended != null) {
+                suspended.redefine(database, suspended.sql());
             }
             return tag;
         }
     }
 
-    private Object[] readRow(int columns) throws IOException {
-        Object[] parameters = new Object[2 * columns];
-        for (int i = 0; i < columns; i++) {
-            Object value = ExportFormat.readValue(in);
-            if (value instanceof Prepared.RawText text) {
-                parameters[2 * i] = text.bytes;
-                uncommittedBytes += text.bytes.length;
-            } else {
-                parameters[2 * i + 1] = value;
-                uncommittedBytes += value instanceof byte[] blob ? blob.length : Long.BYTES;
+    /** Returns false if the row violates {@code NOT NULL}. */
+    private static boolean insertUnlessNull(Inserter inserter, Object[] row) throws SQLException {
+        try {
+            inserter.insert(row);
+            return true;
+        } catch (SQLiteException e) {
+            if (e.getResultCode() != SQLiteErrorCode.SQLITE_CONSTRAINT_NOTNULL) {
+                throw e;
             }
+            return false;
         }
-        return parameters;
+    }
+
+    private Object[] readRow(int columns) throws IOException {
+        Object[] row = new Object[columns];
+        for (int i = 0; i < columns; i++) {
+            row[i] = ExportFormat.readValue(in);
+            Object content = row[i] instanceof Prepared.RawText text ? text.bytes : row[i];
+            uncommittedBytes += content instanceof byte[] bytes ? bytes.length : Long.BYTES;
+        }
+        return row;
     }
 
     private void commitIfInWal() throws SQLException {

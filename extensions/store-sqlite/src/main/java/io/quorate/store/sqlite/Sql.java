@@ -39,6 +39,11 @@ public final class Sql {
         return new Sql(transaction, true);
     }
 
+    /** Runs a statement whose columns are not known in advance. */
+    <T> T run(String sql, Transaction.Reader<T> reader) {
+        return transaction.run(isReadOnly, sql, new Object[0], reader);
+    }
+
     /**
      * Runs a statement that changes rows or the schema.
      *

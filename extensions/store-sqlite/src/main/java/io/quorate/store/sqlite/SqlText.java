@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) {
     /** Splits as SQLite does. Group 1 is a token; all else is space or a comment. A doubled quote begins a new token. */
-    private static final Pattern TOKEN = Pattern.compile(
+    static final Pattern TOKEN = Pattern.compile(
             "[\\s\\x{FEFF}]++|--[^\\n]*+|/\\*.*?(?:\\*/|\\z)"
                     + "|('[^']*+'?|\"[^\"]*+\"?|`[^`]*+`?|\\[[^\\]]*+]?|\\?\\d*+|[\\w$\\x{80}-\\x{10FFFF}]++|.)",
             Pattern.DOTALL);
@@ -32,7 +32,7 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
     /** Each statement that changes rows has one of these words, and SQLite accepts none of them as a name. */
     private static final Set<String> WRITING_WORDS = Set.of("into", "update", "delete");
 
-    /** Aggregates of the driver, which overflow the native stack for sorted input. They cannot be replaced. */
+    /** Aggregates of the driver, which overflow the native stack for sorted input. */
     private static final List<String> RECURSIVE = List.of("mode", "lower_quartile", "upper_quartile");
 
     private static final Set<String> SCHEMA_TABLES = Set.of("sqlite_schema", "sqlite_master");

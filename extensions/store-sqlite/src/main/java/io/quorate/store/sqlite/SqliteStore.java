@@ -196,6 +196,15 @@ public final class SqliteStore implements Store<Sql> {
     }
 
     @Override
+    public SnapshotFormat.Frozen inspect() throws IOException {
+        try {
+            return Export.inspecting(file);
+        } catch (SQLException e) {
+            throw Database.failure(e);
+        }
+    }
+
+    @Override
     public void clear() throws IOException {
         transaction.replace(() -> {
             database.run("begin immediate");

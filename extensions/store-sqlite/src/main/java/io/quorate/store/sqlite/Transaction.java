@@ -6,6 +6,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteCommitListener;
@@ -36,8 +37,14 @@ final class Transaction {
 
     private final Database database;
     private final Duration readLimit;
+
+    /** Prepared for the present schema. A {@code CREATE} or {@code DROP} is among them only if it does nothing. */
     private final Map<String, Cached> cache = new LinkedHashMap<>();
+
     private final SQLiteUpdateListener rowIds = (type, schema, table, rowId) -> noteRow(rowId);
+
+    /** Null until a statement needs it for the present schema. */
+    private Upkeep upkeep;
 
     private boolean isOpen;
     private boolean isClosed;
@@ -48,7 +55,7 @@ final class Transaction {
     /** An {@link UncheckedIOException} of the database, or the mistake of a command. Null until then. */
     private RuntimeException failure;
 
-    private record Cached(SqlText text, Prepared statement) {}
+    private record Cached(SqlText text, Prepared statement, Upkeep.Steps steps) {}
 
     /** Consumes a statement that has run up to its first row. */
     interface Reader<T> {
@@ -109,6 +116,7 @@ final class Transaction {
             database.connection().removeUpdateListener(rowIds);
             database.run("pragma foreign_keys = off");
             work.run();
+            forgetSchema();
             database.run("pragma foreign_keys = on");
             database.connection().addUpdateListener(rowIds);
         });
@@ -160,9 +168,75 @@ final class Transaction {
     }
 
     private <T> T execute(boolean isRead, String sql, Object[] values, Reader<T> reader) throws SQLException {
-        Cached cached = take(sql);
+        Cached known = cache.get(sql);
+        // The checks come first, because some statements take effect when they are prepared.
+        SqlText text = known == null ? SqlText.of(sql) : known.text;
+        text.checkUse(isRead);
+        Object version = known == null && text.changesSchema() ? schemaVersion() : null;
+        Upkeep.Steps steps = known == null ? stepsFor(sql, text) : known.steps;
+        T result = attempt(text, steps, () -> step(isRead, sql, take(sql, text, steps), values, reader));
+        boolean hasNewSchema = version != null && !schemaVersion().equals(version);
+        complete(steps, hasNewSchema);
+        if (hasNewSchema) {
+            upkeep().completeSchemaChange(sql);
+            upkeep = null;
+        }
+        return result;
+    }
+
+    private <T> T attempt(SqlText text, Upkeep.Steps steps, LongPatterns.Statement<T> statement) throws SQLException {
         try {
-            cached.text.checkUse(isRead);
+            return steps.needsSavepoint()
+                    ? LongPatterns.runWithSavepoint(database, statement)
+                    : LongPatterns.run(database, statement);
+        } catch (SQLException e) {
+            // A command may go on after a violation, and the statement may have kept some of its rows.
+            if (isOpen && e.getErrorCode() == Codes.SQLITE_CONSTRAINT) {
+                complete(steps, text.changesSchema());
+            }
+            throw e;
+        }
+    }
+
+    private Upkeep.Steps stepsFor(String sql, SqlText text) throws SQLException {
+        return text.changesRows() ? upkeep().stepsFor(sql) : Upkeep.Steps.NONE;
+    }
+
+    private void complete(Upkeep.Steps steps, boolean hasTouchedSchema) throws SQLException {
+        if (hasTouchedSchema) {
+            forgetSchema();
+        } else if (steps.followStatement()) {
+            upkeep().run(steps);
+        }
+    }
+
+    private Object schemaVersion() throws SQLException {
+        return database.run("pragma schema_version").get(0)[0];
+    }
+
+    /**
+     * Drops all that was derived from the schema. SQLite keeps some of it for too long, such as the columns of a view, and
+     * what it has derived depends on the reads and restarts of this replica.
+     */
+    private void forgetSchema() throws SQLException {
+        for (Cached cached : cache.values()) {
+            cached.statement.close();
+        }
+        cache.clear();
+        upkeep = null;
+        database.run(Schema.RELOAD);
+    }
+
+    private Upkeep upkeep() throws SQLException {
+        if (upkeep == null) {
+            upkeep = new Upkeep(database);
+        }
+        return upkeep;
+    }
+
+    private <T> T step(boolean isRead, String sql, Cached cached, Object[] values, Reader<T> reader)
+            throws SQLException {
+        try {
             isReading = isRead;
             readBegin = isRead ? System.nanoTime() : 0;
             cached.statement.start(bindable(values));
@@ -181,14 +255,12 @@ final class Transaction {
         hasLargestRowId |= rowId == Long.MAX_VALUE;
     }
 
-    private Cached take(String sql) throws SQLException {
+    private Cached take(String sql, SqlText text, Upkeep.Steps steps) throws SQLException {
         Cached cached = cache.remove(sql);
         if (cached != null) {
             return cached;
         }
-        // The check comes first, because some pragmas take effect when they are prepared.
-        SqlText text = SqlText.of(sql);
-        return new Cached(text, new Prepared(database.connection().prepareStatement(sql), text.changesRows()));
+        return new Cached(text, new Prepared(database.connection().prepareStatement(sql), text.changesRows()), steps);
     }
 
     private void putBack(String sql, Cached cached) throws SQLException {
@@ -228,7 +300,19 @@ final class Transaction {
         if (isOpen && MISTAKES.contains(code)) {
             return mistake(isRead, sql, withAdvice(reason(e)), e);
         }
-        return broken(Database.failure(e));
+        return exhaustedTable(isRead, sql, e)
+                .map(table -> mistake(
+                        isRead,
+                        sql,
+                        "the table " + table + " has no row id left, because its AUTOINCREMENT counter is "
+                                + Long.MAX_VALUE + ": lower it in sqlite_sequence, or pass an id",
+                        e))
+                .orElseGet(() -> broken(Database.failure(e)));
+    }
+
+    private Optional<String> exhaustedTable(boolean isRead, String sql, SQLException e) {
+        boolean isPossible = !isRead && upkeep != null && e.getErrorCode() == Codes.SQLITE_FULL;
+        return isPossible ? upkeep.exhaustedTable(sql) : Optional.empty();
     }
 
     /** Returns the message of SQLite, which the driver puts in parentheses after a general one. */

@@ -80,6 +80,14 @@ class RefusedSqlTest extends OpenStore {
     }
 
     @Test
+    void functionsThatAreNotKnownToBeSafeAreRefused() throws IOException {
+        assertRefused("not known to be safe", """
+                select fts5_locale('en', 'text')
+                select rtreecheck('t')
+                create table u(a, b default (fts5_locale('en', 'text'))) && insert into u(a) values (1)""");
+    }
+
+    @Test
     void dateFunctionsWorkWithExplicitArguments() {
         assertThatIllegalArgumentException().isThrownBy(() -> reads.one(String.class, "select date(?)", "now"));
         assertThat(db.one(String.class, "select date(?)", "2020-02-28 10:00")).isEqualTo("2020-02-28");

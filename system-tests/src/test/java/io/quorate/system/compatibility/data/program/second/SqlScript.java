@@ -99,6 +99,10 @@ final class SqlScript {
             select json_array(upper('a\u00fc'), length('a\u00fc'), 'a' like 'A', 'a' glob 'A', substr('hello', -3, 2), \
             replace('aXa', 'a', 'bb'), trim(' x '), instr('abc', 'c'), printf('%05.1f|%q', 2.25, 'it''s'), hex(zeroblob(2)), \
             quote(x'00ff'), unicode('\u00fc'), char(65), concat_ws('-', 1, null, 2), reverse('abc'), padl('a', 3))
+            select json_array(replicate('ab', 3), padr('\u00fc', 3), padc('a', 4), leftstr('abc', 2), rightstr('a\u00fcc', 2), \
+            strfilter('banana', 'an'), charindex('an', 'banana', 3), proper('aNN lee'), difference('Robert', 'Rupert'), \
+            square(3), atn2(0, 1))
+            select json_array(printf('%.*c', 2000, 'a') like printf('%.*c', 2000, '_'))
             select json_array(json_extract('{"a":[1,2]}', '$.a[1]'), json_set('{}', '$.b', 1.0), '{"a":"x"}' ->> 'a', \
             json_patch('{"a":1}', '{"a":null}'), json_valid('{'), hex(jsonb('[1]')))
             select fullkey || '=' || quote(atom) from json_tree('{"a":[1,{"b":null}]}')

@@ -1,0 +1,215 @@
+package io.quorate.store.sqlite;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class FunctionsTest extends OpenStore {
+    private static final Set<String> REFUSED = Set.of("""
+            bm25 changes current_date current_time current_timestamp fts3_tokenizer fts5_get_locale fts5_locale
+            fts5_source_id highlight last_insert_rowid load_extension lower_quartile match matchinfo mode offsets optimize
+            random randomblob rtreecheck snippet sqlite_compileoption_get sqlite_compileoption_used sqlite_log
+            sqlite_source_id sqlite_version total_changes upper_quartile""".split("\\s+", -1));
+
+    /** If a new library fails this, read the source of its new function, and add it here or to {@link SafeFunctions}. */
+    @Test
+    void eachFunctionOfTheLibraryIsClassified() throws SQLException {
+        List<SqlGenerator.Call> functions = SqlGenerator.functionsOfLibrary();
+        Set<String> names = functions.stream().map(SqlGenerator.Call::name).collect(Collectors.toSet());
+        assertThat(names).containsAll(SafeFunctions.ALL).containsAll(TextFunction.NAMES);
+        assertThat(names.stream().filter(name -> !Functions.isAllowed(name)))
+                .containsExactlyInAnyOrderElementsOf(REFUSED);
+        for (SqlGenerator.Call function : functions) {
+            if (REFUSED.contains(function.name())) {
+                assertThatIllegalArgumentException()
+                        .isThrownBy(() -> reads.update(
+                                "select " + function.with(Collections.nCopies(Math.abs(function.arguments()), "1"))))
+                        .withMessageMatching(".*(is refused|is not deterministic).*");
+            }
+        }
+        try (Database plain = Database.inMemory()) {
+            assertThat(plain.texts("select distinct name from pragma_function_list where flags & 0x100000"))
+                    .containsAll(SafeFunctions.SEE_SUBTYPES)
+                    .allMatch(name -> SafeFunctions.SEE_SUBTYPES.contains(name) || REFUSED.contains(name));
+            assertThat(plain.texts("select name from pragma_module_list where name not like 'pragma%'"))
+                    .as("modules, some of which are table-valued functions")
+                    .isSubsetOf(
+                            "dbstat",
+                            "fts3",
+                            "fts3tokenize",
+                            "fts4",
+                            "fts4aux",
+                            "fts5",
+                            "fts5vocab",
+                            "rtree",
+                            "rtree_i32");
+        }
+    }
+
+    /** The open transaction has a row, which a rollback would remove. */
+    @Test
+    void extremeValuesFailAtMostTheirReadAndGiveOneAnswer() throws IOException, SQLException {
+        db.update("create table extreme(v)");
+        SqlGenerator.VALUES.forEach(value -> db.update("insert into extreme values (" + value + ")"));
+        Random random = new Random(1);
+        int answered = 0;
+        for (SqlGenerator.Call function : SqlGenerator.functionsOfLibrary()) {
+            for (int i = 0; Functions.isAllowed(function.name()) && i < SqlGenerator.VALUES.size(); i++) {
+                int count = function.arguments() < 0 ? 1 + i % 3 : function.arguments();
+                List<String> arguments = new ArrayList<>(
+                        Stream.generate(() -> SqlGenerator.VALUES.get(random.nextInt(SqlGenerator.VALUES.size())))
+                                .limit(count)
+                                .toList());
+                if (count > 0) {
+                    arguments.set(count - 1, SqlGenerator.VALUES.get(i));
+                }
+                String sql = "select hex(" + function.with(arguments) + (function.isScalar() ? "" : " over ()")
+                        + ") from extreme limit 1";
+                sql = Set.of("stdev", "variance").contains(function.name()) ? sql.replace(" over ()", "") : sql;
+                String first = answer(sql);
+                assertThat(answer(sql)).as(sql).isEqualTo(first);
+                store.check();
+                answered += first.startsWith("failed") ? 0 : 1;
+            }
+        }
+        assertThat(answered).isGreaterThan(5000);
+    }
+
+    private String answer(String sql) {
+        try {
+            return reads.one(String.class, sql);
+        } catch (IllegalArgumentException e) {
+            return "failed: " + e.getMessage();
+        }
+    }
+
+    @Test
+    void replacedFunctionsGiveTheResultsOfTheDriver() throws SQLException {
+        List<Object> texts = new ArrayList<>(List.of(
+                "",
+                "a",
+                "ab",
+                "Robert",
+                "rupert",
+                "\u00e9a\ud83d\ude00b\u00e9",
+                "mIxed\tca-se  X",
+                "b\0a",
+                "\uffff\ufffda",
+                "-7 Tymczak",
+                12,
+                1.5,
+                new byte[] {'a'},
+                new byte[0]));
+        texts.add(null);
+        List<Object> numbers = new ArrayList<>(List.of(1, 2, 3, 6, 7, 2.9, "4"));
+        List<Object> withZero =
+                Stream.concat(numbers.stream(), Stream.of(0, null, "x")).toList();
+        try (Database original = Database.inMemory()) {
+            for (Object text : texts) {
+                assertSame(original, "proper(?)", text);
+                for (Object number : numbers) {
+                    assertSame(original, "replicate(?, ?)", text, number);
+                }
+                for (Object number : withZero) {
+                    for (String name : List.of("padl", "padr", "padc", "rightstr")) {
+                        assertSame(original, name + "(?, ?)", text, number);
+                    }
+                    for (Object part : List.of("a", "\u00e9", "")) {
+                        assertSame(original, "charindex(?, ?, ?)", part, text, number);
+                    }
+                }
+                for (Object other : texts) {
+                    for (String name : List.of("strfilter", "charindex", "difference")) {
+                        assertSame(original, name + "(?, ?)", text, other);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void replacedFunctionsReadMalformedTextAndSoundsAsTheDriverDoes() throws SQLException {
+        try (Database original = Database.inMemory()) {
+            byte[] malformed = {(byte) 0xff, (byte) 0x80, 'a', (byte) 0xfe, 'b'};
+            for (String call :
+                    List.of("strfilter(?, 'ab')", "rightstr(?, 1)", "charindex('b', ?)", "difference(?, 'ab')")) {
+                assertSame(original, call, (Object) malformed);
+            }
+            for (char letter = 'a'; letter <= 'z'; letter++) {
+                for (String other : List.of("a", "b", "c", "d", "l", "m", "r")) {
+                    assertSame(original, "difference(?, ?)", "a" + letter, "a" + other);
+                }
+            }
+        }
+    }
+
+    private void assertSame(Database original, String call, Object... values) throws SQLException {
+        String sql = "select typeof(v) || hex(v) from (select " + call + " as v)";
+        assertThat(reads.list(String.class, sql, values))
+                .as("%s with %s", call, Arrays.asList(values))
+                .isEqualTo(original.texts(sql, values));
+    }
+
+    @Test
+    void argumentsForWhichTheDriverLeavesItsBuffersAreHarmless() throws IOException {
+        for (String call : List.of(
+                "replicate('abcdefgh', 1 << 29)",
+                "padl('x', 2147483647)",
+                "padr('x', 1 << 32)",
+                "padc('x', 1 << 62)")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> reads.update("select " + call))
+                    .withMessageContaining("pass a smaller number");
+        }
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> reads.update("select strfilter(x'80', char(65533))"))
+                .withMessageContaining("would return malformed UTF-8");
+        assertThat(db.one(
+                        String.class, "select replicate('', 1 << 62) || replicate('a', 0) || rightstr('a', -1000000)"))
+                .isEmpty();
+        store.check();
+    }
+
+    @Test
+    void theLongestPatternsWorkInReadsCommandsAndImports() throws IOException {
+        String text = "a".repeat(25_000);
+        String pattern = "%a".repeat(25_000);
+        assertThat(reads.one(Boolean.class, "select ? like ?", text, pattern)).isTrue();
+        assertThat(reads.one(Boolean.class, "select ? glob ?", text, pattern.replace('%', '*')))
+                .isTrue();
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> reads.update("select '' like ?", pattern + "a"))
+                .withMessageContaining("too complex");
+
+        run(
+                db,
+                "create table once(matches)",
+                "create table t(id integer primary key, a, p, matches as (a like p) stored)");
+        run(
+                db,
+                "create index earlier on t(length(a))",
+                "create index matching on t(id) where a like p",
+                "create index later on t(length(p))");
+        assertThat(db.update("insert into once values (0), (? like ?)", text, pattern))
+                .isEqualTo(2);
+        assertThat(db.list(Long.class, "select matches from once")).containsExactly(0L, 1L);
+        db.update("insert into t(a, p) values (?1, ?2), (?1, ?2)", text, pattern);
+        assertThat(db.update("delete from t where id = 1")).isEqualTo(1);
+        byte[] export = export(store);
+        store.clear();
+        store.load(new ByteArrayInputStream(export));
+        assertThat(InspectionTest.inspect(store)).isEqualTo(export);
+    }
+}
