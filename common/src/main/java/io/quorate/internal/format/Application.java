@@ -196,6 +196,11 @@ public final class Application<S> {
                 .apply(stored.isPresent() ? stored.get().store().state() : state, context);
     }
 
+    /** True if a command changes the state of a part, and not that of the application itself. */
+    public boolean isOfPart(Command<?, ?> command) {
+        return !parts.isEmpty() && parts.values().stream().anyMatch(part -> part.commands.contains(command));
+    }
+
     /**
      * Reads the state.
      *

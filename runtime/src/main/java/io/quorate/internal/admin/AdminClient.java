@@ -125,8 +125,23 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
      */
     public BackupFile backup(AdminRequest.Backup request, Path file, boolean replaces, BiConsumer<Long, Long> written)
             throws IOException {
+        return backup(request, file, replaces, written, note -> {});
+    }
+
+    /**
+     * Copies a snapshot in the same way, and also reports the export of a database that precedes the copy.
+     *
+     * @param exporting receives a sentence about once a second; none from a node before 0.3.0
+     */
+    public BackupFile backup(
+            AdminRequest.Backup request,
+            Path file,
+            boolean replaces,
+            BiConsumer<Long, Long> written,
+            Consumer<String> exporting)
+            throws IOException {
         try (Visit visit = connect()) {
-            Snapshot snapshot = visit.ask(request, Snapshot.class, progress -> {});
+            Snapshot snapshot = visit.ask(request, Snapshot.class, progress -> exporting.accept(progress.detail()));
             Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS); // As in the file.
             BackupFile backup =
                     new BackupFile(visit.view.cluster(), visit.view.status().node(), now, snapshot);

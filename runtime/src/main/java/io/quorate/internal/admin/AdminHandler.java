@@ -80,7 +80,7 @@ public final class AdminHandler {
         } else if (request instanceof AdminRequest.Snapshot) {
             return api.snapshot();
         } else if (request instanceof AdminRequest.OfBackup ofBackup) {
-            return backups.serve(ofBackup);
+            return backups.serve(ofBackup, listener);
         } else if (request instanceof AdminRequest.Change asked) {
             if (asked.dryRun()) {
                 return CompletableFuture.supplyAsync(() -> changes.dryRun(asked.request()), loop);

@@ -1,7 +1,9 @@
 package io.quorate.internal.admin;
 
+import io.quorate.api.Change.Progress;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.internal.apply.StateHome;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.snapshot.SnapshotCatalog;
@@ -14,12 +16,16 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** Gives administrators the snapshot and the types of a backup in parts. Any thread may call it. */
-public record BackupSource(Replica<?> api, SnapshotCatalog catalog, LogWriter writer, Lanes lanes) {
-    CompletionStage<?> serve(AdminRequest.OfBackup request) {
+public record BackupSource(Replica<?> api, SnapshotCatalog catalog, StateHome home, LogWriter writer, Lanes lanes) {
+    CompletionStage<?> serve(AdminRequest.OfBackup request, Consumer<Progress> listener) {
         if (request instanceof AdminRequest.Backup backup) {
             CompletionStage<Long> taken = backup.local() ? api.snapshot() : currentSnapshot();
+            Consumer<String> told = note -> listener.accept(
+                    new Progress(Progress.Step.CATCHING_UP, api.status().node() + " " + note));
+            lanes.loop().execute(() -> home.watchExport(taken.toCompletableFuture(), told));
             return taken.thenApplyAsync(index -> pinned(), lanes.loop());
         } else if (request instanceof AdminRequest.EndOfBackup end) {
             return CompletableFuture.runAsync(() -> catalog.unpin(end.mark()), lanes.loop());

@@ -1,6 +1,7 @@
 package io.quorate.internal.admin;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.health.StateReports;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -9,7 +10,8 @@ import java.util.TreeMap;
  * Digests of the whole replicated state, which all members computed at one index of the log.
  *
  * @param index of the entry that asked for them
- * @param digests one for each member; empty text for a member that has not reported in time
+ * @param digests one for each member; empty text for a member that has not reported in time, and {@code damaged} for one that
+ *     could not read its database
  */
 public record StateCheck(long index, SortedMap<NodeId, String> digests) {
     /** Copies the map. */
@@ -27,15 +29,16 @@ public record StateCheck(long index, SortedMap<NodeId, String> digests) {
     }
 
     /**
-     * True if no two members have reported different digests.
+     * True if no two members have reported different digests, and none has reported damage.
      *
      * @return false if states differ
      */
     public boolean isEqual() {
-        return digests.values().stream()
-                        .filter(digest -> !digest.isEmpty())
-                        .distinct()
-                        .count()
-                <= 1;
+        return !digests.containsValue(StateReports.DAMAGED)
+                && digests.values().stream()
+                                .filter(digest -> !digest.isEmpty())
+                                .distinct()
+                                .count()
+                        <= 1;
     }
 }

@@ -1,10 +1,14 @@
 package io.quorate.internal.database;
 
 import io.quorate.spi.support.Ticks;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Decides when a store commits. No client waits for that, because the log has made its command durable. So commits only
  * bound the open transaction, and the work of the next start. Owned by the loop.
+ *
+ * <p>A store without pieces writes the whole position at each commit. A large one waits until the log has grown as much,
+ * or for longer than a second.
  */
 final class CommitTimes {
     /** Larger batches gain nothing, and lengthen the pause of the applier. */
@@ -16,12 +20,21 @@ final class CommitTimes {
     /** Each second may write this much of a position even if the log hardly grows. */
     private static final long POSITION_BYTES_PER_SECOND = 256 << 10;
 
+    /** A commit can only follow a whole chunk, so a chunk should take much less than a second. */
+    private static final long CHUNK_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+    /** The size of a chunk while the speed of the commands is unknown. */
+    private static final long FIRST_CHUNK = 32;
+
     private final long mostEntries;
 
     /** The work since the last commit that was requested. */
     private long entries;
 
     private long bytes;
+    /** True if that work is more than time stamps, which an idle cluster writes for as long as a timer waits. */
+    private boolean hasEffects;
+
     private long ticks;
     private long positionBytes;
 
@@ -30,10 +43,21 @@ final class CommitTimes {
         this.mostEntries = Math.min(MOST_ENTRIES, snapshotEntries);
     }
 
+    /**
+     * Returns the most entries that the applier may get at once, at least 1.
+     *
+     * @param nanosPerEntry the speed in the last chunk; 0 if it is unknown
+     */
+    long nextChunk(long nanosPerEntry) {
+        long byTime = nanosPerEntry == 0 ? FIRST_CHUNK : Math.max(1, CHUNK_NANOS / nanosPerEntry);
+        return Math.min(byTime, mostEntries - entries % mostEntries);
+    }
+
     /** Notes entries that were passed to the applier. */
-    void handed(long count, long size) {
+    void handed(long count, long size, boolean areOnlyStamps) {
         entries += count;
         bytes += size;
+        hasEffects |= !areOnlyStamps;
     }
 
     /** Notes a snapshot that was passed to the applier. Its commit is due at once. */
@@ -43,10 +67,9 @@ final class CommitTimes {
     }
 
     void tick() {
-        ticks += entries > 0 ? 1 : 0;
+        ticks += hasEffects ? 1 : 0;
     }
 
-    /** A position grows with the sessions and timers; a large one waits until the log has grown as much, or for longer. */
     boolean isDue() {
         boolean isFull = (entries >= mostEntries || bytes >= MOST_BYTES) && bytes >= positionBytes;
         return isFull || ticks >= SECOND * (1 + positionBytes / POSITION_BYTES_PER_SECOND);
@@ -56,11 +79,17 @@ final class CommitTimes {
     void requested() {
         entries = 0;
         bytes = 0;
+        hasEffects = false;
         ticks = 0;
     }
 
-    /** Notes the size of the position that a commit has written. */
-    void committed(long size) {
-        positionBytes = size;
+    /** Notes a commit, and the bytes that the next one writes whatever has changed. */
+    void committed(long fixedBytes) {
+        positionBytes = fixedBytes;
+    }
+
+    /** Notes that a commit was not possible. The next attempt follows after a second, even without further entries. */
+    void postponed() {
+        hasEffects = true;
     }
 }

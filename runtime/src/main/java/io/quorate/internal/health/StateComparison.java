@@ -3,6 +3,7 @@ package io.quorate.internal.health;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.snapshot.SnapshotContent.Digest;
 import io.quorate.internal.snapshot.SnapshotScheduler;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
@@ -131,10 +132,14 @@ final class StateComparison {
                     member.id(),
                     Optional.ofNullable(reported.get(member.id()))
                             .filter(state -> state.mark().equals(mark))
-                            .map(state -> String.format(Locale.ROOT, "%08x", state.checksum()))
+                            .map(StateComparison::text)
                             .orElse(""));
         }
         return digests;
+    }
+
+    private static String text(Snapshot digest) {
+        return Digest.isDamaged(digest) ? StateReports.DAMAGED : String.format(Locale.ROOT, "%08x", digest.checksum());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate.internal.session;
 import io.quorate.internal.session.SessionEntry.Command;
 import io.quorate.internal.session.SessionRow.Result;
 import io.quorate.spi.support.Invariant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,11 @@ public final class SessionTable {
 
     /** The last row of {@link #rows}; null if it is not known. Consecutive commands mostly have the same session. */
     private SessionRow newest;
+
+    /** The sessions that were used or removed since {@link #restartChanges}, in the order of their last use. */
+    private final LinkedHashMap<Long, Optional<SessionRow>> changed = new LinkedHashMap<>(16, 0.75f, true);
+
+    private boolean collectsChanges;
 
     private final CommandChecksum checksum = new CommandChecksum();
     private SessionBounds bounds = SessionBounds.DEFAULT;
@@ -87,6 +93,7 @@ public final class SessionTable {
     private void add(SessionRow row) {
         rows.put(row.session(), row);
         newest = row;
+        noteUse(row);
         if (row.last() == 0) {
             unused.put(row.session(), row);
         }
@@ -119,8 +126,17 @@ public final class SessionTable {
         if (newest == null || newest.session() != session) {
             newest = rows.get(session);
             unused.get(session); // Keeps the same order as the other map.
+            if (newest != null) {
+                noteUse(newest);
+            }
         }
         return newest;
+    }
+
+    private void noteUse(SessionRow row) {
+        if (collectsChanges) {
+            changed.put(row.session(), Optional.of(row));
+        }
     }
 
     /**
@@ -166,6 +182,38 @@ public final class SessionTable {
         rows.remove(row.session());
         unused.remove(row.session());
         bytes -= row.bytes();
+        if (collectsChanges) {
+            changed.put(row.session(), Optional.empty());
+        }
+    }
+
+    /** Forgets all changes so far, and collects the next ones or not. */
+    public void restartChanges(boolean collects) {
+        collectsChanges = collects;
+        changed.clear();
+        newest = null; // Its next use must be noted.
+    }
+
+    /** Returns the changes since {@link #restartChanges}. They are valid until the table changes again. */
+    public SessionChanges changes() {
+        List<Long> removed = new ArrayList<>();
+        List<SessionRow> used = new ArrayList<>();
+        changed.forEach((session, row) -> row.ifPresentOrElse(used::add, () -> removed.add(session)));
+        return new SessionChanges(removed, new SessionSnapshot(bounds, used));
+    }
+
+    /** Makes changes that a table with the same sessions has collected. */
+    public void repeat(SessionChanges changes) {
+        changes.removed().forEach(this::removeIfPresent);
+        bounds = changes.used().bounds();
+        for (SessionRow row : changes.used().rows()) {
+            removeIfPresent(row.session());
+            add(row.copy());
+        }
+    }
+
+    private void removeIfPresent(long session) {
+        Optional.ofNullable(rows.get(session)).ifPresent(this::remove);
     }
 
     /**

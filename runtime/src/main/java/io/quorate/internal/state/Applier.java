@@ -62,6 +62,7 @@ public final class Applier {
     private Origin origin;
 
     private final SessionTable sessions = new SessionTable();
+    final PositionChanges changes;
     /** The index of the entry that is being applied, or 0. Written without a memory barrier, because this happens for each entry. */
     private final AtomicLong current = new AtomicLong();
 
@@ -87,6 +88,7 @@ public final class Applier {
         this.origin = new Origin(self, start);
         this.application = application;
         this.context = new ApplyContext(application.commands());
+        this.changes = new PositionChanges(application, sessions, context);
         this.open = open;
         this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();
     }
@@ -269,6 +271,7 @@ public final class Applier {
      */
     private Object execute(Command<?, ?> command) {
         try {
+            changes.applying(command);
             Object result = application.apply(command, context);
             application.checkStore();
             if (results.isPresent()) {
@@ -388,14 +391,15 @@ public final class Applier {
      * @return the part that precedes the application's part
      */
     public SnapshotPreface preface(Mark mark) {
+        return new SnapshotPreface(head(mark), sessions.kept(), context.timers.kept());
+    }
+
+    SnapshotHead head(Mark mark) {
         checkIsWhole();
         Invariant.check(
                 mark.index() == context.index,
                 () -> "a snapshot at " + mark + ", but the state is at index " + context.index);
-        return new SnapshotPreface(
-                origins.head(mark, log.newest(), context.time, context.version),
-                sessions.kept(),
-                context.timers.kept());
+        return origins.head(mark, log.newest(), context.time, context.version);
     }
 
     /**
@@ -427,15 +431,21 @@ public final class Applier {
      *     is then incomplete and cannot be used
      */
     public void load(Mark mark, InputStream in) {
-        replace(mark, in, true);
+        replace(mark, in, Optional.empty());
+    }
+
+    /** A step that completes the sessions, timers and parts of a position. */
+    interface LaterChanges {
+        void repeat() throws IOException;
     }
 
     /** Continues from the body of a position, as {@link #load} does. The store has its content already. */
-    void resume(Mark mark, InputStream body) {
-        replace(mark, body, false);
+    void resume(Mark mark, InputStream body, LaterChanges later) {
+        replace(mark, body, Optional.of(later));
     }
 
-    private void replace(Mark mark, InputStream in, boolean isWhole) {
+    private void replace(Mark mark, InputStream in, Optional<LaterChanges> ofPosition) {
+        boolean isWhole = ofPosition.isEmpty();
         SnapshotHead head;
         try {
             head = SnapshotHead.read(in, mark);
@@ -448,6 +458,7 @@ public final class Applier {
                 application.load(in);
             } else {
                 application.loadParts(in);
+                ofPosition.get().repeat();
             }
             in.transferTo(OutputStream.nullOutputStream()); // The end of the stream checks the whole snapshot.
         } catch (IOException | RuntimeException e) {

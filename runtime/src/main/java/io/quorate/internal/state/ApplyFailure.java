@@ -18,10 +18,11 @@ public final class ApplyFailure extends RuntimeException {
 
     /** Creates the failure of a state machine that has thrown. */
     static ApplyFailure thrown(long index, Throwable cause) {
+        String advice = cause instanceof OutOfMemoryError ? "give the process more heap (-Xmx), or " : "";
         return new ApplyFailure(
                 index,
-                "the state machine failed at index " + index + ": " + cause
-                        + "; a restart repeats this, so start a release whose commands do not throw there",
+                "the state machine failed at index " + index + ": " + cause + "; a restart repeats this, so " + advice
+                        + "start a release whose commands do not throw there",
                 cause);
     }
 
@@ -59,10 +60,13 @@ public final class ApplyFailure extends RuntimeException {
 
     /** Creates the failure of a store. Unlike the others, it need not happen on other nodes, or after a restart. */
     static ApplyFailure ofStore(long index, Throwable cause) {
+        String advice = cause instanceof OutOfMemoryError
+                ? "give the process more heap (-Xmx)"
+                : "check the disk and the free space of quorate.state.directory";
         return new ApplyFailure(
                 index,
-                "the database failed at index " + index + ": " + Guard.reason(cause) + "; check the disk and the free"
-                        + " space of quorate.state.directory, and start this node again. It continues from its last commit",
+                "the database failed at index " + index + ": " + Guard.reason(cause) + "; " + advice
+                        + ", and start this node again. It continues from its last commit",
                 cause);
     }
 

@@ -1,44 +1,51 @@
 package io.quorate.internal.state;
 
-import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.Store;
 import io.quorate.internal.format.Application;
 import io.quorate.spi.Mark;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.util.Optional;
 
 /**
- * Writes the positions of a store, and no other class does. So the state of the runtime and that of the application are
+ * Commits a store with its position, and no other class does. So the state of the runtime and that of the application are
  * always at the same index. Runs on the applier's lane.
  *
  * <p>The caller ensures that the log is durable up to the applied index before a commit. Each method throws an
  * {@link ApplyFailure} if the store fails, and nothing is committed after that.
  */
 public final class Committer {
+    /** The largest position that a closing replica makes one array. Release 0.2.0 reads only that form. */
+    private static final long MOST_BYTES_AT_END =
+            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 16);
+
     private final Applier applier;
-    private final Application<?> application;
     private final Store<?> store;
+    private final PositionWriter positions;
     private long cluster;
 
     /** The index of the last commit. */
     private long committed;
-
-    /** The size of the last position. */
-    private int positionBytes;
 
     /** A step that uses the store. */
     private interface Step {
         void run() throws IOException;
     }
 
-    /** Creates an object for an application whose store is open. */
-    public Committer(Applier applier, Application<?> application) {
+    /** A way to prepare the position at a mark. */
+    private interface Preparation {
+        PositionWriter.Prepared at(Mark mark) throws IOException;
+    }
+
+    /**
+     * Creates an object for an application whose store is open.
+     *
+     * @param pieceBytes the size of a piece of the position, and of the largest position without pieces
+     */
+    public Committer(Applier applier, Application<?> application, int pieceBytes) {
         this.applier = applier;
-        this.application = application;
         this.store = application.stored().orElseThrow().store();
+        this.positions = new PositionWriter(applier, application, store, pieceBytes);
     }
 
     /** Notes the fingerprint of the cluster, before any other call. */
@@ -46,67 +53,67 @@ public final class Committer {
         cluster = fingerprint;
     }
 
-    /** Continues from the last commit. Without one, or after an interrupted load, the store begins empty. */
-    public void resume(Optional<StorePosition> last) {
-        Optional<Mark> mark = last.flatMap(StorePosition::mark);
-        if (mark.isPresent()) {
-            applier.resume(mark.get(), last.get().body());
-            committed = mark.get().index();
-        } else if (last.isPresent()) {
-            guarded(store::clear);
-        }
-    }
-
-    /** Replaces the content by that of a snapshot. It stays marked as incomplete until the next commit. */
-    public void load(Mark mark, InputStream in) {
-        guarded(() -> store.commit(StorePosition.encode(cluster, new byte[0])));
-        applier.load(mark, in);
-    }
-
-    /** Commits all applied entries, unless that is done already. */
-    public void commit() {
-        long index = applier.applied();
+    /** Continues from the last commit. After an interrupted load, the store begins empty. */
+    public void resume() {
         guarded(() -> {
-            if (index > committed) {
-                store.check(); // The database may have failed during a read, and dropped the transaction.
-                ByteArrayOutputStream body = new ByteArrayOutputStream();
-                applier.preface(new Mark(index, applier.round(index).round())).write(body);
-                application.save(body);
-                store.commit(StorePosition.encode(cluster, body.toByteArray()));
-                committed = index;
-                positionBytes = body.size();
+            StorePosition last = StorePosition.of(store).orElseThrow();
+            Optional<Mark> mark = last.mark();
+            if (mark.isPresent()) {
+                positions.resume(last, mark.get());
+                committed = mark.get().index();
+            } else {
+                store.clear();
             }
         });
     }
 
-    /**
-     * Commits, and returns a view of the application's part of a snapshot.
-     *
-     * @throws IOException if the store offers no view now
-     */
-    public Frozen freeze() throws IOException {
-        commit();
-        ByteArrayOutputStream parts = new ByteArrayOutputStream();
-        application.save(parts);
-        Frozen content = store.freeze();
-        return new Frozen() {
-            @Override
-            public void save(OutputStream out) throws IOException {
-                parts.writeTo(out);
-                content.save(out);
-            }
+    /** Replaces the content by that of a snapshot. It stays marked as incomplete until the next commit. */
+    public void load(Mark mark, InputStream in) {
+        guarded(() -> positions.commitIncomplete(cluster));
+        applier.load(mark, in);
+    }
 
-            @Override
-            public void close() {
-                content.close();
+    /**
+     * Commits all applied entries, unless that is done already.
+     *
+     * @return false if the heap had no room for the position. The transaction then stays open
+     */
+    public boolean commit() {
+        applier.checkIsWhole();
+        if (applier.applied() > committed) {
+            commit(mark -> positions.prepare(cluster, mark));
+        }
+        return applier.applied() <= committed;
+    }
+
+    /** Commits before the replica closes, in the form that the next start reads most easily. */
+    public void commitAtEnd() {
+        if (positions.wouldChange(MOST_BYTES_AT_END) || applier.applied() > committed) {
+            commit(mark -> positions.prepareWhole(cluster, mark, MOST_BYTES_AT_END));
+        }
+    }
+
+    private void commit(Preparation preparation) {
+        long index = applier.applied();
+        guarded(() -> {
+            store.check(); // The database may have failed during a read, and dropped the transaction.
+            PositionWriter.Prepared position;
+            try {
+                position = preparation.at(new Mark(index, applier.round(index).round()));
+            } catch (OutOfMemoryError e) {
+                return;
             }
-        };
+            position.commit();
+            committed = index;
+        });
     }
 
     private void guarded(Step step) {
         applier.checkIsWhole();
         try {
             step.run();
+        } catch (ApplyFailure e) {
+            throw e;
         } catch (Throwable e) {
             throw applier.failed(ApplyFailure.ofStore(applier.applied(), e));
         }
@@ -117,8 +124,13 @@ public final class Committer {
         return committed;
     }
 
-    /** Returns the size of the position that this process has committed last. */
-    public int positionBytes() {
-        return positionBytes;
+    /** True if the sessions, timers and parts are too large for a copy in the heap. */
+    public boolean isLarge() {
+        return positions.isInPieces();
+    }
+
+    /** Returns the bytes that each commit writes whatever has changed, because the store has no pieces; otherwise 0. */
+    public long fixedBytes() {
+        return positions.fixedBytes();
     }
 }

@@ -7,11 +7,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.stream.LongStream;
 
 /**
  * The timers of the application: a part of the replicated state. Only decided entries change it, so it is equal on every
@@ -55,7 +57,7 @@ public final class Timers {
 
     /** The timers at one moment, for a snapshot. */
     static final class Kept {
-        static final Kept NONE = new Kept(1, List.of());
+        static final Kept NONE = none(1);
 
         private final long next;
         private final List<Timer> all;
@@ -67,6 +69,11 @@ public final class Timers {
             this.all = all;
             this.commands = new ArrayList<>(all.size());
             all.forEach(timer -> commands.add(timer.command));
+        }
+
+        /** Returns no timers, with the number for the next one. */
+        static Kept none(long next) {
+            return new Kept(next, List.of());
         }
 
         void write(OutputStream to) throws IOException {
@@ -96,6 +103,35 @@ public final class Timers {
         }
     }
 
+    /**
+     * What has happened to the timers between two commits of a store. A released format never changes.
+     * It has the numbers of earlier timers that have fired or were cancelled, and the new timers that still wait.
+     */
+    static final class Changes {
+        private final long[] removed;
+        private final Kept added;
+
+        private Changes(long[] removed, Kept added) {
+            this.removed = removed;
+            this.added = added;
+        }
+
+        void write(OutputStream to) throws IOException {
+            WireOutput out = new WireOutput(MAX_BYTES).number(removed.length);
+            Arrays.stream(removed).forEach(out::number);
+            out.writeTo(to);
+            added.write(to);
+        }
+
+        static Changes read(InputStream from) throws IOException {
+            long[] removed = WireInput.readFrom(from, MAX_BYTES)
+                    .whole(in -> LongStream.range(0, in.number())
+                            .map(i -> in.number())
+                            .toArray());
+            return new Changes(removed, Kept.read(from));
+        }
+    }
+
     /** All timers, in the order of their numbers. Some may be gone. */
     private List<Timer> all = new ArrayList<>();
 
@@ -103,6 +139,12 @@ public final class Timers {
     private final PriorityQueue<Timer> calendar = new PriorityQueue<>(BY_TIME);
     private int count;
     private long next = 1;
+
+    /** The number of the first timer after {@link #restartChanges}; 0 while no changes are collected. */
+    private long firstNew;
+
+    /** The earlier timers that are gone since then. */
+    private List<Timer> removed = new ArrayList<>();
 
     /** Returns the milliseconds of a duration or date, rounded up, so that no timer fires early. Never overflows. */
     static long millis(long seconds, int nanos) {
@@ -137,11 +179,18 @@ public final class Timers {
     }
 
     private Optional<Timer> find(long number) {
-        int place = Collections.binarySearch(all, new Timer(number, false, 0, NOTHING), BY_NUMBER);
+        int place = place(number);
         return place < 0 ? Optional.empty() : Optional.of(all.get(place)).filter(timer -> !timer.isGone);
     }
 
+    private int place(long number) {
+        return Collections.binarySearch(all, new Timer(number, false, 0, NOTHING), BY_NUMBER);
+    }
+
     private void remove(Timer timer) {
+        if (timer.number < firstNew) {
+            removed.add(timer);
+        }
         timer.isGone = true;
         timer.command = NOTHING;
         count--;
@@ -214,8 +263,12 @@ public final class Timers {
 
     /** Returns a copy for a snapshot. */
     Kept kept() {
-        List<Timer> present = new ArrayList<>(count);
-        for (Timer timer : all) {
+        return keptOf(all);
+    }
+
+    private Kept keptOf(List<Timer> some) {
+        List<Timer> present = new ArrayList<>(Math.min(count, some.size()));
+        for (Timer timer : some) {
             if (!timer.isGone) {
                 present.add(timer);
             }
@@ -231,5 +284,35 @@ public final class Timers {
         count = 0;
         next = kept.next;
         kept.all.forEach(this::put);
+    }
+
+    /** Returns the number that the next timer gets. */
+    long next() {
+        return next;
+    }
+
+    /** Forgets all changes so far, and collects the next ones or not. */
+    void restartChanges(boolean collects) {
+        firstNew = collects ? next : 0;
+        removed = new ArrayList<>();
+    }
+
+    /** True if a timer was added or removed since {@link #restartChanges}. */
+    boolean haveChanged() {
+        return next > firstNew || !removed.isEmpty();
+    }
+
+    /** Returns the changes since {@link #restartChanges}. */
+    Changes changes() {
+        int place = place(firstNew);
+        Kept added = keptOf(all.subList(place < 0 ? -place - 1 : place, all.size()));
+        return new Changes(removed.stream().mapToLong(timer -> timer.number).toArray(), added);
+    }
+
+    /** Makes changes that were collected from the same timers. */
+    void repeat(Changes changes) {
+        Arrays.stream(changes.removed).forEach(this::cancel);
+        changes.added.all.forEach(this::put);
+        next = changes.added.next;
     }
 }

@@ -47,6 +47,9 @@ final class MemoryStorage implements ObservedDisk {
     /** The last commit of a stored state. */
     Optional<MemoryStore.Commit> database = Optional.empty();
 
+    /** True if that database has damage which its exports do not show. */
+    boolean hasDamagedIndex;
+
     /** The number of commits before one fails; negative if none does. */
     int commitsUntilFailure = -1;
 

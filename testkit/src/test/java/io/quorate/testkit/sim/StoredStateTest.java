@@ -7,17 +7,20 @@ import io.quorate.api.Metric;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.testkit.toy.ToyFactory;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The runtime's rules for a stored state: commits, the length of the log, exports and checks. */
 class StoredStateTest {
@@ -239,6 +242,62 @@ class StoredStateTest {
         StateCheck check = SimOperator.at(cluster, leader()).check();
         assertThat(check.isComplete()).isTrue();
         assertThat(check.isEqual()).isFalse();
+    }
+
+    @Test
+    void aCheckNamesADamagedDatabaseEvenIfAllAreDamagedAlike() throws IOException {
+        write(10);
+        String damaged = cluster.others(leader()).get(0);
+        cluster.node(damaged).disk.hasDamagedIndex = true;
+        StateCheck check = SimOperator.at(cluster, leader()).check();
+        assertThat(check.digests()).containsEntry(NodeId.of(damaged), "damaged");
+        assertThat(status(damaged).health().detail()).contains("is damaged", "an index lacks a row", "replace it");
+        cluster.names().forEach(node -> cluster.node(node).disk.hasDamagedIndex = true);
+        assertThat(SimOperator.at(cluster, leader()).check().isEqual()).isFalse();
+    }
+
+    @Test
+    void aMemberThatCatchesUpCommitsAsOftenAsTheOthers() {
+        write(10);
+        SimNode late = cluster.node(cluster.others(leader()).get(0));
+        late.crash();
+        write(LONGEST_LOG - 30);
+        int before = late.disk.commitsUntilFailure;
+        long missed = status(leader()).applied() - late.disk.committed();
+        late.start();
+        until("agreement", cluster::converged);
+        assertThat(before - late.disk.commitsUntilFailure).isGreaterThanOrEqualTo((int) (missed / POLICY.entries()));
+    }
+
+    @Test
+    void aBackupDuringWhichAMemberIsDownLiftsNoLimit() {
+        write(10);
+        cluster.crash(cluster.others(leader()).get(0));
+        slowDownExports(leader(), 30);
+        CompletableFuture<Long> snapshot = cluster.snapshot(leader()).toCompletableFuture();
+        write(2 * LONGEST_LOG);
+        assertThat(snapshot).isNotDone();
+        await(snapshot);
+        cluster.runFor(2 * SECOND);
+        assertThat(status(leader()).last() - status(leader()).base()).isLessThanOrEqualTo(LONGEST_LOG);
+    }
+
+    @Test
+    void aBackupReportsItsExport(@TempDir Path directory) throws IOException {
+        write(10);
+        String node = leader();
+        slowDownExports(node, 5);
+        List<String> notes = new ArrayList<>();
+        SimOperator.at(cluster, node)
+                .backup(
+                        new AdminRequest.Backup(false),
+                        directory.resolve("backup"),
+                        false,
+                        (done, all) -> {},
+                        notes::add);
+        assertThat(notes)
+                .hasSizeBetween(4, 5)
+                .containsOnly(node + " reads its database for a snapshot: 0 bytes so far");
     }
 
     @Test

@@ -178,8 +178,7 @@ final class AdminCommand extends CommandGroup {
                 "",
                 "The file contains all acknowledged writes. ./quorate restore makes a new cluster from it.",
                 "",
-                "A node with a database first exports all of it. Meanwhile, status shows the progress. Raise --timeout"
-                        + " if the export may take longer.",
+                "A node with a database first exports all of it. Raise --timeout if the export may take longer.",
                 ""
             })
     int backup(
@@ -194,8 +193,12 @@ final class AdminCommand extends CommandGroup {
                 return Answer.of(new DryRun(true, List.of("take a snapshot", "copy it to " + file)));
             }
             try {
-                BackupFile backup =
-                        client.backup(new AdminRequest.Backup(local), file, replaces, BackupText.progress(printer()));
+                BackupFile backup = client.backup(
+                        new AdminRequest.Backup(local),
+                        file,
+                        replaces,
+                        BackupText.progress(printer()),
+                        note -> printer().progress("exporting", note));
                 return Answer.done(
                         file + " contains " + BackupText.of(backup) + BackupText.noteOnTypes(backup, file),
                         BackupText.values(backup));

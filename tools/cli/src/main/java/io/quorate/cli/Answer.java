@@ -7,6 +7,7 @@ import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.admin.NodeView;
 import io.quorate.internal.admin.StateCheck;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.health.StateReports;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -90,8 +91,10 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
         String verdict = switch (outcome) {
             case DONE -> "all states are equal";
             case DIFFERENT ->
-                "states differ: apply or save of the state machine is not deterministic, or the nodes run different"
-                        + " releases, or a database is damaged or was changed by another program";
+                check.digests().containsValue(StateReports.DAMAGED)
+                        ? "a database is damaged: the status of its member has the details. Stop that node, and replace it"
+                        : "states differ: apply or save of the state machine is not deterministic, or the nodes run different"
+                                + " releases, or a database is damaged or was changed by another program";
             default ->
                 "not all members have answered: the others are down, lagging, or taking a snapshot; try again."
                         + " During a move to a database, members with the other kind of state count as not answering";

@@ -59,6 +59,16 @@ public class TableStore implements Store<Table> {
     }
 
     @Override
+    public Optional<Pieces> pieces() {
+        return opened.store().pieces();
+    }
+
+    @Override
+    public SnapshotFormat.Frozen inspect() throws IOException {
+        return opened.store().inspect();
+    }
+
+    @Override
     public void clear() throws IOException {
         opened.store().clear();
     }

@@ -10,6 +10,7 @@ enum Format {
     TYPES_FILE("io.quorate.storage.file.TypesFile", "VERSION"),
     SNAPSHOT_HEAD("io.quorate.internal.state.SnapshotHead", "VERSION"),
     POSITION("io.quorate.internal.state.StorePosition", "VERSION"),
+    POSITION_IN_PIECES("io.quorate.internal.state.StorePosition", "IN_PIECES"),
     IDENTITY("io.quorate.internal.data.IdentityFormat", "VERSION"),
     RAFT_STATE("io.quorate.raft.RaftState", "VERSION"),
     OMNIPAXOS_STATE("io.quorate.omnipaxos.PaxosState", "VERSION"),

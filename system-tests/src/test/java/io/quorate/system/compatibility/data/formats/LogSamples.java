@@ -95,7 +95,7 @@ final class LogSamples {
         return block;
     }
 
-    private static byte[] stamp(long passed) {
+    static byte[] stamp(long passed) {
         return SystemEntry.stamp(
                 new TimeStamp(new LeaderRound(2, BALLOT), LEADER_TIME, passed, 1_700_000_000_000L + passed).encode());
     }

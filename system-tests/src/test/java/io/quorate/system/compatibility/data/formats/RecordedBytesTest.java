@@ -60,6 +60,7 @@ class RecordedBytesTest {
                         LogSamples.all(),
                         ApplicationSamples.all(),
                         StoreSamples.all(),
+                        PieceSamples.all(),
                         MessageSamples.all(),
                         AdminSamples.all(),
                         ClientSamples.all(),

@@ -25,9 +25,10 @@ import java.util.stream.Stream;
 /** What the runtime writes around the content of a store: positions, snapshots and the remembered types. */
 final class StoreSamples {
     private static final long CLUSTER = -5;
+    private static final int PIECE_BYTES = 64 << 10;
     private static final Mark END = new Mark(2, 9);
 
-    private static final StateMachine<Total> PART = StateMachine.of(Total::new).command(1, Add.class);
+    static final StateMachine<Total> PART = StateMachine.of(Total::new).command(1, Add.class);
     private static final StateMachine<StringBuilder> MACHINE = StateMachine.<StringBuilder>stored(
                     directory -> new TextStore())
             .command(1, Append.class)
@@ -99,9 +100,10 @@ final class StoreSamples {
     private static Node resume(byte[] bytes) throws IOException {
         StorePosition position = StorePosition.decode(bytes);
         Node node = Node.empty();
-        node.committer.resume(Optional.of(position));
+        node.store().commit(bytes);
+        node.committer.resume();
         // A committer writes nothing without new entries, so another one writes the state that was read.
-        Committer writer = new Committer(node.applier, node.application);
+        Committer writer = new Committer(node.applier, node.application, PIECE_BYTES);
         writer.begin(position.cluster());
         return new Node(node.application, node.applier, writer);
     }
@@ -113,7 +115,7 @@ final class StoreSamples {
     }
 
     private static byte[] incomplete(long cluster) {
-        return (byte[]) Internals.call(StorePosition.class, "encode", cluster, new byte[0]);
+        return (byte[]) Internals.call(StorePosition.class, "incomplete", cluster);
     }
 
     private static byte[] readIncomplete(byte[] bytes) throws IOException {
@@ -131,20 +133,26 @@ final class StoreSamples {
                 throw new UncheckedIOException(e);
             }
             Applier applier = LogSamples.applier(application);
-            Committer committer = new Committer(applier, application);
+            Committer committer = new Committer(applier, application, PIECE_BYTES);
             committer.begin(CLUSTER);
             return new Node(application, applier, committer);
         }
 
         byte[] position() throws IOException {
             committer.commit();
-            return application.stored().orElseThrow().store().position().orElseThrow();
+            return store().position().orElseThrow();
+        }
+
+        Store<StringBuilder> store() {
+            return application.stored().orElseThrow().store();
         }
 
         byte[] snapshot() throws IOException {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             Internals.call(Internals.call(applier, "preface", END), "write", bytes);
-            try (Frozen view = committer.freeze()) {
+            committer.commit();
+            applier.save(bytes);
+            try (Frozen view = store().freeze()) {
                 view.save(bytes);
             }
             return bytes.toByteArray();

@@ -1,0 +1,159 @@
+package io.quorate.internal.state;
+
+import io.quorate.api.Store;
+import io.quorate.internal.format.Application;
+import io.quorate.internal.state.StorePosition.Range;
+import io.quorate.spi.Mark;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.SequenceInputStream;
+import java.util.Optional;
+
+/**
+ * Gives a position its form, and reads it again. A small one is one array. A large one is written into pieces, and then
+ * each commit adds only its changes, until those are as large as the rest. So over time, a commit costs about twice its
+ * changes, and no copy of the position is in the heap. Runs on the applier's lane.
+ */
+final class PositionWriter {
+    /** The room that a store needs for a piece, apart from its bytes. */
+    private static final int BYTES_PER_PIECE = 32;
+
+    private final Applier applier;
+    private final Application<?> application;
+    private final Store<?> store;
+    private final Optional<PositionPieces> pieces;
+    private final int pieceBytes;
+    private Form form = Form.array(0);
+
+    /**
+     * The form of a position.
+     *
+     * @param range the pieces; empty for one array
+     * @param bytes the size of sessions, timers and parts when they were last written whole
+     * @param changedBytes the size of the later changes
+     */
+    private record Form(Optional<Range> range, long bytes, long changedBytes) {
+        static Form array(long bytes) {
+            return new Form(Optional.empty(), bytes, 0);
+        }
+
+        long end() {
+            return range.map(Range::end).orElse(0L);
+        }
+    }
+
+    /** A position whose pieces are in the open transaction. Dropping it does no harm: the next one replaces them. */
+    final class Prepared {
+        private final byte[] bytes;
+        private final Form next;
+
+        private Prepared(byte[] bytes, Form next) {
+            this.bytes = bytes;
+            this.next = next;
+        }
+
+        void commit() throws IOException {
+            Optional<Long> first = next.range.map(Range::first);
+            if (!first.equals(form.range.map(Range::first))) {
+                pieces.orElseThrow().pieces().removeBefore(first.orElse(Long.MAX_VALUE));
+            }
+            store.commit(bytes);
+            adopt(next);
+        }
+    }
+
+    PositionWriter(Applier applier, Application<?> application, Store<?> store, int pieceBytes) {
+        this.applier = applier;
+        this.application = application;
+        this.store = store;
+        this.pieces = store.pieces().map(PositionPieces::new);
+        this.pieceBytes = pieceBytes;
+    }
+
+    private void adopt(Form next) {
+        form = next;
+        applier.changes.restart(next.range.isPresent());
+    }
+
+    /** Gives the applier the state of a complete position. */
+    void resume(StorePosition position, Mark mark) {
+        adopt(Form.array(0));
+        if (position.range().isEmpty()) {
+            applier.resume(mark, position.body(), () -> {});
+            return;
+        }
+        Range range = position.range().get();
+        PositionPieces.Input rest = pieces.orElseThrow().read(range.first(), range.changes());
+        PositionPieces.Input changes = pieces.orElseThrow().read(range.changes(), range.end());
+        applier.resume(mark, new SequenceInputStream(position.body(), rest), () -> {
+            while (changes.hasMore()) {
+                applier.changes.repeat(changes);
+            }
+        });
+        adopt(new Form(position.range(), rest.size(), changes.size()));
+    }
+
+    /** Commits the mark for incomplete content, without the pieces of any earlier position. */
+    void commitIncomplete(long cluster) throws IOException {
+        if (pieces.isPresent()) {
+            pieces.get().pieces().removeBefore(Long.MAX_VALUE);
+        }
+        store.commit(StorePosition.incomplete(cluster));
+        adopt(Form.array(0));
+    }
+
+    /** Prepares the present position in the form that costs least. */
+    Prepared prepare(long cluster, Mark mark) throws IOException {
+        if (form.range.isEmpty()) {
+            return prepareWhole(cluster, mark, pieceBytes);
+        }
+        Range range = form.range.get();
+        if (form.changedBytes + BYTES_PER_PIECE * (range.end() - range.changes()) > form.bytes) {
+            return prepareWhole(cluster, mark, pieceBytes);
+        }
+        PositionPieces.Output out = new PositionPieces.Output(pieces, range.end(), pieceBytes, 0);
+        applier.changes.write(out);
+        out.endPiece();
+        Range longer = new Range(range.first(), range.changes(), out.end());
+        return inPieces(cluster, mark, new Form(Optional.of(longer), form.bytes, form.changedBytes + out.size()));
+    }
+
+    /** Prepares the present position without changes: as one array up to a size, and otherwise in pieces. */
+    Prepared prepareWhole(long cluster, Mark mark, long mostArrayBytes) throws IOException {
+        SnapshotPreface preface = applier.preface(mark);
+        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, mostArrayBytes);
+        preface.sessions().write(out);
+        preface.timers().write(out);
+        application.save(out);
+        out.endPiece();
+        if (out.isInPieces()) {
+            Range range = new Range(form.end(), out.end(), out.end());
+            return inPieces(cluster, mark, new Form(Optional.of(range), out.size(), 0));
+        }
+        return new Prepared(StorePosition.whole(cluster, head(mark), out.kept()), Form.array(out.size()));
+    }
+
+    private Prepared inPieces(long cluster, Mark mark, Form next) throws IOException {
+        return new Prepared(StorePosition.inPieces(cluster, head(mark), next.range.orElseThrow()), next);
+    }
+
+    private byte[] head(Mark mark) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        applier.head(mark).write(bytes);
+        return bytes.toByteArray();
+    }
+
+    boolean isInPieces() {
+        return form.range.isPresent();
+    }
+
+    /** True if {@link #prepareWhole} would give the position another form. */
+    boolean wouldChange(long mostArrayBytes) {
+        return isInPieces() && (form.changedBytes > 0 || form.bytes <= mostArrayBytes);
+    }
+
+    /** Returns the bytes that each commit writes whatever has changed, because the store has no pieces; otherwise 0. */
+    long fixedBytes() {
+        return pieces.isPresent() ? 0 : form.bytes;
+    }
+}
