@@ -28,10 +28,13 @@ record FragileIndex(String name, String table, boolean marksItself) {
                     .stream()
                     .anyMatch(value -> mayMark(Token.words(value)));
             for (Object[] index : database.run(INDEXES, table.name())) {
-                List<Set<String>> expressions = expressions(database, table, (String) index[0], (String) index[1]);
+                List<String> expressions = expressions(database, table, (String) index[0], (String) index[1]);
                 if (expressions.stream().anyMatch(FragileIndex::seesMarks)) {
-                    boolean isChain =
-                            expressions.stream().filter(FragileIndex::mayMark).count() > 1;
+                    boolean isChain = expressions.stream()
+                                    .map(Token::words)
+                                    .filter(FragileIndex::mayMark)
+                                    .count()
+                            > 1;
                     fragile.add(
                             new FragileIndex((String) index[0], Token.fold(table.name()), hasMarkedDefault || isChain));
                 }
@@ -40,28 +43,33 @@ record FragileIndex(String name, String table, boolean marksItself) {
         return fragile;
     }
 
-    /** Returns the words of an index, and those of each generated column on which it depends. */
-    private static List<Set<String>> expressions(Database database, TableText table, String index, String sql)
+    /** Returns the keys and the condition of an index, and the expression of each generated column on which it depends. */
+    private static List<String> expressions(Database database, TableText table, String index, String sql)
             throws SQLException {
-        List<Set<String>> expressions = new ArrayList<>(List.of(Token.words(sql)));
-        Set<String> used = new HashSet<>(expressions.get(0));
+        int keys = Token.split(sql).stream()
+                .filter(token -> token.is("("))
+                .mapToInt(Token::begin)
+                .findFirst()
+                .orElse(0);
+        List<String> expressions = new ArrayList<>(List.of(sql.substring(keys)));
+        Set<String> used = new HashSet<>(Token.words(expressions.get(0)));
         database.texts("select name from pragma_index_info(?) where name not null", index)
                 .forEach(column -> used.add(Token.fold(column)));
         List<TableText.Generated> remaining = new ArrayList<>(table.generatedColumns());
         for (int i = 0; i < remaining.size(); i++) {
             if (used.contains(remaining.get(i).name())) {
-                Set<String> words = Token.words(remaining.remove(i).expression());
-                expressions.add(words);
-                used.addAll(words);
+                String expression = remaining.remove(i).expression();
+                expressions.add(expression);
+                used.addAll(Token.words(expression));
                 i = -1;
             }
         }
         return expressions;
     }
 
-    /** Returns whether an expression with these words can treat marked text differently. */
-    static boolean seesMarks(Set<String> words) {
-        return !Collections.disjoint(words, SafeFunctions.SEE_SUBTYPES);
+    /** Returns whether an expression can treat marked text differently. A column may have the name of a function. */
+    static boolean seesMarks(String expression) {
+        return !Collections.disjoint(Token.calls(expression), SafeFunctions.SEE_SUBTYPES);
     }
 
     /** The operator {@code ->} is two words. */

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A token of SQL that SQLite has accepted, with its place in the text.
@@ -32,6 +33,15 @@ record Token(String text, int begin, int end) {
     /** Returns the {@link #word} of each token. */
     static Set<String> words(String sql) {
         return split(sql).stream().map(Token::word).collect(Collectors.toSet());
+    }
+
+    /** Returns the {@link #word} before each opening parenthesis, and thus the name of each function that is called. */
+    static Set<String> calls(String sql) {
+        List<Token> tokens = split(sql);
+        return IntStream.range(1, tokens.size())
+                .filter(i -> tokens.get(i).is("("))
+                .mapToObj(i -> tokens.get(i - 1).word())
+                .collect(Collectors.toSet());
     }
 
     /** Returns a name as a {@link #word}. */

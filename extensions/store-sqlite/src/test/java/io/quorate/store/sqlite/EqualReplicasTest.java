@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,27 @@ class EqualReplicasTest extends OpenStore {
             db.update(insert);
         }
         assertBeforeAndAfterImport("select a from t indexed by i where json_array(a) = '[\"{}\"]'", "{}");
+    }
+
+    /** Each update of a table reads all its rows if one of its indexes is fragile. */
+    @Test
+    void onlyACallMakesAnIndexFragile() throws SQLException {
+        try (Database plain = Database.inMemory()) {
+            plain.run("create table item(kind, subtype, json_object, g as (lower(subtype)) stored unique)");
+            plain.run("create index of_column on item(kind, subtype)");
+            plain.run("create index of_path on item(json_extract(json_object, '$.a'))");
+            plain.run("create index of_text on item(kind) where kind = 'subtype'");
+            plain.run("create table subtype(name)");
+            plain.run("create index of_table on subtype(name)");
+            assertThat(StoredColumns.dependOnHistory(TableText.read(plain, "item")))
+                    .isFalse();
+
+            plain.run("create index of_call on item(subtype(kind))");
+            plain.run("create index of_quoted_call on subtype(name) where [JSON_array] /* ! */ (name) = '[1]'");
+            assertThat(FragileIndex.all(plain, new Schema(plain)))
+                    .extracting(FragileIndex::name)
+                    .containsExactly("of_call", "of_quoted_call");
+        }
     }
 
     @Test
