@@ -19,6 +19,9 @@ final class TextFunction extends Function {
     static final Set<String> NAMES =
             Set.of("replicate", "padl", "padr", "padc", "rightstr", "strfilter", "charindex", "proper", "difference");
 
+    /** Begins the one error that depends on the process, and that other replicas may not have. */
+    static final String SHORT_HEAP = "the heap has no room for the result of ";
+
     /** The Soundex digit of each letter from A to Z. */
     private static final String SOUNDS = "01230120022455012623010202";
 
@@ -34,9 +37,15 @@ final class TextFunction extends Function {
     private static final int HEAP_PER_RESULT = 4;
 
     private final String name;
+    private final long roomBytes;
 
     TextFunction(String name) {
+        this(name, Runtime.getRuntime().maxMemory() / HEAP_PER_RESULT);
+    }
+
+    TextFunction(String name, long roomBytes) {
         this.name = name;
+        this.roomBytes = roomBytes;
     }
 
     @Override
@@ -52,6 +61,8 @@ final class TextFunction extends Function {
             }
         } catch (IllegalArgumentException e) {
             error(name + " " + e.getMessage());
+        } catch (OutOfMemoryError e) {
+            error(SHORT_HEAP + name + ": give the process more heap (-Xmx)");
         }
     }
 
@@ -95,11 +106,13 @@ final class TextFunction extends Function {
         return " ".repeat(left) + text + " ".repeat((int) missing - left);
     }
 
-    private static void checkSize(double bytes) {
-        long limit = Math.min(VALUE_BYTES, Runtime.getRuntime().maxMemory() / HEAP_PER_RESULT);
-        if (bytes > limit) {
+    private void checkSize(double bytes) {
+        if (bytes > VALUE_BYTES) {
             throw new IllegalArgumentException(
-                    "would return more than the " + limit + " bytes that this process allows: pass a smaller number");
+                    "would return more than " + VALUE_BYTES + " bytes: pass a smaller number");
+        }
+        if (bytes > roomBytes) {
+            throw new OutOfMemoryError("a result may have " + roomBytes + " bytes");
         }
     }
 

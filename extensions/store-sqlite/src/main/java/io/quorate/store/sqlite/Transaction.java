@@ -298,7 +298,9 @@ final class Transaction {
             return mistake(isRead, sql, reason, e);
         }
         if (isOpen && MISTAKES.contains(code)) {
-            return mistake(isRead, sql, withAdvice(reason(e)), e);
+            return !isRead && reason(e).startsWith(TextFunction.SHORT_HEAP)
+                    ? broken(new IOException(reason(e), e))
+                    : mistake(isRead, sql, withAdvice(reason(e)), e);
         }
         return exhaustedTable(isRead, sql, e)
                 .map(table -> mistake(

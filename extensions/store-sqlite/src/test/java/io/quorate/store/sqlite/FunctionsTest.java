@@ -1,11 +1,15 @@
 package io.quorate.store.sqlite;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -15,6 +19,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.sqlite.Function;
 
 class FunctionsTest extends OpenStore {
     private static final Set<String> REFUSED = Set.of("""
@@ -180,6 +185,25 @@ class FunctionsTest extends OpenStore {
                         String.class, "select replicate('', 1 << 62) || replicate('a', 0) || rightstr('a', -1000000)"))
                 .isEmpty();
         store.check();
+    }
+
+    /** A replica with more heap applies the same command, so it is no mistake. */
+    @Test
+    void aResultBeyondTheHeapIsAFailureOfThisReplica() throws IOException, SQLException {
+        try (Database database = Database.inMemory()) {
+            Function.create(database.connection(), "replicate", new TextFunction("replicate", 10), 2, 1);
+            Transaction transaction = new Transaction(database, Duration.ofMinutes(1));
+            Sql commands = new Sql(transaction, false);
+            assertThat(commands.one(String.class, "select replicate('a', 10)")).hasSize(10);
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> commands.forReads().update("select replicate('a', 11)"))
+                    .withMessageContaining("-Xmx");
+            transaction.check();
+
+            assertThatThrownBy(() -> commands.update("select replicate('a', 11)"))
+                    .isInstanceOf(UncheckedIOException.class);
+            assertThatIOException().isThrownBy(transaction::check).withMessageContaining("-Xmx");
+        }
     }
 
     @Test
