@@ -28,7 +28,7 @@ public interface Command<S, R> {
      *     that later commands change
      * @throws RuntimeException stops this replica from applying and answering until it is started again, because a
      *     skipped command would make replicas differ. The replica reports the error in its health and continues to
-     *     store the log
+     *     store the log. With {@link StateMachine#failingAlone}, only this command fails
      */
     R apply(S state, Context context);
 }

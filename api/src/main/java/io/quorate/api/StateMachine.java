@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -117,7 +118,11 @@ public final class StateMachine<S> {
             boolean replacesValues,
             Map<Class<?>, Mapping<?, ?>> mappings,
             Set<String> accepted,
-            boolean keepsResults) {}
+            boolean keepsResults,
+            Rules<S> rules) {}
+
+    /** What versions bring besides their types. */
+    private record Rules<S>(SortedMap<Integer, BiConsumer<S, Context>> migrations, OptionalInt failsAloneFrom) {}
 
     private StateMachine(
             Home<S> home,
@@ -167,7 +172,8 @@ public final class StateMachine<S> {
     }
 
     private static <S> StateMachine<S> in(Home<S> home) {
-        Options<S> none = new Options<>(Optional.empty(), false, Map.of(), Set.of(), false);
+        Options<S> none = new Options<>(
+                Optional.empty(), false, Map.of(), Set.of(), false, new Rules<>(new TreeMap<>(), OptionalInt.empty()));
         return new StateMachine<>(home, new TreeMap<>(), none, 1, new TreeMap<>());
     }
 
@@ -270,7 +276,12 @@ public final class StateMachine<S> {
         all.put(type, new Mapping<T, V>(stored, store, restore));
         return value(number, type)
                 .using(new Options<>(
-                        options.format, options.replacesValues, all, options.accepted, options.keepsResults));
+                        options.format,
+                        options.replacesValues,
+                        all,
+                        options.accepted,
+                        options.keepsResults,
+                        options.rules));
     }
 
     /**
@@ -298,8 +309,8 @@ public final class StateMachine<S> {
     public StateMachine<S> accepting(String change) {
         Set<String> all = new TreeSet<>(options.accepted);
         all.add(change);
-        return using(
-                new Options<>(options.format, options.replacesValues, options.mappings, all, options.keepsResults));
+        return using(new Options<>(
+                options.format, options.replacesValues, options.mappings, all, options.keepsResults, options.rules));
     }
 
     private StateMachine<S> using(Options<S> other) {
@@ -318,7 +329,12 @@ public final class StateMachine<S> {
             throw new IllegalArgumentException("a store writes its own snapshots: remove .snapshots(FORMAT)");
         }
         return using(new Options<>(
-                Optional.of(other), options.replacesValues, options.mappings, options.accepted, options.keepsResults));
+                Optional.of(other),
+                options.replacesValues,
+                options.mappings,
+                options.accepted,
+                options.keepsResults,
+                options.rules));
     }
 
     /**
@@ -328,7 +344,8 @@ public final class StateMachine<S> {
      * @return a description with this promise
      */
     public StateMachine<S> replacingValues() {
-        return using(new Options<>(options.format, true, options.mappings, options.accepted, options.keepsResults));
+        return using(new Options<>(
+                options.format, true, options.mappings, options.accepted, options.keepsResults, options.rules));
     }
 
     /**
@@ -338,7 +355,8 @@ public final class StateMachine<S> {
      * @return a description that keeps results
      */
     public StateMachine<S> keepingResults() {
-        return using(new Options<>(options.format, options.replacesValues, options.mappings, options.accepted, true));
+        return using(new Options<>(
+                options.format, options.replacesValues, options.mappings, options.accepted, true, options.rules));
     }
 
     /**
@@ -355,6 +373,49 @@ public final class StateMachine<S> {
                     + ": add the commands of each release after those of the earlier ones");
         }
         return new StateMachine<>(home, types, options, next, parts);
+    }
+
+    /**
+     * Adds a migration to the present version: code that prepares the state for its commands and queries, for instance by
+     * creating or changing tables. That of version 1 runs on each empty state, before any read. A later one runs once on
+     * every replica, at the index at which the cluster switches to its version. Commands and reads wait meanwhile.
+     *
+     * <p>A migration must be deterministic, like a command. If it throws, it has no effect, and the cluster serves on with
+     * the earlier version. Correct it in place, and append the next {@link #version(int)}. If that of version 1 throws, the
+     * replica applies nothing. Once a version is released, a migration can be neither added to it nor removed from it.
+     *
+     * @param step changes the state. Several steps of one version run in their order
+     * @return a description with this migration
+     */
+    public StateMachine<S> migration(BiConsumer<? super S, ? super Context> step) {
+        SortedMap<Integer, BiConsumer<S, Context>> all = new TreeMap<>(options.rules.migrations);
+        all.merge(version, step::accept, BiConsumer::andThen);
+        return using(new Rules<>(all, options.rules.failsAloneFrom));
+    }
+
+    /**
+     * Lets a command that throws fail alone, from the present version on. It then has no effect on any replica, its future
+     * fails with a {@link CommandFailedException}, and the next command follows. This covers the commands of timers and parts;
+     * on a part itself, it has no effect. An application that is in use adds this line after a new {@link #version(int)}.
+     *
+     * <p>To undo the command, each replica returns to its last commit or snapshot, and applies the later commands again.
+     * Then the replicas agree on the failure. All clients wait for that, so return expected rejections as results.
+     *
+     * @return a description whose commands fail alone
+     */
+    public StateMachine<S> failingAlone() {
+        return using(new Rules<>(
+                options.rules.migrations, OptionalInt.of(failsAloneFrom().orElse(version))));
+    }
+
+    private StateMachine<S> using(Rules<S> rules) {
+        return using(new Options<>(
+                options.format,
+                options.replacesValues,
+                options.mappings,
+                options.accepted,
+                options.keepsResults,
+                rules));
     }
 
     /**
@@ -380,13 +441,18 @@ public final class StateMachine<S> {
      * @param part the other state machine
      * @param newest the newest version of the part whose commands may be used
      * @return a description with this version of the part
-     * @throws IllegalArgumentException if the number is used already, if the part does not have this version, or if its
-     *     state is stored
+     * @throws IllegalArgumentException if the number is used already, if the part does not have this version, if its
+     *     state is stored, or if it has a migration
      */
     public StateMachine<S> with(int number, StateMachine<?> part, int newest) {
         if (part.store().isPresent()) {
             throw new IllegalArgumentException("part " + number + " has a store, but only the application itself may"
                     + " have one: begin with the stored state machine, and add the other one to it");
+        }
+        if (!part.migrations().isEmpty()) {
+            throw new IllegalArgumentException(
+                    "part " + number + " has a migration, but only the application itself may"
+                            + " have one: let the first command of the part's new version do its work");
         }
         SortedMap<Integer, Integer> versions = new TreeMap<>();
         Part before = parts.get(number);
@@ -474,6 +540,24 @@ public final class StateMachine<S> {
      */
     public int version() {
         return version;
+    }
+
+    /**
+     * Returns the migrations.
+     *
+     * @return all steps of each version that has any, as one
+     */
+    public SortedMap<Integer, BiConsumer<S, Context>> migrations() {
+        return Collections.unmodifiableSortedMap(options.rules.migrations);
+    }
+
+    /**
+     * Returns the first version whose commands fail alone.
+     *
+     * @return empty without {@link #failingAlone}
+     */
+    public OptionalInt failsAloneFrom() {
+        return options.rules.failsAloneFrom;
     }
 
     /**

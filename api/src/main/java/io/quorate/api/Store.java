@@ -13,8 +13,8 @@ import java.util.Optional;
  * exactly the content of its last commit, and the replica applies the rest of the log again.
  *
  * <p>One thread at a time calls a store and its state, but not always the same one. Other threads use its
- * {@linkplain #freeze views} meanwhile. Methods may block. After an exception from {@link #check}, {@link #commit},
- * {@link #clear} or {@link #load}, the replica only closes the store. {@code StoreContract} in the testkit checks an
+ * {@linkplain #freeze views} meanwhile. Methods may block. After an {@link IOException}, and after any
+ * exception from {@link #commit}, {@link #clear} or {@link #load}, the replica only closes the store. {@code StoreContract} in the testkit checks an
  * implementation.
  *
  * @param <S> the type through which commands and reads use the database
@@ -71,6 +71,15 @@ public interface Store<S> extends AutoCloseable {
     }
 
     /**
+     * The code that runs the commands within a store. Two versions of it may compute different results.
+     *
+     * @param name its name and version, such as {@code SQLite 3.50.3}
+     * @param isNew true if another version has written to this database last
+     * @param defect a sentence about known damage that this version causes, and what to do; empty if none is known
+     */
+    record Library(String name, boolean isNew, Optional<String> defect) {}
+
+    /**
      * Returns the state for commands. It shows their changes at once, and is valid until the store is closed.
      *
      * @return always the same object
@@ -110,6 +119,46 @@ public interface Store<S> extends AutoCloseable {
      * @throws IOException if it is not certain that the commit is durable
      */
     void commit(byte[] position) throws IOException;
+
+    /**
+     * Drops the open transaction with its pieces, and begins the next one. Open views stay as they are. It may follow a
+     * {@link RuntimeException} of a command, of {@link #check} or of {@link #migrate}, which the store then forgets.
+     *
+     * @return false if this store cannot do that, which is the default. An application with such a store can neither let
+     *     commands fail alone, nor have a migration after version 1
+     * @throws IOException if the database fails
+     */
+    default boolean rollback() throws IOException {
+        return false;
+    }
+
+    /**
+     * Runs the migrations of a switch to a newer version. The open transaction is empty before, and a {@link #commit} or a
+     * {@link #rollback} follows at once. So a store can suspend rules between the two transactions, and check them here.
+     *
+     * @param work changes the {@link #state}. By default, this method only runs it
+     * @throws IOException if the database fails. A {@link RuntimeException} stands for a mistake of the migration
+     */
+    default void migrate(Runnable work) throws IOException {
+        work.run();
+    }
+
+    /**
+     * Tells whether the next commands belong to a version with {@link StateMachine#failingAlone}. For these, a store may use
+     * rules that would change the effect of earlier commands. A store begins without them, and keeps them across transactions.
+     *
+     * @param isInForce true from that version on; false again if the replica returns to an earlier state
+     */
+    default void failingAlone(boolean isInForce) {}
+
+    /**
+     * Names the library on whose version the results of commands depend. Members compare it.
+     *
+     * @return always the same; empty by default
+     */
+    default Optional<Library> library() {
+        return Optional.empty();
+    }
 
     /**
      * Offers room for a large position. With it, a commit writes only the sessions, timers and parts that have changed.

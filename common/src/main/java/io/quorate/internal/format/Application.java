@@ -11,12 +11,15 @@ import io.quorate.spi.MalformedException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /**
@@ -194,6 +197,63 @@ public final class Application<S> {
         held.ifPresent(HeldState::touch);
         return ((Command<S, ?>) command)
                 .apply(stored.isPresent() ? stored.get().store().state() : state, context);
+    }
+
+    /** True if the commands of a version fail alone. */
+    public boolean failsAlone(int inForce) {
+        return machine.failsAloneFrom().orElse(Integer.MAX_VALUE) <= inForce;
+    }
+
+    /** Tells a store the version to which the next commands belong. */
+    public void enter(int inForce) {
+        stored.ifPresent(state -> state.store().failingAlone(failsAlone(inForce)));
+    }
+
+    /** Returns the versions with a migration after one version, up to another. */
+    public Set<Integer> migrations(int after, int upTo) {
+        return after >= upTo
+                ? Set.of()
+                : machine.migrations().tailMap(after + 1).headMap(upTo + 1).keySet();
+    }
+
+    /** Runs the migration of one version within the open transaction, like a command. */
+    public void migrate(int ofVersion, Context context) throws IOException {
+        enter(ofVersion);
+        held.ifPresent(HeldState::touch);
+        machine.migrations()
+                .get(ofVersion)
+                .accept(stored.isPresent() ? stored.get().store().state() : state, context);
+        checkStore();
+    }
+
+    /**
+     * Runs the migrations of a switch. A store must have committed directly before, and must commit or roll back directly
+     * afterwards.
+     *
+     * @param contexts returns the facts for the migration of each version
+     */
+    public void migrate(int after, int upTo, IntFunction<Context> contexts) throws IOException {
+        Runnable work = () -> migrations(after, upTo).forEach(one -> {
+            try {
+                migrate(one, contexts.apply(one));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
+        if (stored.isPresent()) {
+            stored.get().store().migrate(work);
+        } else {
+            work.run();
+        }
+    }
+
+    /** Gives the application and its parts empty states again. Leaves a store as it is. */
+    public void empty() {
+        drop();
+        parts.values().forEach(Application::complete);
+        if (stored.isEmpty()) {
+            complete();
+        }
     }
 
     /** True if a command changes the state of a part, and not that of the application itself. */
