@@ -115,7 +115,12 @@ public enum Metric {
     STATE_IMPORT_SIZE(
             Kind.GAUGE,
             "quorate_state_import_size_bytes",
-            "Size of the snapshot that this node loads into its database; 0 without an import");
+            "Size of the snapshot that this node loads into its database; 0 without an import"),
+
+    COMMANDS_THROWN(
+            Kind.COUNTER,
+            "quorate_commands_thrown_total",
+            "Commands and migrations of the whole cluster that have thrown and failed alone");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

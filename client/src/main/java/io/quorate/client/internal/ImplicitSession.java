@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.UrgentCommand;
+import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Overloaded;
@@ -129,10 +130,10 @@ final class ImplicitSession extends CommandStream {
         private void judge(Failure failure) {
             switch (failure.cause()) {
                 case REFUSED -> abandon(this, failure.reason());
-                case FAILED -> {
-                    finish();
-                    Completions.fail(callbacks, future, failure.reason());
-                }
+                case FAILED ->
+                    endWith(() -> {
+                        throw FailedAnswers.exception(failure);
+                    });
                 case FORGOTTEN -> isSpent = true;
                 case SETTLED, TAKEN -> {
                     isSpent = true;

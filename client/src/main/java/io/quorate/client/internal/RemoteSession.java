@@ -6,6 +6,7 @@ import io.quorate.api.SessionToken;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
@@ -159,7 +160,7 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
                 case REFUSED -> refused(failure.reason());
                 case FAILED ->
                     endWith(() -> {
-                        throw new IllegalStateException(failure.reason());
+                        throw FailedAnswers.exception(failure);
                     });
                 case FORGOTTEN -> endWith(() -> SessionAnswers.unknown(session));
                 case SETTLED -> endWith(() -> SessionAnswers.settled(session, sequence));

@@ -6,6 +6,7 @@ import io.quorate.api.Query;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
+import io.quorate.api.Store;
 import io.quorate.internal.shape.Shape;
 import io.quorate.spi.MalformedException;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -201,7 +203,7 @@ public final class Application<S> {
 
     /** True if the commands of a version fail alone. */
     public boolean failsAlone(int inForce) {
-        return machine.failsAloneFrom().orElse(Integer.MAX_VALUE) <= inForce;
+        return machine.failsAloneFrom().isPresent() && machine.failsAloneFrom().getAsInt() <= inForce;
     }
 
     /** Tells a store the version to which the next commands belong. */
@@ -211,9 +213,9 @@ public final class Application<S> {
 
     /** Returns the versions with a migration after one version, up to another. */
     public Set<Integer> migrations(int after, int upTo) {
-        return after >= upTo
-                ? Set.of()
-                : machine.migrations().tailMap(after + 1).headMap(upTo + 1).keySet();
+        Set<Integer> found = new TreeSet<>(machine.migrations().keySet());
+        found.removeIf(one -> one <= after || one > upTo);
+        return found;
     }
 
     /** Runs the migration of one version within the open transaction, like a command. */
@@ -245,6 +247,28 @@ public final class Application<S> {
         } else {
             work.run();
         }
+    }
+
+    /** True if the migration of version 1, or the rules of a store, must precede the first command. */
+    public boolean needsPreparation() {
+        return failsAlone(1) || !migrations(0, 1).isEmpty();
+    }
+
+    /** True if a command or a migration of this release can fail alone. */
+    public boolean needsVerdicts() {
+        return failsAlone(version) || !migrations(1, version).isEmpty();
+    }
+
+    /** Returns the reason why a query must wait for a migration of its own version or an earlier one; empty if it need not. */
+    public Optional<String> tooEarly(Query<?, ?> query, int inForce) {
+        return inForce >= version
+                ? Optional.empty()
+                : machine.types().stream()
+                        .filter(type -> type.type().isInstance(query))
+                        .filter(type -> !migrations(inForce, type.version()).isEmpty())
+                        .findFirst()
+                        .map(type -> "the query needs the migration to version " + type.version() + " of the application, but"
+                                + " version " + inForce + " is in force; the status of a node names the reason");
     }
 
     /** Gives the application and its parts empty states again. Leaves a store as it is. */
@@ -372,9 +396,32 @@ public final class Application<S> {
      * @throws IOException see {@link SnapshotFormat#load}
      */
     public void load(InputStream in) throws IOException {
+        load(in, () -> {});
+    }
+
+    /**
+     * Replaces the state in the same way. Before the conversion of a state in memory, an empty store gets the migrations up to
+     * the version of the snapshot. Its position must mark the content as incomplete.
+     *
+     * @param contexts returns the facts for the migration of each version
+     */
+    public void load(InputStream in, int inForce, IntFunction<Context> contexts) throws IOException {
+        load(in, () -> {
+            if (!migrations(0, inForce).isEmpty()) {
+                Store<S> store = stored.orElseThrow().store();
+                byte[] incomplete = store.position().orElseThrow();
+                store.commit(incomplete);
+                migrate(0, inForce, contexts);
+                store.commit(incomplete);
+                enter(inForce);
+            }
+        });
+    }
+
+    private void load(InputStream in, StoredState.Step beforeConversion) throws IOException {
         boolean isOfStore = loadParts(in);
         if (stored.isPresent()) {
-            stored.get().load(in, isOfStore);
+            stored.get().load(in, isOfStore, beforeConversion);
         } else if (isOfStore) {
             throw new MalformedException("it contains a database, but this release has its state in memory");
         } else {

@@ -83,6 +83,11 @@ final class ShapeBuilder {
         if (!isOfRequests) {
             all.add(new Element(Kind.STATE, path, Element.STATE, machine.version(), form()));
         }
+        if (!isOfRequests && prefix.isEmpty()) {
+            String place = machine.store().isPresent() ? Element.OF_STORE : "";
+            machine.migrations().keySet().forEach(version -> all.add(rule("migration", place, version)));
+            machine.failsAloneFrom().ifPresent(version -> all.add(rule("failing_alone", "", version)));
+        }
         state.ifPresent(fields -> describe(path + ".", fields, all));
         parts.forEach((number, part) -> {
             int since =
@@ -91,6 +96,10 @@ final class ShapeBuilder {
             part.describe(prefix + number + "/", all, accepted);
         });
         former.ifPresent(earlier -> earlier.describeRest(all, accepted));
+    }
+
+    private static Element rule(String kind, String place, int version) {
+        return new Element(Kind.CLASS, kind + "_" + version, place + kind, version, Element.RULE);
     }
 
     /** Adds the state in memory whose snapshots a store can read. The shape then still fits such data. */

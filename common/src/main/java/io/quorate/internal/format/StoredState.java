@@ -30,6 +30,11 @@ public final class StoredState<S> {
         }
     }
 
+    /** Work on the store. */
+    interface Step {
+        void run() throws IOException;
+    }
+
     /** The state that earlier releases had in memory. */
     private record Former<M, S>(Application<M> application, BiConsumer<? super M, ? super S> copy) {
         static <M, S> Former<M, S> of(StateMachine.Conversion<M, S> conversion, TypeProblems problems) {
@@ -78,7 +83,7 @@ public final class StoredState<S> {
     }
 
     /** Replaces the content by the rest of a snapshot, which a store or an application in memory has written. */
-    void load(InputStream in, boolean isOfStore) throws IOException {
+    void load(InputStream in, boolean isOfStore, Step beforeConversion) throws IOException {
         if (!isOfStore && former.isEmpty()) {
             throw new MalformedException("it contains a state in memory: add .convertingFrom(...) to the state machine"
                     + " (docs/databases.md)");
@@ -87,6 +92,7 @@ public final class StoredState<S> {
         if (isOfStore) {
             store.load(in);
         } else {
+            beforeConversion.run();
             former.get().convert(in, store.state());
         }
         store.check();

@@ -22,6 +22,15 @@ public record Element(Kind kind, String path, String name, int since, String typ
     /** The type of a state that is in a database. */
     public static final String STORE = "store";
 
+    /**
+     * The type of a migration, and of the line that lets commands fail alone. They have the kind of a class, because release
+     * 0.2.0 reads no other kinds.
+     */
+    public static final String RULE = "rule";
+
+    /** Begins the name of a migration of a stored state. */
+    public static final String OF_STORE = "store_";
+
     /** The type of a field that a release has removed. */
     public static final String RETIRED = "retired";
 
@@ -119,6 +128,9 @@ public record Element(Kind kind, String path, String name, int since, String typ
     /** Names the subject of an edit for the developer. */
     String title() {
         String part = machine().isEmpty() ? "" : " of part " + machine().replaceFirst("/$", "");
+        if (isRule()) {
+            return (isMigration() ? "the migration" : "failingAlone()") + " of version " + since;
+        }
         return switch (kind) {
             case FIELD -> "field " + place() + " of the state" + part;
             case INITIAL -> "field " + field().substring(field().lastIndexOf('.') + 1) + " of the state" + part;
@@ -135,7 +147,7 @@ public record Element(Kind kind, String path, String name, int since, String typ
 
     /** True if this element has a name in the source code that can differ from its place. */
     boolean isNamed() {
-        return kind == Kind.CLASS
+        return (kind == Kind.CLASS && !isRule())
                 || kind == Kind.COMPONENT
                 || kind == Kind.CONSTANT
                 || (kind == Kind.FIELD && !name.equals(NO_FIELD));
@@ -159,6 +171,14 @@ public record Element(Kind kind, String path, String name, int since, String typ
     Element withoutCode() {
         boolean hasCode = kind == Kind.INITIAL && !name.equals(VARYING) && !name.equals(CONSTANT);
         return hasCode ? new Element(kind, path, ANY_CODE, since, type) : this;
+    }
+
+    boolean isRule() {
+        return kind == Kind.CLASS && type.equals(RULE);
+    }
+
+    boolean isMigration() {
+        return isRule() && path.startsWith("migration");
     }
 
     boolean isRetired() {

@@ -130,6 +130,20 @@ public final class Shape {
         return Optional.ofNullable(elements.get(path));
     }
 
+    /** True if an entry of any of these releases can fail alone. The log may then have verdicts, also after a rollback. */
+    public boolean hasLaterRules() {
+        return elements().stream().anyMatch(one -> one.isRule() && (one.since() > 1 || !one.isMigration()));
+    }
+
+    /** True unless something shows a database. The elements of a release that converts describe the state in memory. */
+    boolean isOfMemory() {
+        return !hasStore
+                && releases.stream().noneMatch(one -> one.endsWith(WITH_STORE))
+                && elements().stream()
+                        .noneMatch(one -> (one.isRule() && one.name().startsWith(Element.OF_STORE))
+                                || (one.path().equals(Element.STATE) && one.type().equals(Element.STORE)));
+    }
+
     /** True if this release has the version that has added an element, so that it is no earlier release. */
     boolean hasVersionOf(Element one) {
         return at(one.machine() + Element.STATE)

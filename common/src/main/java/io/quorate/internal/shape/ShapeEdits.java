@@ -35,6 +35,8 @@ public final class ShapeEdits {
         this.stored = stored;
         this.release = release;
         findMoves();
+        findRules(release, stored, "added");
+        findRules(stored, release, "removed");
         stored.elements().forEach(before -> release.at(before.path()).ifPresent(now -> compare(before, now)));
     }
 
@@ -92,6 +94,18 @@ public final class ShapeEdits {
                         .filter(before -> !succeeds(now, before, stored) && !succeeds(before, now, release))
                         .findFirst()
                         .ifPresent(before -> add(before, now.subject(), moved(before, now)));
+            }
+        }
+    }
+
+    /** Finds the rules that only one side has in a version that both know. The move to a database brings other migrations. */
+    private void findRules(Shape having, Shape lacking, String edit) {
+        boolean moves = stored.isOfMemory() != release.isOfMemory();
+        for (Element one : having.elements()) {
+            boolean differs = one.isRule() && lacking.at(one.path()).isEmpty() && lacking.hasVersionOf(one);
+            if (differs && !(moves && one.isMigration()) && !stored.hasRun(release)) {
+                add(one, one.subject(), "it was " + edit + " in a version that is in use, so replicas would apply the same log"
+                        + " differently: restore that version, and put anything new after .version(NEXT)");
             }
         }
     }

@@ -190,6 +190,25 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     }
 
     /**
+     * Describes what {@link #skip} would do: the entry, its date, and the origins whose reports are missing.
+     *
+     * @throws IOException as for all calls; also if the node does not wait for such a report
+     */
+    public DryRun planSkip(long index) throws IOException {
+        return ask(new AdminRequest.Skip(index, true), DryRun.class);
+    }
+
+    /**
+     * Lets the entry at which the node waits fail without the reports of origins that have ended, and waits until the node
+     * has passed it.
+     *
+     * @throws IOException as for all calls; also if the node does not wait for such a report
+     */
+    public void skip(long index) throws IOException {
+        ask(new AdminRequest.Skip(index, false), Long.class);
+    }
+
+    /**
      * Makes a change.
      *
      * @param request the change

@@ -7,12 +7,14 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.internal.apply.VersionSwitch;
 import io.quorate.internal.change.ConfigurationChanges;
+import io.quorate.internal.change.DryRun;
 import io.quorate.internal.health.ReplicaMetrics;
 import io.quorate.internal.health.StateReports;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.Proposals;
+import io.quorate.internal.verdict.FailureNotes;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Release;
@@ -41,6 +43,7 @@ public final class AdminHandler {
     private final ReplicaMetrics metrics;
     private final Proposals proposals;
     private final StateReports reports;
+    private final FailureNotes failures;
 
     public AdminHandler(
             Hello me,
@@ -55,7 +58,7 @@ public final class AdminHandler {
             VersionSwitch versions,
             ReplicaMetrics metrics,
             Proposals proposals,
-            StateReports reports) {
+            StateReports reports, FailureNotes failures) {
         this.me = me;
         this.api = api;
         this.loop = loop;
@@ -69,6 +72,7 @@ public final class AdminHandler {
         this.metrics = metrics;
         this.proposals = proposals;
         this.reports = reports;
+        this.failures = failures;
     }
 
     /** Serves a request. Reports the progress if it is a change. */
@@ -79,6 +83,8 @@ public final class AdminHandler {
             return CompletableFuture.supplyAsync(this::releases, loop);
         } else if (request instanceof AdminRequest.Snapshot) {
             return api.snapshot();
+        } else if (request instanceof AdminRequest.Skip skip) {
+            return skip(skip);
         } else if (request instanceof AdminRequest.OfBackup ofBackup) {
             return backups.serve(ofBackup, listener);
         } else if (request instanceof AdminRequest.Change asked) {
@@ -92,12 +98,24 @@ public final class AdminHandler {
         return check();
     }
 
+    private CompletionStage<?> skip(AdminRequest.Skip skip) {
+        if (skip.dryRun()) {
+            return CompletableFuture.supplyAsync(() -> new DryRun(true, failures.plan(skip.index())), loop);
+        }
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        loop.execute(() -> failures.skip(skip.index(), result));
+        return result;
+    }
+
     /** Returns the diagnostics of this node. Runs on the loop. */
     private NodeView look() {
         NodeView view = NodeDiagnostics.look(me, api.status(), peerReports, firstMembers(), changes.waitsFor())
                 .certified(transport.certifiedUntil(), Instant.now());
         NodeView versioned = versions.waitsFor().map(view::with).orElse(view);
         NodeView all = reports.export().map(versioned::with).orElse(versioned);
+        for (String note : failures.notes()) {
+            all = all.with(note);
+        }
         long skipped = metrics.skipped.sum();
         return skipped == 0
                 ? all

@@ -55,6 +55,14 @@ public sealed interface AdminRequest {
     record Check() implements AdminRequest {}
 
     /**
+     * Lets an entry that has thrown fail without the reports of origins that have ended. The answer is its index.
+     *
+     * @param index the entry at which the node waits
+     * @param dryRun true if the answer is only a {@link DryRun}
+     */
+    record Skip(long index, boolean dryRun) implements AdminRequest {}
+
+    /**
      * Makes a change, or only asks for its steps.
      *
      * @param request the change

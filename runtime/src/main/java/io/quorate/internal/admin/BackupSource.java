@@ -17,12 +17,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Gives administrators the snapshot and the types of a backup in parts. Any thread may call it. */
-public record BackupSource(Replica<?> api, SnapshotCatalog catalog, StateHome home, LogWriter writer, Lanes lanes) {
+public record BackupSource(Replica<?> api, Supplier<CompletionStage<Long>> localSnapshot, SnapshotCatalog catalog, StateHome home, LogWriter writer, Lanes lanes) {
     CompletionStage<?> serve(AdminRequest.OfBackup request, Consumer<Progress> listener) {
         if (request instanceof AdminRequest.Backup backup) {
-            CompletionStage<Long> taken = backup.local() ? api.snapshot() : currentSnapshot();
+            CompletionStage<Long> taken = backup.local() ? localSnapshot.get() : currentSnapshot();
             Consumer<String> told = note -> listener.accept(
                     new Progress(Progress.Step.CATCHING_UP, api.status().node() + " " + note));
             lanes.loop().execute(() -> home.watchExport(taken.toCompletableFuture(), told));
@@ -46,7 +47,7 @@ public record BackupSource(Replica<?> api, SnapshotCatalog catalog, StateHome ho
             }
             throw new IllegalStateException(
                     api.status().node() + " cannot confirm that it has all acknowledged writes: " + outcome
-                            + ". Ask another node, or copy the state of this one with --local");
+                            + ". Ask another node, or copy the last good state of this one with --local");
         });
     }
 

@@ -2,6 +2,7 @@ package io.quorate.internal.apply;
 
 import io.quorate.internal.data.ClusterTime;
 import io.quorate.internal.data.LogTime;
+import io.quorate.internal.state.Failures;
 import java.util.Map;
 import java.util.Optional;
 
@@ -12,6 +13,7 @@ import java.util.Optional;
  * @param time the time of the log
  * @param nextTimer the moments at which the next timers are due
  * @param version the version of the application that is in force
+ * @param failures the entries that were skipped so far
  * @param exceptions the indexes at which the applied command differs from the log; see {@link AppliedCommands}
  */
-public record AppliedChunk(LogTime time, ClusterTime nextTimer, int version, Map<Long, Optional<byte[]>> exceptions) {}
+public record AppliedChunk(LogTime time, ClusterTime nextTimer, int version, Failures failures, Map<Long, Optional<byte[]>> exceptions) {}

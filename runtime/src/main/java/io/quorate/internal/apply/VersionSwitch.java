@@ -2,15 +2,20 @@ package io.quorate.internal.apply;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.Proposals;
+import io.quorate.internal.state.Failures;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
 /**
@@ -33,7 +38,11 @@ public final class VersionSwitch implements Proposals.Versions {
     /** The version that this node announces. */
     private final int offered;
 
+    /** The versions after the first one, up to that one, which have a migration. */
+    private final NavigableSet<Integer> migrating;
+
     private final PeerReports reports;
+    private Failures failures = Failures.NONE;
     private List<Member> members = List.of();
     private int inForce = 1;
     /** The time until the leader may propose a switch. */
@@ -46,6 +55,12 @@ public final class VersionSwitch implements Proposals.Versions {
     private int waited;
 
     public VersionSwitch(NodeId self, int offered, PeerReports reports) {
+        this(self, offered, Set.of(), reports);
+    }
+
+    /** Creates the rules for an application in which some versions after the first one have a migration. */
+    public VersionSwitch(NodeId self, int offered, Set<Integer> migrating, PeerReports reports) {
+        this.migrating = new TreeSet<>(migrating);
         this.self = self;
         this.offered = offered;
         this.reports = reports;
@@ -70,6 +85,33 @@ public final class VersionSwitch implements Proposals.Versions {
         }
     }
 
+    /** Notes the failures in the applied part of the log. */
+    public void failed(Failures applied) {
+        if (applied.version() > Math.max(failures.version(), inForce)) {
+            LOG.warn("{}: {}", self, failureOf(applied));
+        }
+        failures = applied;
+    }
+
+    private String failureOf(Failures all) {
+        return "the switch to version " + all.version() + " has failed, so version " + inForce + " stays in force. Correct"
+                + " the migration in place, and append .version(" + (all.version() + 1L) + "). The failure was "
+                + all.migration().map(CommandFailure::text).orElse("");
+    }
+
+    /** True if a switch has failed, and a member has no later version, so that no other one can come. */
+    private boolean isBlocked() {
+        return failures.version() > inForce
+                && (offered <= failures.version()
+                        || members.stream().mapToInt(this::version).anyMatch(one -> one > 0 && one <= failures.version()));
+    }
+
+    /** True if a switch with a migration may be about to come, because no member is known to lack its version. */
+    boolean isMigrationComing() {
+        Integer next = migrating.higher(inForce);
+        return next != null && !isBlocked() && lagging(next).map(this::version).orElse(0) == 0;
+    }
+
     /**
      * Advances time by one tick.
      *
@@ -86,7 +128,7 @@ public final class VersionSwitch implements Proposals.Versions {
         // A replica whose state machine has failed never learns that the switch is in the log.
         if (pause == 0 && serves && offered > inForce) {
             int next = all.stream().mapToInt(this::version).min().orElse(0);
-            pause = next > inForce && propose.test(next) ? PAUSE_TICKS : 0;
+            pause = next > Math.max(inForce, failures.version()) && propose.test(next) ? PAUSE_TICKS : 0;
         }
     }
 
@@ -105,6 +147,9 @@ public final class VersionSwitch implements Proposals.Versions {
     /** A command waits while the switch may be about to come. This includes the time until this replica can serve. */
     @Override
     public Optional<String> refusal(int version) {
+        if (isBlocked()) {
+            return Optional.of("the command needs version " + version + " of the application, but " + failureOf(failures));
+        }
         Optional<Member> lagging = lagging(version);
         boolean mayCome = lagging.map(this::version).orElse(0) == 0;
         if (!serves || (mayCome && waited < MOST_WAIT_TICKS)) {
@@ -132,6 +177,9 @@ public final class VersionSwitch implements Proposals.Versions {
 
     /** Describes why the version of this node is not in force yet, as text for the operator; empty if it is. */
     public Optional<String> waitsFor() {
+        if (failures.version() > inForce && offered <= failures.version()) {
+            return Optional.of(failureOf(failures));
+        }
         return offered <= inForce
                 ? Optional.empty()
                 : lagging(offered)

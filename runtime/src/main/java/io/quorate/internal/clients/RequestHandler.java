@@ -4,12 +4,14 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.apply.SchemaWait;
 import io.quorate.internal.apply.Subscriptions;
 import io.quorate.internal.clients.RemoteCaller.Ticket;
 import io.quorate.internal.clients.RequestGuard.Refusal;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -37,6 +39,7 @@ public final class RequestHandler {
     private final Applier applier;
     private final ClientRequests<?> requests;
     private final Subscriptions subscriptions;
+    private final SchemaWait schema;
     private final Executor loop;
     private final Supplier<ReplicaStatus> status;
     private final RequestGuard guard;
@@ -48,6 +51,7 @@ public final class RequestHandler {
             Applier applier,
             ClientRequests<?> requests,
             Subscriptions subscriptions,
+            SchemaWait schema,
             Executor loop,
             Supplier<ReplicaStatus> status) {
         this.settings = settings;
@@ -55,6 +59,7 @@ public final class RequestHandler {
         this.applier = applier;
         this.requests = requests;
         this.subscriptions = subscriptions;
+        this.schema = schema;
         this.loop = loop;
         this.status = status;
         this.guard = new RequestGuard(
@@ -148,6 +153,8 @@ public final class RequestHandler {
                             Cause.FAILED,
                             "the command was applied at index " + answered.index() + tooLarge("its result"))
                     : new Value(id, answered.index(), result);
+        } else if (verdict instanceof SessionVerdict.Failed failed) {
+            return FailedAnswers.of(id, failed.exception());
         } else if (verdict instanceof SessionVerdict.Opened opened) {
             return new RemoteAnswer.Opened(id, opened.session());
         }
@@ -169,7 +176,7 @@ public final class RequestHandler {
 
     /** A node that is behind asks the leader, because a linearizable read sees the index of every outcome. */
     private void ask(Ticket ticket, RemoteRequest.Ask ask, Query<?, ?> query) {
-        if (!ask.isLinearizable() && status.get().canServe() && applier.applied() >= ask.atLeast()) {
+        if (!ask.isLinearizable() && status.get().canServe() && !schema.isHolding() && applier.applied() >= ask.atLeast()) {
             answer(ticket, evaluate(ask.id(), query, false).orElseThrow());
         } else if (requests.reads().admit()) {
             PendingRead<RemoteAnswer> read = new PendingRead<>(() -> applier.applied() >= ask.atLeast()
@@ -197,6 +204,10 @@ public final class RequestHandler {
         if (applier.failure().isPresent()) {
             return Optional.of(
                     new Failure(id, Cause.DROPPED, applier.failure().get().getMessage()));
+        }
+        Optional<String> early = application.tooEarly(query, applier.version());
+        if (early.isPresent()) {
+            return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, early.get()));
         }
         try {
             Object answer = application.answer(query);

@@ -1,5 +1,14 @@
 package io.quorate.internal.data;
 
+import io.quorate.api.EntryKind;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.wire.WireInput;
+import io.quorate.spi.wire.WireOutput;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
@@ -12,6 +21,7 @@ import java.util.Optional;
  * stamp: byte 4 | encoded time
  * timer: byte 5 | long number
  * switch: byte 6 | int version
+ * verdict: byte 7 | number index | number ordinal | optional failure, with the length of all three
  * </pre>
  */
 public sealed interface SystemEntry {
@@ -26,6 +36,9 @@ public sealed interface SystemEntry {
 
     /** The first byte of a switch. */
     byte SWITCH = 6;
+
+    /** The first byte of a verdict. */
+    byte VERDICT = 7;
 
     /**
      * The sequence of the leader's own entries. Commands begin with 1, and a leader refuses others. So no client can
@@ -53,6 +66,51 @@ public sealed interface SystemEntry {
      * @param version the version from this index on
      */
     record Switch(int version) implements SystemEntry {}
+
+    /**
+     * Decides about an earlier entry that has thrown on some replica. Only the first verdict on an entry counts.
+     *
+     * @param index the index of that entry
+     * @param ordinal the number of failed entries up to and with this one; 0 if it has not failed
+     * @param failure present if all replicas skip the entry; empty if a replica has applied it, so that all must
+     */
+    record Verdict(long index, long ordinal, Optional<CommandFailure> failure) implements SystemEntry {
+        private static final int MAX_BYTES = 1 << 14;
+
+        public static Verdict applied(long index) {
+            return new Verdict(index, 0, Optional.empty());
+        }
+
+        public static Verdict failed(long ordinal, CommandFailure failure) {
+            return new Verdict(failure.index(), ordinal, Optional.of(failure));
+        }
+
+        public byte[] encode() {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            bytes.write(VERDICT);
+            try {
+                new WireOutput(MAX_BYTES)
+                        .number(index)
+                        .number(ordinal)
+                        .optional(failure, CommandFailure::write)
+                        .writeTo(bytes);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return bytes.toByteArray();
+        }
+
+        private static Optional<SystemEntry> decode(ByteBuffer rest) {
+            byte[] bytes = new byte[rest.remaining()];
+            rest.get(bytes);
+            try {
+                return Optional.of(WireInput.readFrom(new ByteArrayInputStream(bytes), MAX_BYTES)
+                        .whole(in -> new Verdict(in.number(), in.number(), in.optional(CommandFailure::read))));
+            } catch (IOException | MalformedException e) {
+                return Optional.empty();
+            }
+        }
+    }
 
     /** Lets all replicas compute a digest of their state at this index. Changes nothing. */
     record Check() implements SystemEntry {}
@@ -106,7 +164,17 @@ public sealed interface SystemEntry {
                 length == Long.BYTES ? Optional.of(new Due(bytes.slice().getLong(1))) : Optional.empty();
             case SWITCH ->
                 length == Integer.BYTES ? Optional.of(new Switch(bytes.slice().getInt(1))) : Optional.empty();
+            case VERDICT -> Verdict.decode(bytes.slice(first, length));
             default -> Optional.empty();
         };
+    }
+
+    /** True if an entry is one that the leader has written for itself, and begins with a byte such as {@link #STAMP}. */
+    static boolean is(byte kind, EntryBlock block, int position) {
+        if (block.kind(position) != EntryKind.COMMAND || block.sequence(position) != OF_LEADER) {
+            return false;
+        }
+        ByteBuffer payload = block.payload(position);
+        return payload.hasRemaining() && payload.get(payload.position()) == kind;
     }
 }

@@ -433,6 +433,11 @@ public final class EpochRun {
         others().forEach(other -> tell(other, message));
     }
 
+    /** Sends a message that came with format 2 of frames to those of {@link #others} that know it. */
+    public void tellOthersSinceFormatTwo(RuntimeMessage message) {
+        others().forEach(other -> outbox.tellSinceFormatTwo(other, message));
+    }
+
     /** Names this release of Quorate to {@link #others}. */
     public void tellRelease() {
         others().forEach(outbox::tellRelease);

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -42,6 +44,7 @@ final class StateComparison {
 
     private final Map<NodeId, Result> logs = new TreeMap<>();
     private final Map<NodeId, Result> states = new TreeMap<>();
+    private final Set<NodeId> damaged = new TreeSet<>();
     private Optional<String> alarm = Optional.empty();
     private long now;
 
@@ -101,6 +104,11 @@ final class StateComparison {
         Map<NodeId, Snapshot> same = snapshots.computeIfAbsent(snapshot.mark().index(), index -> new TreeMap<>());
         if (snapshot.equals(same.put(node, snapshot))) {
             return;
+        }
+        if (Digest.isDamaged(snapshot)) {
+            damaged.add(node);
+        } else {
+            damaged.remove(node);
         }
         Snapshot own = same.get(self);
         if (own != null) {
@@ -214,6 +222,7 @@ final class StateComparison {
     void only(Collection<NodeId> others) {
         logs.keySet().retainAll(others);
         states.keySet().retainAll(others);
+        damaged.retainAll(others);
         alarm = describe();
     }
 
@@ -227,6 +236,7 @@ final class StateComparison {
                 .map(text -> "the decided log of " + self + " contradicts that of " + text
                         + "; keep all directories, and compare the entries of both: quorate log entries DIR --from "
                         + (firstEqual() + 1))
+                .or(() -> damaged.stream().findFirst().map(node -> node + " has found damage in its database; its status has the reason"))
                 .or(() -> differences(states)
                         .map(text -> "the state of " + self + " differs from that of " + text
                                 + ": apply or save of the state machine is not deterministic, or the nodes run different releases,"

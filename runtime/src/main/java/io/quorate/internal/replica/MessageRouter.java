@@ -2,11 +2,13 @@ package io.quorate.internal.replica;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.apply.IdleStamps;
+import io.quorate.internal.apply.StateHome;
 import io.quorate.internal.catchup.EntryServer;
 import io.quorate.internal.catchup.SnapshotTransfers;
 import io.quorate.internal.change.ConfigurationChanges;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.data.InitialCluster;
+import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochAnnouncer;
 import io.quorate.internal.epoch.EpochRun;
@@ -23,6 +25,7 @@ import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaControl;
+import io.quorate.internal.verdict.Verdicts;
 import io.quorate.internal.wire.Frame;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeCodec;
@@ -30,6 +33,7 @@ import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Message;
+import io.quorate.spi.Origin;
 import java.util.List;
 
 /** Passes messages of other replicas to the responsible component. Owned by the loop. */
@@ -54,6 +58,8 @@ final class MessageRouter {
     private final ReplicaMetrics metrics;
     private final EntryServer entryServer;
     private final SnapshotTransfers transfers;
+    private final StateHome state;
+    private final Verdicts verdicts;
     /** The address of frames from nodes that know only the name of the cluster. */
     private final Frame.Address name;
 
@@ -81,7 +87,7 @@ final class MessageRouter {
             StateReports reports,
             ReplicaMetrics metrics,
             EntryServer entryServer,
-            SnapshotTransfers transfers) {
+            SnapshotTransfers transfers, StateHome state, Verdicts verdicts) {
         this.me = me;
         this.control = control;
         this.epoch = epoch;
@@ -102,6 +108,8 @@ final class MessageRouter {
         this.metrics = metrics;
         this.entryServer = entryServer;
         this.transfers = transfers;
+        this.state = state;
+        this.verdicts = verdicts;
         this.name = new Frame.Address(InitialCluster.fingerprint(me.cluster()), 0, 0);
         this.home = name;
     }
@@ -262,9 +270,11 @@ final class MessageRouter {
         }
     }
 
-    /** Handles a message that only peers may send: the members, and those of the previous epoch. */
+    /** Handles a message that only peers may send: the members, and those of the previous epoch. A report for a verdict counts from any node. */
     private void receivedInEpoch(EpochRun now, Hello from, long inEpoch, RuntimeMessage message) {
-        if (now.isPeer(from)) {
+        if (message instanceof RuntimeMessage.OfVerdict report) {
+            verdicts.heard(new Origin(from.node(), OriginNumber.of(from)), report);
+        } else if (now.isPeer(from)) {
             passToReplica(now, from, message);
             now.received(from, inEpoch, message);
         } else if (message instanceof RuntimeMessage.Standing) {
@@ -288,6 +298,8 @@ final class MessageRouter {
             connections.told(from, moved.entry());
         } else if (message instanceof RuntimeMessage.Exporting) {
             peerReports.exports(from.node());
+        } else if (message instanceof RuntimeMessage.Library library) {
+            state.heard(from.node(), library);
         } else if (message instanceof RuntimeMessage.Want want) {
             entryServer.want(from.node(), want);
         } else if (message instanceof RuntimeMessage.OfSnapshot ofSnapshot) {

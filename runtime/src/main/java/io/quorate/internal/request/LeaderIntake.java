@@ -118,8 +118,13 @@ public final class LeaderIntake {
      * @return true if it is in the log
      */
     boolean switchTo(int version) {
+        return appendOwn(SystemEntry.switchTo(version));
+    }
+
+    /** Adds an entry of the leader to the log. Returns true if it is in the log. */
+    boolean appendOwn(byte[] payload) {
         EntryBlock entry = new EntryBlock.Builder()
-                .addOfSession(self, SystemEntry.OF_LEADER, SystemEntry.switchTo(version))
+                .addOfSession(self, SystemEntry.OF_LEADER, payload)
                 .build();
         return propose.apply(EntryRange.of(0, entry)) == Admission.ACCEPTED;
     }

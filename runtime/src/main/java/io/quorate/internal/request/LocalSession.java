@@ -152,6 +152,8 @@ final class LocalSession<S> implements Session<S> {
                 } catch (Throwable e) {
                     applied = () -> future.fail(e);
                 }
+            } else if (verdict instanceof SessionVerdict.Failed failed) {
+                applied = () -> future.fail(failed.exception());
             }
         }
 
@@ -163,7 +165,7 @@ final class LocalSession<S> implements Session<S> {
             open.remove(sequence);
             long position = open.isEmpty() ? next : open.firstKey();
             future.first(() -> unanswered.accumulateAndGet(position, Math::max));
-            if (verdict instanceof SessionVerdict.Answered) {
+            if (!(verdict instanceof SessionVerdict.Refusal)) {
                 sessions.release(encoded.length);
                 applied.run();
             } else {

@@ -1,6 +1,7 @@
 package io.quorate.internal.request;
 
 import io.quorate.api.Outcome;
+import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,6 +27,7 @@ public final class OpenCommands {
     private long first = 1;
 
     private long next = 1;
+    private volatile long answered;
     private final ByteBudget bytes = new ByteBudget();
     private final CommandCounters counters;
 
@@ -101,13 +103,23 @@ public final class OpenCommands {
      *
      * @param sequence the sequence of the command
      * @param index the log index of the command
-     * @param result the result of the state machine
+     * @param result the result of the state machine, or the {@link CommandFailure} of a skipped command
      */
     public void applied(long sequence, long index, Object result) {
         for (long older = first(); older < sequence; older = first()) {
             settle(older, new Outcome.Dropped<>("overtaken by a later command on the way to the leader"));
         }
-        settle(sequence, new Outcome.Decided<>(index, result));
+        answered = index; // Before the command is removed: see lastAnswered.
+        if (result instanceof CommandFailure failure) {
+            Optional.ofNullable(end(sequence, new Outcome.Decided<>(index, null))).ifPresent(command -> command.future.fail(failure.exception()));
+        } else {
+            settle(sequence, new Outcome.Decided<>(index, result));
+        }
+    }
+
+    /** Returns an index after which no command has got its result. Once all commands have ended, that stays true. */
+    public long lastAnswered() {
+        return answered;
     }
 
     /**
@@ -160,12 +172,20 @@ public final class OpenCommands {
 
     /** Ends a command if it is still open. */
     void settle(long sequence, Outcome<Object> outcome) {
+        PendingCommand command = end(sequence, outcome);
+        if (command != null) {
+            command.future.send(outcome);
+        }
+    }
+
+    /** Removes and counts a command. Returns null if it has ended already. */
+    private PendingCommand end(long sequence, Outcome<Object> outcome) {
         PendingCommand command = remove(sequence);
         if (command != null) {
             bytes.release(command.bytes());
             counters.ended(command.began, outcome);
-            command.future.send(outcome);
         }
+        return command;
     }
 
     /** Ends all commands. */

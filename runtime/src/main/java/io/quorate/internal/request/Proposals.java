@@ -70,6 +70,8 @@ public final class Proposals {
     /** True until the next tick, after the core of this node has refused commands. */
     private boolean hold;
 
+    private boolean isHeldBack;
+
     /**
      * Creates an object without proposals.
      *
@@ -287,7 +289,7 @@ public final class Proposals {
                     open.last(), command -> !command.exposed, one -> new Outcome.NotLeader<>(leadership.leader()));
             return Optional.empty();
         }
-        boolean waits = hold || sent >= open.last() || sentBytes >= limits.messageBytes() * 4L;
+        boolean waits = hold || isHeldBack || sent >= open.last() || sentBytes >= limits.messageBytes() * 4L;
         return waits ? Optional.empty() : message();
     }
 
@@ -368,6 +370,11 @@ public final class Proposals {
         if (reason.isPresent()) {
             open.settleAll(reason.get());
         }
+    }
+
+    /** Keeps commands at this replica, or lets them go again. They still end at their deadlines. */
+    public void holdBack(boolean holds) {
+        isHeldBack = holds;
     }
 
     void outside(Optional<Outside> known) {

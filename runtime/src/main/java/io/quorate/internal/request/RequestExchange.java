@@ -5,6 +5,7 @@ import io.quorate.api.Role;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.LeaderRound;
 import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Clocks;
@@ -141,6 +142,11 @@ public final class RequestExchange {
      */
     public boolean switchTo(int version) {
         return requests.clock().now().isPresent() && intake.switchTo(version);
+    }
+
+    /** Adds a verdict to the log. Returns false if this replica cannot do so now. */
+    public boolean append(SystemEntry.Verdict verdict) {
+        return intake.appendOwn(verdict.encode());
     }
 
     /** Returns the clocks of this replica, for the other members. */

@@ -1,6 +1,7 @@
 package io.quorate.internal.session;
 
 import io.quorate.internal.session.SessionEntry.Command;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,8 +40,15 @@ final class SessionRow {
      * @param index the log index where the command was applied
      * @param checksum the checksum of the command
      * @param result the encoded result; empty for null
+     * @param hasFailed true if the command has thrown. The result is then the reason, in UTF-8
      */
-    record Result(long sequence, long index, int checksum, Optional<byte[]> result) {
+    record Result(long sequence, long index, int checksum, Optional<byte[]> result, boolean hasFailed) {
+        SessionVerdict verdict() {
+            return hasFailed
+                    ? new SessionVerdict.Failed(index, new String(result.orElseThrow(), StandardCharsets.UTF_8))
+                    : new SessionVerdict.Answered(index, result);
+        }
+
         int bytes() {
             return BYTES_PER_RESULT + result.map(encoded -> encoded.length).orElse(0);
         }
@@ -115,7 +123,7 @@ final class SessionRow {
         Result kept = results.get(first + (int) (command.sequence() - settled - 1));
         return Optional.of(
                 kept.checksum == command.checksum(checksum)
-                        ? new SessionVerdict.Answered(kept.index, kept.result)
+                        ? kept.verdict()
                         : SessionVerdict.Refusal.ANOTHER);
     }
 

@@ -22,6 +22,9 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
     private static final int MAX_HEAD = 32;
     private static final int MAX_BYTES = (int) SessionBounds.MAX_BYTES;
 
+    /** Is added to the index of a command that has failed. Only snapshots with a head of format 7 contain such a command. */
+    private static final long FAILED = 1L << 62;
+
     /** An empty session table. */
     public static final SessionSnapshot NONE = new SessionSnapshot(SessionBounds.DEFAULT, List.of());
 
@@ -40,7 +43,7 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
         for (SessionRow row : rows) {
             WireOutput out = new WireOutput(MAX_BYTES).number(row.session()).number(row.settled());
             for (Result result : row.results()) {
-                out.number(result.index())
+                out.number(result.index() + (result.hasFailed() ? FAILED : 0))
                         .signed(result.checksum())
                         .optional(result.result(), (encoded, part) -> part.bytes(encoded));
             }
@@ -77,8 +80,9 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
         SessionRow row = new SessionRow(in.number());
         row.settle(in.number());
         while (in.remaining() > 0 && row.bytes() <= room) {
-            row.keep(
-                    new Result(row.last() + 1, in.number(), in.signed32(), in.optional(from -> from.bytes(MAX_BYTES))));
+            long index = in.number();
+            row.keep(new Result(
+                    row.last() + 1, index % FAILED, in.signed32(), in.optional(from -> from.bytes(MAX_BYTES)), index >= FAILED));
         }
         if (row.bytes() > room) {
             throw new MalformedException("the sessions in a snapshot exceed their limit in bytes");

@@ -3,6 +3,7 @@ package io.quorate.internal.session;
 import io.quorate.internal.session.SessionEntry.Command;
 import io.quorate.internal.session.SessionRow.Result;
 import io.quorate.spi.support.Invariant;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -148,6 +149,16 @@ public final class SessionTable {
      * @return the answer
      */
     public SessionVerdict keep(Command command, long index, Optional<byte[]> result) {
+        return keep(command, new Result(command.sequence(), index, command.checksum(checksum), result, false));
+    }
+
+    /** Stores that a command has failed, so that a repetition gets the same answer, even from a corrected release. */
+    public SessionVerdict keepFailure(Command command, long index, String reason) {
+        Optional<byte[]> text = Optional.of(reason.getBytes(StandardCharsets.UTF_8));
+        return keep(command, new Result(command.sequence(), index, command.checksum(checksum), text, true));
+    }
+
+    private SessionVerdict keep(Command command, Result result) {
         SessionRow row = use(command.session());
         Invariant.check(
                 row != null, () -> "session " + command.session() + " was removed before its command had a result");
@@ -156,13 +167,13 @@ public final class SessionTable {
         }
         row.usedAt = now;
         bytes -= row.bytes();
-        row.keep(new Result(command.sequence(), index, command.checksum(checksum), result));
+        row.keep(result);
         bytes += row.bytes();
         if (row.bytes() > bounds.bytes()) {
             remove(row); // Otherwise, all other sessions would be removed before it.
         }
         evict();
-        return new SessionVerdict.Answered(index, result);
+        return result.verdict();
     }
 
     private void evict() {

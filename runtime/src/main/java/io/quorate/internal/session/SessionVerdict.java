@@ -1,5 +1,6 @@
 package io.quorate.internal.session;
 
+import io.quorate.api.CommandFailedException;
 import java.util.Optional;
 
 /** The verdict on a session entry. It is equal on every replica that applies the entry. */
@@ -18,6 +19,18 @@ public sealed interface SessionVerdict {
      * @param result the encoded result of the state machine, which must not be changed; empty for null
      */
     record Answered(long index, Optional<byte[]> result) implements SessionVerdict {}
+
+    /**
+     * The command has thrown, at this entry or an earlier one, and has no effect.
+     *
+     * @param index the log index where it has failed
+     * @param reason the text of the leader's verdict
+     */
+    record Failed(long index, String reason) implements SessionVerdict {
+        public CommandFailedException exception() {
+            return new CommandFailedException(index, reason);
+        }
+    }
 
     /** The reason why a command was not applied. */
     enum Refusal implements SessionVerdict {

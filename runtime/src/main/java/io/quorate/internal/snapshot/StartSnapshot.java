@@ -104,6 +104,11 @@ public record StartSnapshot(List<Snapshot> all, Optional<Snapshot> own, List<Fet
         return Math.max(committed, own.map(snapshot -> snapshot.mark().index()).orElse(0L));
     }
 
+    /** Returns the earliest index at which the state may begin. */
+    public long first() {
+        return committed > 0 ? committed : decided();
+    }
+
     /**
      * Chooses the snapshot with which the state machine begins.
      *

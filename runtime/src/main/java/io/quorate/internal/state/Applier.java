@@ -5,6 +5,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.api.SnapshotFormat;
+import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.EpochRound;
 import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.SystemEntry;
@@ -56,7 +57,19 @@ public final class Applier {
     private final Origins origins = new Origins();
     private final LogDigest log = new LogDigest();
     private final Optional<AppliedResults> results;
+    private final Executions executions;
     private Runnable atCheck = () -> {};
+    /** Commits a store, before and after the migrations of a switch. */
+    Runnable aroundMigration = () -> {};
+
+    /** The end of the snapshot of the start; -1 if there is none. */
+    private long startIndex = -1;
+
+    /** The head of an empty state. */
+    private SnapshotHead beginning;
+
+    /** True until a snapshot, a position or the first migration has given the state its content. */
+    private boolean isUnprepared = true;
 
     /** The origin of the current or last command. */
     private Origin origin;
@@ -69,6 +82,9 @@ public final class Applier {
     private volatile boolean isStopped;
 
     private Optional<ApplyFailure> failure = Optional.empty();
+    /** False from that failure until a replay begins. */
+    private boolean isWhole = true;
+
     /** The indexes at which another command was applied than the log contains, or none. */
     private Map<Long, Optional<byte[]>> exceptions = new TreeMap<>();
 
@@ -91,6 +107,7 @@ public final class Applier {
         this.changes = new PositionChanges(application, sessions, context);
         this.open = open;
         this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();
+        this.executions = new Executions(application, context, changes, results);
     }
 
     /**
@@ -103,9 +120,61 @@ public final class Applier {
     public void begin(Configuration configuration, List<Long> recoveries, long datedFrom) {
         sessions.recoveredAt(recoveries);
         context.datedFrom = datedFrom;
-        origins.become(new SnapshotHead(Mark.NONE, 0, LogTime.BEGIN, 1, configuration, new TreeMap<>(), List.of()));
+        beginning = new SnapshotHead(Mark.NONE, 0, LogTime.BEGIN, 1, configuration, new TreeMap<>(), List.of());
+        origins.become(beginning);
+    }
+
+    /** Notes the snapshot that was on disk at the start. It contains no command of this start, so it ends none. */
+    public void startsWith(Mark snapshot) {
+        startIndex = snapshot.index();
+    }
+
+    /** True if {@link #prepare} has any work with this application. Any thread may call this. */
+    public boolean needsPreparation() {
+        return application.needsPreparation();
+    }
+
+    /** Runs the migration of version 1, unless a snapshot or a position has given the state its content. */
+    public void prepare() {
+        if (isUnprepared && isWhole) {
+            isUnprepared = false;
+            try {
+                executions.prepareEmpty();
+            } catch (ApplyFailure e) {
+                throw failed(e);
+            }
+        }
+    }
+
+    /**
+     * Begins to return to an earlier index, after a {@link Thrown} or a failure of an entry. The caller then replaces the
+     * state, and applies entries again. Clients and subscribers learn nothing of that.
+     */
+    public void beginReplay() {
+        isWhole = true;
+        executions.isReplaying = true;
+        changes.restart(false);
+    }
+
+    /** Ends a replay, if one runs. */
+    public void endReplay() {
+        executions.isReplaying = false;
+    }
+
+    /** Returns to the empty state before the first entry. A store must be empty already. */
+    public void empty() {
+        application.empty();
         sessions.become(SessionSnapshot.NONE);
         context.timers.become(Timers.Kept.NONE);
+        context.version = 1;
+        continueAt(beginning);
+        isUnprepared = true;
+        prepare();
+    }
+
+    /** Sets the verdicts on the next entries. */
+    public void judge(Map<Long, SystemEntry.Verdict> verdicts) {
+        executions.verdicts = verdicts;
     }
 
     /**
@@ -123,20 +192,27 @@ public final class Applier {
      * @param block the bytes of the entries
      * @throws ApplyFailure if the state machine throws, or if this release cannot read a command. Then the applier must
      *     not apply any further entry
+     * @throws Thrown if an entry that may fail alone throws. Then a replay must follow
      */
     public void apply(EntryBlock block) {
         checkIsWhole();
         try {
             applyEach(block);
+        } catch (Thrown e) {
+            exceptions.remove(context.index);
+            current.lazySet(0);
+            throw e;
+        } catch (ApplyFailure e) {
+            throw failed(e);
         } catch (RuntimeException | Error e) {
-            failure = failure.or(() -> Optional.of(ApplyFailure.thrown(context.index, e)));
+            failed(e);
             throw e;
         }
     }
 
     /** Throws the failure after which the state may lack a part of an entry's effects. */
     void checkIsWhole() {
-        if (failure.isPresent()) {
+        if (!isWhole) {
             throw failure.get();
         }
     }
@@ -145,6 +221,10 @@ public final class Applier {
         ByteBuffer bytes = block.bytes();
         ByteBuffer payloads = block.bytes().asReadOnlyBuffer();
         for (int i = 0; i < block.count() && !isStopped; i++) {
+            boolean migrates = migrates(block, i);
+            if (migrates) {
+                aroundMigration.run();
+            }
             EntryKind kind = block.kind(i);
             long epoch = origins.epoch() + (kind == EntryKind.STOP_SIGN ? 1 : 0);
             log.add(bytes, block.size(i, i + 1), epoch, block.round(i));
@@ -162,8 +242,18 @@ public final class Applier {
                 case CONFIGURATION, STOP_SIGN -> origins.configure(ConfigurationFormat.decode(block.payload(i)));
                 case NOOP -> {}
             }
+            if (migrates) {
+                aroundMigration.run();
+            }
         }
         current.lazySet(0);
+    }
+
+    private boolean migrates(EntryBlock block, int position) {
+        return context.version < application.version()
+                && SystemEntry.is(SystemEntry.SWITCH, block, position)
+                && SystemEntry.find(block.payload(position)).orElse(null) instanceof SystemEntry.Switch next
+                && executions.migratesTo(next.version());
     }
 
     /** Skips all entries after the present one, because the replica is closed. Any thread may call this. */
@@ -196,7 +286,7 @@ public final class Applier {
     private void applyOnce(EntryBlock block, int position, ByteBuffer payloads) {
         long sequence = block.sequence(position);
         if (!origins.take(origin, sequence)) {
-            exceptions.put(context.index, Optional.empty());
+            except(Optional.empty());
             return;
         }
         if (block.isOfSession(position)) {
@@ -220,25 +310,14 @@ public final class Applier {
             context.time = context.time.then(stamped(stamp.time()));
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
-                exceptions.put(context.index, Optional.of(command));
+                except(Optional.of(command));
                 execute(ofTimer(due.number(), command));
             });
         } else if (entry instanceof SystemEntry.Switch next) {
-            try {
-                adopt(next.version());
-            } catch (MalformedException e) {
-                throw failed(ApplyFailure.outdated(context.index, e));
-            }
+            executions.switchTo(next.version());
+        } else if (entry instanceof SystemEntry.Verdict verdict) {
+            executions.pass(verdict);
         }
-    }
-
-    /** Adopts the version that all members had. A node with an older release must not apply anything after it. */
-    private void adopt(int next) {
-        if (next > application.version()) {
-            throw new MalformedException("the cluster uses version " + next
-                    + " of the application, but this release has version " + application.version());
-        }
-        context.version = Math.max(context.version, next);
     }
 
     /** Only the leader may write other entries of the runtime than a check, so they have no effect here. */
@@ -249,7 +328,7 @@ public final class Applier {
             if (isOwn()) {
                 open.judged(sequence, context.index, verdict);
             }
-        } else if (ofRuntime.get() instanceof SystemEntry.Check) {
+        } else if (ofRuntime.get() instanceof SystemEntry.Check && !executions.isReplaying) {
             atCheck.run();
             if (isOwn()) {
                 open.applied(sequence, context.index, null);
@@ -259,40 +338,25 @@ public final class Applier {
 
     /**
      * True if this start of the replica has proposed the current command. An earlier directory of this node may have
-     * used the same start numbers.
+     * used the same start numbers. A replay answers nothing.
      */
     private boolean isOwn() {
-        return origin.start() == start && origin.node().equals(self) && origins.isMember(self, incarnation);
+        return !executions.isReplaying && origin.start() == start && origin.node().equals(self) && origins.isMember(self, incarnation);
     }
 
-    /**
-     * Applies a command, and stops the replica if the state machine throws. The state would otherwise differ from that
-     * of the other replicas.
-     */
     private Object execute(Command<?, ?> command) {
-        try {
-            changes.applying(command);
-            Object result = application.apply(command, context);
-            application.checkStore();
-            if (results.isPresent()) {
-                results.get().add(context.index, application.commands().encodeResult(command, result));
-            }
-            return result;
-        } catch (Throwable e) {
-            throw failed(failureOfStore().orElseGet(() -> ApplyFailure.thrown(context.index, e)));
+        Object result = executions.execute(command);
+        if (result instanceof CommandFailure) {
+            except(Optional.empty());
         }
+        return result;
     }
 
-    /** Finds out if the database is the reason for an exception, because then the command needs no correction. */
-    private Optional<ApplyFailure> failureOfStore() {
-        try {
-            application.checkStore();
-        } catch (IOException e) {
-            return Optional.of(ApplyFailure.ofStore(context.index, e));
-        } catch (RuntimeException e) {
-            return Optional.empty();
+    /** Notes for subscribers that the present entry applies another command than it contains, or none. */
+    private void except(Optional<byte[]> command) {
+        if (!executions.isReplaying) {
+            exceptions.put(context.index, command);
         }
-        return Optional.empty();
     }
 
     /**
@@ -300,6 +364,7 @@ public final class Applier {
      */
     private Command<?, ?> command(ByteBuffer payload) {
         try {
+            changes.decoding(payload);
             return application.commands().decode(payload);
         } catch (RuntimeException e) {
             throw unreadable(e);
@@ -318,6 +383,7 @@ public final class Applier {
 
     private Command<?, ?> ofTimer(long timer, byte[] command) {
         try {
+            changes.decoding(ByteBuffer.wrap(command));
             return application.commands().decode(ByteBuffer.wrap(command));
         } catch (RuntimeException e) {
             throw failed(ApplyFailure.ofTimer(context.index, timer, e));
@@ -343,6 +409,7 @@ public final class Applier {
 
     ApplyFailure failed(ApplyFailure failed) {
         failure = Optional.of(failed);
+        isWhole = false;
         return failed;
     }
 
@@ -354,25 +421,14 @@ public final class Applier {
         SessionEntry.Command asked = (SessionEntry.Command) entry;
         Optional<SessionVerdict> known = sessions.judge(asked);
         if (known.isPresent()) {
-            exceptions.put(context.index, Optional.empty());
+            except(Optional.empty());
             return known.get();
         }
         Command<?, ?> command = command(asked.command());
-        return sessions.keep(asked, context.index, encoded(command, execute(command)));
-    }
-
-    /**
-     * Encodes a result for the session table. The result is replicated state: without it, the replica would differ from
-     * the others.
-     */
-    private Optional<byte[]> encoded(Command<?, ?> command, Object result) {
-        try {
-            return result == null
-                    ? Optional.empty()
-                    : Optional.of(application.commands().encodeResult(command, result));
-        } catch (Throwable e) {
-            throw failed(e);
-        }
+        Object result = execute(command);
+        return result instanceof CommandFailure failed
+                ? sessions.keepFailure(asked, context.index, failed.reason())
+                : sessions.keep(asked, context.index, executions.encoded(command, result));
     }
 
     /**
@@ -399,7 +455,7 @@ public final class Applier {
         Invariant.check(
                 mark.index() == context.index,
                 () -> "a snapshot at " + mark + ", but the state is at index " + context.index);
-        return origins.head(mark, log.newest(), context.time, context.version);
+        return origins.head(mark, log.newest(), context.time, context.version, executions.failures);
     }
 
     /**
@@ -445,17 +501,18 @@ public final class Applier {
     }
 
     private void replace(Mark mark, InputStream in, Optional<LaterChanges> ofPosition) {
-        boolean isWhole = ofPosition.isEmpty();
+        boolean isSnapshot = ofPosition.isEmpty();
+        isUnprepared = false;
         SnapshotHead head;
         try {
             head = SnapshotHead.read(in, mark);
-            adopt(head.version());
+            executions.adopt(head.version());
             application.drop(); // The heap need not have room for two states.
             context.timers.become(Timers.Kept.NONE);
             sessions.become(SessionSnapshot.read(in));
             context.timers.become(Timers.Kept.read(in));
-            if (isWhole) {
-                application.load(in);
+            if (isSnapshot) {
+                application.load(in, head.version(), executions::scratch);
             } else {
                 application.loadParts(in);
                 ofPosition.get().repeat();
@@ -463,18 +520,25 @@ public final class Applier {
             in.transferTo(OutputStream.nullOutputStream()); // The end of the stream checks the whole snapshot.
         } catch (IOException | RuntimeException e) {
             throw failed(
-                    isWhole && application.stored().isPresent()
+                    isSnapshot && application.stored().isPresent()
                             ? ApplyFailure.ofImport(mark.index(), e)
                             : ApplyFailure.ofSnapshot(mark.index(), e));
         } catch (Error e) {
             throw failed(ApplyFailure.thrown(mark.index(), e));
         }
+        continueAt(head);
+        if (!executions.isReplaying && isSnapshot && mark.index() != startIndex) {
+            origins.row(self, incarnation).ifPresentOrElse(this::crossed, open::forgotten);
+        }
+    }
+
+    private void continueAt(SnapshotHead head) {
         origins.become(head);
+        executions.failures = head.failures();
         context.index = head.mark().index();
         context.time = head.time();
         EpochRound round = new EpochRound(origins.epoch(), head.mark().round());
         log.begin(head.mark().index(), round, head.log());
-        origins.row(self, incarnation).ifPresentOrElse(this::crossed, open::forgotten);
     }
 
     /**
@@ -496,6 +560,11 @@ public final class Applier {
         Map<Long, Optional<byte[]>> found = exceptions;
         exceptions = found.isEmpty() ? found : new TreeMap<>();
         return found.isEmpty() ? Collections.emptyMap() : found;
+    }
+
+    /** Returns the entries that were skipped up to the last applied one. */
+    public Failures failures() {
+        return executions.failures;
     }
 
     /** See {@link SessionTable#evictedMillis}. Any thread may call this. */

@@ -1,6 +1,7 @@
 package io.quorate.internal.state;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.StoredState;
 import io.quorate.internal.lanes.Guard;
 
@@ -11,9 +12,43 @@ import io.quorate.internal.lanes.Guard;
 public final class ApplyFailure extends RuntimeException {
     private final long index;
 
+    /** True if the state before the entry at the index is good, and the replica can return to it. */
+    private final boolean isOfEntry;
+
+    private final String values;
+
     private ApplyFailure(long index, String message, Throwable cause) {
+        this(index, message, cause, false, "");
+    }
+
+    private ApplyFailure(long index, String message, Throwable cause, boolean isOfEntry, String values) {
         super(message, cause);
         this.index = index;
+        this.isOfEntry = isOfEntry;
+        this.values = values;
+    }
+
+    private ApplyFailure ofEntry(String described) {
+        return new ApplyFailure(index, getMessage(), getCause(), true, described);
+    }
+
+    /** Creates the failure of a command or a migration that has thrown. */
+    static ApplyFailure ofCommand(long index, String values, Throwable cause) {
+        return thrown(index, cause).ofEntry(values);
+    }
+
+    /** Creates the failure of the migration that prepares an empty state. */
+    static ApplyFailure ofFirstMigration(Throwable cause) {
+        return new ApplyFailure(
+                0, "the migration of version 1 has thrown " + cause + "; correct it, and start this node again", cause);
+    }
+
+    /** Creates the failure of a replica that has applied an entry which the others have skipped. */
+    static ApplyFailure contradicted(long index, Verdict verdict) {
+        String message = "this replica has applied an entry up to index " + verdict.index() + " that has failed on the"
+                + " others, perhaps because it has a corrected release. Start it again. If that does not help, replace it"
+                + " by a node with empty directories";
+        return new ApplyFailure(index, message, new IllegalStateException(message));
     }
 
     /** Creates the failure of a state machine that has thrown. */
@@ -36,7 +71,7 @@ public final class ApplyFailure extends RuntimeException {
                 index,
                 "the command at index " + index + ", proposed by " + proposer + ", cannot be read: "
                         + Guard.reason(cause) + "; " + advice,
-                cause);
+                cause).ofEntry("");
     }
 
     /** Creates the failure of a codec that does not know the command of a timer. */
@@ -45,7 +80,7 @@ public final class ApplyFailure extends RuntimeException {
                 index,
                 "the command of timer " + timer + ", which fired at index " + index + ", cannot be read: "
                         + Guard.reason(cause) + "; start a release that knows this command",
-                cause);
+                cause).ofEntry("");
     }
 
     /** Creates the failure of a release that cannot read a snapshot. It may be older or newer than the snapshot. */
@@ -89,7 +124,7 @@ public final class ApplyFailure extends RuntimeException {
                 index,
                 "the switch at index " + index + " cannot be read: " + Guard.reason(cause)
                         + "; upgrade this node to the release that runs on the other nodes",
-                cause);
+                cause).ofEntry("");
     }
 
     /**
@@ -99,5 +134,15 @@ public final class ApplyFailure extends RuntimeException {
      */
     public long index() {
         return index;
+    }
+
+    /** True if the state before the entry at the {@link #index} is good, and the replica can return to it. */
+    public boolean isOfEntry() {
+        return isOfEntry;
+    }
+
+    /** Returns the command that has thrown, with its values, or an empty text. They may be private, so only operators see them. */
+    public String values() {
+        return values;
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.spi.Mark;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Commits a store with its position, and no other class does. So the state of the runtime and that of the application are
@@ -27,6 +28,12 @@ public final class Committer {
     /** The index of the last commit. */
     private long committed;
 
+    /** True if the position of that commit is complete. Until then, the open transaction may contain the first migration. */
+    private boolean isComplete;
+
+    /** True if this process has loaded a snapshot. */
+    private boolean hasLoaded;
+
     /** A step that uses the store. */
     private interface Step {
         void run() throws IOException;
@@ -46,6 +53,7 @@ public final class Committer {
         this.applier = applier;
         this.store = application.stored().orElseThrow().store();
         this.positions = new PositionWriter(applier, application, store, pieceBytes);
+        applier.aroundMigration = this::commitAroundMigration;
     }
 
     /** Notes the fingerprint of the cluster, before any other call. */
@@ -61,15 +69,54 @@ public final class Committer {
             if (mark.isPresent()) {
                 positions.resume(last, mark.get());
                 committed = mark.get().index();
+                isComplete = true;
             } else {
                 store.clear();
             }
         });
     }
 
+    /**
+     * Drops the open transaction, and returns the applier to the last commit, or to an empty state.
+     *
+     * @return the index of that state; empty if the applier must load the snapshot again that it has not committed yet
+     */
+    public OptionalLong rollBack() {
+        guarded(() -> {
+            if (!store.rollback()) {
+                throw new IOException("this store cannot roll back");
+            }
+        });
+        if (isComplete) {
+            resume();
+        } else if (hasLoaded) {
+            return OptionalLong.empty();
+        } else {
+            guarded(() -> {
+                if (store.position().isPresent()) {
+                    store.clear();
+                }
+            });
+            applier.empty();
+        }
+        return OptionalLong.of(committed);
+    }
+
+    /** A migration has a transaction of its own, so this commit cannot wait for more heap. */
+    private void commitAroundMigration() {
+        if (applier.applied() > committed || !isComplete) {
+            commit(mark -> positions.prepare(cluster, mark));
+        }
+        if (applier.applied() > committed || !isComplete) {
+            throw ApplyFailure.ofStore(applier.applied(), new OutOfMemoryError("no room for the position"));
+        }
+    }
+
     /** Replaces the content by that of a snapshot. It stays marked as incomplete until the next commit. */
     public void load(Mark mark, InputStream in) {
         guarded(() -> positions.commitIncomplete(cluster));
+        isComplete = false;
+        hasLoaded = true;
         applier.load(mark, in);
     }
 
@@ -84,6 +131,14 @@ public final class Committer {
             commit(mark -> positions.prepare(cluster, mark));
         }
         return applier.applied() <= committed;
+    }
+
+    /** Commits like {@link #commit}, but leaves no commands of parts in the position, as a snapshot in memory would. */
+    public boolean commitWhole() {
+        if (positions.isInPieces() && (positions.wouldChange(0) || applier.applied() > committed)) {
+            commit(mark -> positions.prepareWhole(cluster, mark, 0));
+        }
+        return commit();
     }
 
     /** Commits before the replica closes, in the form that the next start reads most easily. */
@@ -105,6 +160,7 @@ public final class Committer {
             }
             position.commit();
             committed = index;
+            isComplete = true;
         });
     }
 
@@ -117,6 +173,11 @@ public final class Committer {
         } catch (Throwable e) {
             throw applier.failed(ApplyFailure.ofStore(applier.applied(), e));
         }
+    }
+
+    /** True if the state contains entries after an index. */
+    public boolean isBeyond(long index) {
+        return applier.applied() > index;
     }
 
     /** Returns the index of the last commit. */

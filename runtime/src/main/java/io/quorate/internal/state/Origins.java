@@ -80,10 +80,10 @@ final class Origins {
     }
 
     /** Returns the head of a snapshot with this mark and this digest of the log. */
-    SnapshotHead head(Mark mark, long log, LogTime time, int version) {
+    SnapshotHead head(Mark mark, long log, LogTime time, int version, Failures failures) {
         SortedMap<NodeId, OriginRow> rows = new TreeMap<>();
         members.forEach((node, place) -> place.row().ifPresent(row -> rows.put(node, row)));
-        return new SnapshotHead(mark, log, time, version, inForce.orElseThrow(), rows, departed);
+        return new SnapshotHead(mark, log, time, version, inForce.orElseThrow(), rows, departed, failures);
     }
 
     /**

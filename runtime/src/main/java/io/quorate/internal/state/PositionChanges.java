@@ -33,6 +33,7 @@ final class PositionChanges {
     private final ApplyContext context;
     private List<OfPart> commands = new ArrayList<>();
     private boolean isCollecting;
+    private ByteBuffer decoded = ByteBuffer.allocate(0);
 
     /** A command of a part, with all that it could learn from its context. */
     private record OfPart(long index, LogTime time, int version, long nextTimer, ByteBuffer command) {
@@ -69,10 +70,18 @@ final class PositionChanges {
         context.timers.restartChanges(collects);
     }
 
-    /** Notes a command, directly before it is applied. */
+    /** Notes the bytes of a command, directly before it is decoded. Another encoding need not give the same command. */
+    void decoding(ByteBuffer bytes) {
+        if (isCollecting) {
+            decoded = bytes.duplicate();
+        }
+    }
+
+    /** Notes that command, directly before it is applied. */
     void applying(Command<?, ?> command) {
         if (isCollecting && application.isOfPart(command)) {
-            byte[] encoded = application.commands().encode(command);
+            byte[] encoded = new byte[decoded.remaining()];
+            decoded.get(encoded);
             commands.add(new OfPart(
                     context.index, context.time, context.version, context.timers.next(), ByteBuffer.wrap(encoded)));
         }

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 
 /**
  * The framework's part at the beginning of every snapshot. The client sessions and the bytes of the state machine
- * follow. A released format never changes.
+ * follow. A released format never changes. Format 7 adds the failures, and is written only if there are any, so that earlier
+ * releases read all other snapshots.
  *
  * @param mark the end of the snapshot
  * @param log the digest of all entries that the snapshot replaces
@@ -26,6 +27,7 @@ import java.util.TreeMap;
  * @param configuration the configuration at that index; contains the epoch
  * @param rows the last applied command of each member
  * @param departed the last applied commands of removed members, in the order of their removal
+ * @param failures the entries that were skipped
  */
 public record SnapshotHead(
         Mark mark,
@@ -34,8 +36,10 @@ public record SnapshotHead(
         int version,
         Configuration configuration,
         SortedMap<NodeId, OriginRow> rows,
-        List<DepartedOrigin> departed) {
+        List<DepartedOrigin> departed,
+ Failures failures) {
     private static final int VERSION = 6;
+    private static final int WITH_FAILURES = 7;
     private static final int MAX_BYTES = 64 << 20;
     private static final int MAX_ROWS = 1 << 20;
 
@@ -43,6 +47,12 @@ public record SnapshotHead(
     public SnapshotHead {
         departed = List.copyOf(departed);
         rows = Collections.unmodifiableSortedMap(new TreeMap<>(rows));
+    }
+
+    /** Creates the head of a state in which no entry has failed. */
+    public SnapshotHead(
+            Mark mark, long log, LogTime time, int version, Configuration configuration, SortedMap<NodeId, OriginRow> rows, List<DepartedOrigin> departed) {
+        this(mark, log, time, version, configuration, rows, departed, Failures.NONE);
     }
 
     /**
@@ -53,7 +63,7 @@ public record SnapshotHead(
      */
     public void write(OutputStream to) throws IOException {
         WireOutput begin = new WireOutput(MAX_BYTES)
-                .number(VERSION)
+                .number(failures.count() == 0 ? VERSION : WITH_FAILURES)
                 .number(mark.index())
                 .number(mark.round())
                 .bits(log);
@@ -63,8 +73,11 @@ public record SnapshotHead(
                 .list(rows.entrySet(), (row, out) -> write(row.getValue(), out.node(row.getKey())))
                 .list(
                         departed,
-                        (one, out) -> write(one.row(), out.node(one.node()).uuid(one.incarnation())))
-                .writeTo(to);
+                        (one, out) -> write(one.row(), out.node(one.node()).uuid(one.incarnation())));
+        if (failures.count() > 0) {
+            failures.write(begin);
+        }
+        begin.writeTo(to);
     }
 
     private static void write(OriginRow row, WireOutput out) {
@@ -80,16 +93,20 @@ public record SnapshotHead(
      * @throws IOException if {@code from} fails or ends too early
      */
     public static SnapshotHead read(InputStream from) throws IOException {
-        return WireInput.readFrom(from, MAX_BYTES)
-                .version(VERSION)
-                .whole(in -> new SnapshotHead(
+        WireInput all = WireInput.readFrom(from, MAX_BYTES);
+        long format = all.number();
+        if (format != VERSION && format != WITH_FAILURES) {
+            throw new MalformedException("data of format " + format + ", but this release reads format " + VERSION + " or "
+                    + WITH_FAILURES + " only: use the release that wrote it");
+        }
+        return all.whole(in -> new SnapshotHead(
                         new Mark(in.number(), in.number()),
                         in.bits(),
                         LogTime.read(in),
                         in.number(Integer.MAX_VALUE),
                         in.configuration(),
                         rows(in),
-                        in.list(Origins.MOST_DEPARTED, one -> new DepartedOrigin(one.node(), one.uuid(), row(one)))));
+                        in.list(Origins.MOST_DEPARTED, one -> new DepartedOrigin(one.node(), one.uuid(), row(one))), format == VERSION ? Failures.NONE : Failures.read(in)));
     }
 
     /**

@@ -188,8 +188,13 @@ public final class Outbox {
      * @param to the receiver
      */
     public void tellRelease(NodeId to) {
+        tellSinceFormatTwo(to, RUNS);
+    }
+
+    /** Sends a message that came with format 2 of frames, unless the receiver would have to skip it. */
+    public void tellSinceFormatTwo(NodeId to, RuntimeMessage message) {
         if (recipient(to).format >= RuntimeMessage.Runs.FORMAT) {
-            tell(to, RUNS);
+            tell(to, message);
         }
     }
 

@@ -25,6 +25,7 @@ import io.quorate.internal.wire.RuntimeMessage.Fetch;
 import io.quorate.internal.wire.RuntimeMessage.Forward;
 import io.quorate.internal.wire.RuntimeMessage.Genesis;
 import io.quorate.internal.wire.RuntimeMessage.Gone;
+import io.quorate.internal.wire.RuntimeMessage.Library;
 import io.quorate.internal.wire.RuntimeMessage.Moved;
 import io.quorate.internal.wire.RuntimeMessage.Offer;
 import io.quorate.internal.wire.RuntimeMessage.Ranges;
@@ -34,7 +35,9 @@ import io.quorate.internal.wire.RuntimeMessage.Refused;
 import io.quorate.internal.wire.RuntimeMessage.Runs;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
+import io.quorate.internal.wire.RuntimeMessage.Stopped;
 import io.quorate.internal.wire.RuntimeMessage.Taken;
+import io.quorate.internal.wire.RuntimeMessage.Threw;
 import io.quorate.internal.wire.RuntimeMessage.Transfer;
 import io.quorate.internal.wire.RuntimeMessage.Types;
 import io.quorate.internal.wire.RuntimeMessage.Want;
@@ -180,6 +183,9 @@ public final class RuntimeCodec {
                     (it, out) -> out.text(it.release()),
                     in -> new Runs(ForeignText.line(in.text(MAX_RELEASE))))
             .add(105, Moved.class, (it, out) -> out.configuration(it.entry()), in -> new Moved(configuration(in)))
+            .add(106, Threw.class, (it, out) -> out.number(it.index()).number(it.waivedUpTo()), in -> new Threw(number(in), number(in)))
+            .add(107, Stopped.class, (it, out) -> out.number(it.answered()), in -> new Stopped(number(in)))
+            .add(108, Library.class, (it, out) -> out.text(it.name()), in -> new Library(ForeignText.line(in.text(MAX_REASON))))
             .add(
                     112,
                     ConfigurationRequest.class,

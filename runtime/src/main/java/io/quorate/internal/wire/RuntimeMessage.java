@@ -141,6 +141,32 @@ public sealed interface RuntimeMessage extends Message {
      */
     record Exporting() implements RuntimeMessage {}
 
+    /** A report that leads to a verdict on a command that throws. It counts for one start of its sender. */
+    sealed interface OfVerdict extends RuntimeMessage {}
+
+    /**
+     * Says that a decided entry has thrown at the sender, which applies it again only after a verdict. Sent to all members,
+     * every 100 ms.
+     *
+     * @param index the index of the entry
+     * @param waivedUpTo the last entry for which an operator has waived the reports of silent origins; 0 if there is none
+     */
+    record Threw(long index, long waivedUpTo) implements OfVerdict {}
+
+    /**
+     * Says that the sender closes or is degraded, and gives no more results.
+     *
+     * @param answered no command after this index has got its result from the sender
+     */
+    record Stopped(long answered) implements OfVerdict {}
+
+    /**
+     * Names the library of the sender's store. Sent twice a second.
+     *
+     * @param name its name and version
+     */
+    record Library(String name) implements RuntimeMessage {}
+
     /**
      * Names the sender's release of Quorate. Sent together with {@link Standing}.
      *

@@ -60,7 +60,7 @@ class StoreCheckTest {
                 new StartSnapshot(snapshot.stream().toList(), snapshot, List.of(), 0));
         StateMachine<Object> machine =
                 StateMachine.<Object>stored(directory -> store.reopened()).command(1, StoredNode.Schedule.class);
-        return StoreCheck.open(new Application<>(machine).stored().orElseThrow(), Path.of("unused"), recovered);
+        return StoreCheck.open(new Application<>(machine).stored().orElseThrow(), Path.of("unused"), recovered, false);
     }
 
     private void assertRefused(long base, long last, String... texts) {

@@ -99,6 +99,15 @@ class CommitterTest {
     }
 
     @Test
+    void aSnapshotLeavesNoCommandOfAPartInThePosition() throws IOException {
+        StoredNode node = withManyTimers().apply(new Note(0));
+        node.committer.commit();
+        assertThat(node.committer.commitWhole()).isTrue();
+        StorePosition.Range range = StorePosition.of(store).orElseThrow().range().orElseThrow();
+        assertThat(range.changes()).isEqualTo(range.end());
+    }
+
+    @Test
     void aStoreWithoutPiecesGetsOneArrayAndRarerCommits() throws IOException {
         store.offersPieces = false;
         StoredNode node = withManyTimers();

@@ -210,7 +210,7 @@ final class SimNode {
 
         @Override
         public void degraded(Throwable cause) {
-            if (release.isOlderThan(cause) || disk.expectsFailure) {
+            if (release.isOlderThan(cause) || disk.expectsFailure || world.expectsDegraded) {
                 world.trace.add(12, () -> id + " is degraded: " + cause.getMessage());
             } else {
                 world.failed(id + " is degraded: " + cause, cause);

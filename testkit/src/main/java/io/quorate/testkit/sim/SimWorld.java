@@ -25,6 +25,9 @@ final class SimWorld {
 
     /** True if the {@link Ledger} has queries and keeps results, for remote clients. */
     final boolean hasRemoteLedger;
+    /** True if a scenario judges degraded replicas itself. */
+    boolean expectsDegraded;
+
     /** True if the {@link Ledger} is in a {@link MemoryStore}. */
     final boolean hasStoredLedger;
 

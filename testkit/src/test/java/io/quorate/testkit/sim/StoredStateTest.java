@@ -252,6 +252,7 @@ class StoredStateTest {
         StateCheck check = SimOperator.at(cluster, leader()).check();
         assertThat(check.digests()).containsEntry(NodeId.of(damaged), "damaged");
         assertThat(status(damaged).health().detail()).contains("is damaged", "an index lacks a row", "replace it");
+        assertThat(status(leader()).health().detail()).startsWith(damaged + " has found damage");
         cluster.names().forEach(node -> cluster.node(node).disk.hasDamagedIndex = true);
         assertThat(SimOperator.at(cluster, leader()).check().isEqual()).isFalse();
     }

@@ -156,6 +156,32 @@ final class AdminCommand extends CommandGroup {
                 : Answer.of(client.check()));
     }
 
+    @Command(
+            name = "skip",
+            description = {
+                "Lets a command that has thrown fail, although a node that may have acknowledged it has crashed.",
+                "",
+                "The health of a node names the index when the cluster waits for this. Without --yes, the command only shows"
+                        + " the entry and the missing nodes.",
+                ""
+            })
+    int skip(
+            @Parameters(paramLabel = "INDEX", description = "The entry at which the node waits.") long index,
+            @Option(names = "--yes", description = "Skips the entry.") boolean isConfirmed) {
+        UsageException.check(index > 0, "an index is at least 1, not " + index);
+        return act(client -> {
+            DryRun plan = client.planSkip(index);
+            if (dryRun) {
+                return Answer.of(plan);
+            } else if (!isConfirmed) {
+                return Answer.failed(
+                        Outcome.REFUSED, "this would " + String.join(".\nIt would ", plan.steps()) + ".\nTo do so, add --yes");
+            }
+            client.skip(index);
+            return Answer.done("the cluster has passed index " + index, Map.of("index", index));
+        });
+    }
+
     @Command(name = "snapshot", description = "Makes the node take a snapshot of its state.")
     int snapshot() {
         return act(client -> {

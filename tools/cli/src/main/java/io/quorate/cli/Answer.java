@@ -92,7 +92,7 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
             case DONE -> "all states are equal";
             case DIFFERENT ->
                 check.digests().containsValue(StateReports.DAMAGED)
-                        ? "a database is damaged: the status of its member has the details. Stop that node, and replace it"
+                        ? "a database is damaged or cannot be read: the status of its member has the reason, and what to do"
                         : "states differ: apply or save of the state machine is not deterministic, or the nodes run different"
                                 + " releases, or a database is damaged or was changed by another program";
             default ->

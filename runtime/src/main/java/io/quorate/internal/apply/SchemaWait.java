@@ -1,0 +1,55 @@
+package io.quorate.internal.apply;
+
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+
+/**
+ * Lets reads wait while a switch with a migration is about to come, so that a new cluster shows its newest schema from the
+ * first read on. It passes their tasks to the applier's lane. Owned by the loop.
+ */
+public final class SchemaWait implements Executor {
+    /** The most that reads wait for one switch. The members report their versions twice a second. */
+    private static final int MOST_TICKS = Ticks.ofMillis(3_000);
+
+    private final VersionSwitch versions;
+    private final Executor lane;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private volatile boolean isHolding;
+    private int inForce = 1;
+    private int waited;
+
+    public SchemaWait(VersionSwitch versions, Executor lane) {
+        this.versions = versions;
+        this.lane = lane;
+        this.isHolding = versions.isMigrationComing();
+    }
+
+    /** True while reads wait. Any thread may call this. */
+    public boolean isHolding() {
+        return isHolding;
+    }
+
+    @Override
+    public void execute(Runnable read) {
+        if (isHolding) {
+            waiting.add(read);
+        } else {
+            lane.execute(read);
+        }
+    }
+
+    /** Advances time by one tick. Returns true if the wait has ended. */
+    public boolean tick() {
+        waited = versions.inForce() > inForce ? 0 : waited + (waiting.isEmpty() ? 0 : 1);
+        inForce = versions.inForce();
+        boolean wasHolding = isHolding;
+        isHolding = waited < MOST_TICKS && versions.isMigrationComing();
+        if (wasHolding && !isHolding) {
+            waiting.forEach(lane::execute);
+            waiting.clear();
+        }
+        return wasHolding && !isHolding;
+    }
+}

@@ -1,0 +1,202 @@
+package io.quorate.internal.state;
+
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.internal.data.CommandFailure;
+import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.format.Application;
+import io.quorate.spi.MalformedException;
+import io.quorate.spi.logging.ForeignText;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Calls the commands and migrations of the application, or skips them if a verdict says so. Decides what an exception means:
+ * a {@link Thrown} leads to a verdict, and an {@link ApplyFailure} degrades the replica. Runs on the applier's lane.
+ */
+final class Executions {
+    private final Application<?> application;
+    private final ApplyContext context;
+    private final PositionChanges changes;
+    private final Optional<AppliedResults> results;
+
+    /** The verdicts on the present entries. */
+    Map<Long, Verdict> verdicts = Map.of();
+
+    Failures failures = Failures.NONE;
+
+    /** True while entries are applied a second time. Their effects were seen already, and they must not throw. */
+    boolean isReplaying;
+
+    Executions(Application<?> application, ApplyContext context, PositionChanges changes, Optional<AppliedResults> results) {
+        this.application = application;
+        this.context = context;
+        this.changes = changes;
+        this.results = results;
+    }
+
+    /** Applies a command. Returns its result, or its {@link CommandFailure} if it is skipped. */
+    Object execute(Command<?, ?> command) {
+        Optional<CommandFailure> skipped = skipped();
+        if (skipped.isPresent()) {
+            failures = failures.withCommand(skipped.get());
+            return skipped.get();
+        }
+        try {
+            changes.applying(command);
+            Object result = application.apply(command, context);
+            application.checkStore();
+            if (results.isPresent() && !isReplaying) {
+                results.get().add(context.index, application.commands().encodeResult(command, result));
+            }
+            return result;
+        } catch (Throwable e) {
+            throw thrown(command, e);
+        }
+    }
+
+    /**
+     * Encodes a result for the session table. The result is replicated state: without it, the replica would differ from
+     * the others.
+     */
+    Optional<byte[]> encoded(Command<?, ?> command, Object result) {
+        try {
+            return result == null
+                    ? Optional.empty()
+                    : Optional.of(application.commands().encodeResult(command, result));
+        } catch (Throwable e) {
+            throw thrown(command, e);
+        }
+    }
+
+    /** Returns the failure of the present entry, if a verdict says that it has failed. */
+    private Optional<CommandFailure> skipped() {
+        Verdict verdict = verdicts.isEmpty() ? null : verdicts.get(context.index);
+        if (verdict == null || verdict.failure().isEmpty()) {
+            return Optional.empty();
+        } else if (verdict.ordinal() != failures.count() + 1) {
+            throw ApplyFailure.contradicted(context.index, verdict);
+        }
+        return verdict.failure();
+    }
+
+    /** Handles a verdict at its own place in the log. A replica that has skipped too few entries has applied its subject. */
+    void pass(Verdict verdict) {
+        if (failures.count() < verdict.ordinal()) {
+            throw ApplyFailure.contradicted(context.index, verdict);
+        }
+    }
+
+    private RuntimeException thrown(Command<?, ?> command, Throwable cause) {
+        String subject = "the command " + command.getClass().getSimpleName();
+        return thrown(subject, valuesOf(command), application.failsAlone(context.version), cause);
+    }
+
+    private static String valuesOf(Command<?, ?> command) {
+        try {
+            return ForeignText.cut(command.toString());
+        } catch (Throwable e) {
+            return command.getClass().getName();
+        }
+    }
+
+    private RuntimeException thrown(String subject, String values, boolean mayFailAlone, Throwable cause) {
+        Optional<ApplyFailure> ofStore = failureOfStore();
+        if (ofStore.isPresent()) {
+            return ofStore.get();
+        }
+        boolean needsVerdict =
+                mayFailAlone && !isReplaying && !verdicts.containsKey(context.index) && !(cause instanceof OutOfMemoryError);
+        return needsVerdict
+                ? new Thrown(failures.count() + 1, CommandFailure.of(context.index, subject, cause), values, cause)
+                : ApplyFailure.ofCommand(context.index, values, cause);
+    }
+
+    /** Finds out if the database is the reason for an exception, because then the command needs no correction. */
+    private Optional<ApplyFailure> failureOfStore() {
+        try {
+            application.checkStore();
+        } catch (IOException e) {
+            return Optional.of(ApplyFailure.ofStore(context.index, e));
+        } catch (RuntimeException e) {
+            return Optional.empty();
+        }
+        return Optional.empty();
+    }
+
+    // Versions
+
+    /** Runs the migration of version 1, on an empty state. */
+    void prepareEmpty() {
+        try {
+            application.enter(1);
+            if (!application.migrations(0, 1).isEmpty()) {
+                application.migrate(1, context);
+            }
+        } catch (Throwable e) {
+            throw failureOfStore().orElseGet(() -> ApplyFailure.ofFirstMigration(e));
+        }
+    }
+
+    /** True if a switch would run a migration. */
+    boolean migratesTo(int next) {
+        return next > failures.version() && !application.migrations(context.version, next).isEmpty();
+    }
+
+    /** Switches to the version that all members had, with the migrations up to it. */
+    void switchTo(int next) {
+        Optional<CommandFailure> skipped = skipped();
+        if (skipped.isPresent()) {
+            failures = failures.withSwitch(next, skipped.get());
+        } else if (next > failures.version()) {
+            try {
+                checkKnown(next);
+            } catch (MalformedException e) {
+                throw ApplyFailure.outdated(context.index, e);
+            }
+            if (migratesTo(next)) {
+                migrate(next);
+            }
+            adopt(Math.max(context.version, next));
+        }
+    }
+
+    private void migrate(int next) {
+        try {
+            application.migrate(context.version, next, this::contextOf);
+        } catch (IOException e) {
+            throw ApplyFailure.ofStore(context.index, e);
+        } catch (Throwable e) {
+            String subject = "the migration of version " + context.version;
+            throw thrown(subject, subject, true, e);
+        }
+    }
+
+    private Context contextOf(int version) {
+        context.version = version;
+        return context;
+    }
+
+    /** A node with an older release must not apply anything in a version that it does not know. */
+    private void checkKnown(int version) {
+        if (version > application.version()) {
+            throw new MalformedException("the cluster uses version " + version
+                    + " of the application, but this release has version " + application.version());
+        }
+    }
+
+    /** Puts a version into force, without a migration. */
+    void adopt(int version) {
+        checkKnown(version);
+        context.version = version;
+        application.enter(version);
+    }
+
+    /** Returns the facts for the migrations that precede the conversion of a snapshot. Their timers are dropped. */
+    Context scratch(int version) {
+        ApplyContext scratch = new ApplyContext(application.commands());
+        scratch.version = version;
+        return scratch;
+    }
+}

@@ -1,0 +1,33 @@
+package io.quorate.internal.state;
+
+import io.quorate.internal.data.CommandFailure;
+import io.quorate.internal.data.SystemEntry.Verdict;
+
+/**
+ * A command or a migration that may fail alone has thrown. The state has a part of its effects, so nothing may use it until
+ * the applier has returned to the entry before.
+ */
+public final class Thrown extends RuntimeException {
+    private final transient Verdict verdict;
+    private final String values;
+
+    Thrown(long ordinal, CommandFailure failure, String values, Throwable cause) {
+        super(failure.text(), cause, false, false);
+        this.verdict = Verdict.failed(ordinal, failure);
+        this.values = values;
+    }
+
+    public long index() {
+        return verdict.index();
+    }
+
+    /** Returns the verdict for the case that the entry has failed everywhere. */
+    public Verdict verdict() {
+        return verdict;
+    }
+
+    /** Returns the command with its values. They may be private, so only operators see them. */
+    public String values() {
+        return values;
+    }
+}

@@ -1,0 +1,307 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.Command;
+import io.quorate.api.CommandFailedException;
+import io.quorate.api.Consistency;
+import io.quorate.api.Metric;
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.api.SessionToken;
+import io.quorate.api.StateMachine;
+import io.quorate.api.Subscriber;
+import io.quorate.internal.admin.AdminRequest;
+import io.quorate.internal.admin.BackupFile;
+import io.quorate.testkit.sim.Shop.Pay;
+import io.quorate.testkit.sim.Shop.Put;
+import io.quorate.testkit.sim.Shop.Release;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** One scenario for each case of a command that throws. */
+@ParameterizedClass(name = "{0}, stored: {1}")
+@CsvSource({"omnipaxos, false", "omnipaxos, true", "raft, false", "raft, true"})
+class FailingAloneTest {
+    @Parameter(0)
+    String protocol;
+
+    @Parameter(1)
+    boolean isStored;
+
+    private ShopCluster cluster;
+    private String leader;
+    private String follower;
+    private String third;
+
+    private StateMachine<Shop> machine(Release release) {
+        return Shop.plain(release, isStored).failingAlone();
+    }
+
+    @BeforeEach
+    void start() {
+        start(machine(Release.BUGGY));
+    }
+
+    private void start(StateMachine<Shop> machine) {
+        cluster = new ShopCluster(SimSetup.of(Quorate.with().protocol(protocol), 1), machine);
+        cluster.untilAllServe();
+        leader = cluster.leader();
+        follower = cluster.sim.others(leader).get(0);
+        third = cluster.sim.others(leader).get(1);
+        put(follower, "first");
+    }
+
+    private CompletableFuture<Outcome<Integer>> propose(String node, String name) {
+        return cluster.replica(node).propose(new Put(name));
+    }
+
+    private void put(String node, String name) {
+        cluster.result(propose(node, name));
+    }
+
+    private CommandFailedException failure(CompletableFuture<?> future) {
+        Throwable thrown = cluster.done(future).handle((result, failure) -> failure).join();
+        assertThat(thrown).isInstanceOf(CommandFailedException.class);
+        return (CommandFailedException) thrown;
+    }
+
+    private void assertViews(List<String> nodes, String... lines) {
+        nodes.forEach(node -> assertThat(cluster.view(node)).as(node).containsExactly(lines));
+    }
+
+    @Test
+    void aCommandThatThrowsHasNoEffectAndTheNextOneFollows() throws IOException {
+        List<Command<?, ?>> seen = new ArrayList<>();
+        cluster.replica(third).subscribe(0, subscriber(seen));
+        CompletableFuture<Outcome<Integer>> before = propose(follower, "before");
+        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug+timer");
+        put(follower, "after");
+        assertThat(before.join().orThrow()).isEqualTo(2);
+        CommandFailedException failure = failure(wrong);
+        assertThat(failure.reason()).isEqualTo("java.lang.ArithmeticException: cannot handle bug+timer");
+        cluster.sim.runFor(3_000);
+        assertViews(cluster.sim.names(), "created", "first", "before", "after");
+        assertThat(seen).containsExactly(new Put("first"), new Put("before"), new Put("after"));
+        assertThat(cluster.admin(third).status().notes())
+                .singleElement()
+                .asString()
+                .contains("the command Put at index " + failure.index(), "Shop.java:", failure.reason());
+        assertThat(cluster.replica(third).metrics().value(Metric.COMMANDS_THROWN)).isEqualTo(1);
+        assertThat(cluster.admin(leader).check().isEqual()).isTrue();
+    }
+
+    private static Subscriber subscriber(List<Command<?, ?>> seen) {
+        return new Subscriber() {
+            @Override
+            public void applied(long index, Command<?, ?> command) {
+                seen.add(command);
+            }
+
+            @Override
+            public void behind(long index) {
+                seen.clear();
+            }
+        };
+    }
+
+    @Test
+    void theCommandsOfTimersAndPartsFailAlone() {
+        put(follower, "sets+bug");
+        Replica<Shop.Till> till = cluster.replica(third).part(Shop.TILL);
+        cluster.result(till.propose(new Pay(5)));
+        failure(till.propose(new Pay(-1)));
+        cluster.sim.runFor(1_000);
+        assertThat(cluster.result(till.propose(new Pay(1)))).isEqualTo(6);
+        assertViews(cluster.sim.names(), "created", "first", "sets+bug");
+        assertThat(cluster.replica(leader).metrics().value(Metric.COMMANDS_THROWN)).isEqualTo(2);
+    }
+
+    @Test
+    void aRemoteClientGetsTheFailureAndGoesOn() {
+        Client<Shop> client = new SimClient<>(cluster.sim, machine(Release.BUGGY), cluster.sim.names()).client();
+        CompletableFuture<Outcome<Integer>> wrong = client.propose(new Put("bug"));
+        assertThat(cluster.result(client.propose(new Put("after")))).isEqualTo(2);
+        assertThat(failure(wrong).reason()).endsWith("cannot handle bug");
+        failure(cluster.done(client.session()).join().propose(new Put("bug again")));
+    }
+
+    @Test
+    void aSessionRemembersTheFailureAfterASnapshotAndACorrection() {
+        SessionToken token = cluster.done(cluster.replica(follower).session()).join().token();
+        long index = failure(cluster.replica(follower).session(token).propose(new Put("bug"))).index();
+        cluster.view(third);
+        cluster.done(cluster.replica(third).snapshot());
+        for (String node : cluster.sim.names()) {
+            cluster.upgrade(node, machine(Release.FIXED));
+            cluster.untilAllServe();
+        }
+        assertThat(failure(cluster.replica(third).session(token).propose(new Put("bug"))).index()).isEqualTo(index);
+        put(third, "bug that is corrected");
+        assertViews(cluster.sim.names(), "created", "first", "bug that is corrected");
+    }
+
+    @Test
+    void aNodeThatThrowsAloneIsDegradedUntilItsNextStart() {
+        cluster.upgrade(third, machine(Release.QUIRKY));
+        cluster.untilAllServe();
+        put(follower, "odd");
+        cluster.until("the failure", () -> cluster.is(third, State.DEGRADED));
+        long began = cluster.sim.nowMillis();
+        failure(propose(follower, "bug"));
+        assertThat(cluster.sim.nowMillis() - began).as("a degraded member delays nothing").isLessThan(500);
+        cluster.upgrade(third, machine(Release.BUGGY));
+        cluster.untilAllServe();
+        assertViews(cluster.sim.names(), "created", "first", "odd");
+    }
+
+    @Test
+    void aNodeThatReturnsWithTheCorrectionSkipsWhatTheOthersHaveSkipped() {
+        cluster.sim.crash(third);
+        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
+        failure(wrong);
+        cluster.sim.restart(third, machine(Release.FIXED));
+        cluster.untilAllServe();
+        assertViews(cluster.sim.names(), "created", "first");
+    }
+
+    @Test
+    void aSuccessWinsEvenAgainstTheMajorityAndTheOrigin() {
+        cluster.upgrade(third, machine(Release.FIXED));
+        cluster.untilAllServe();
+        cluster.sim.runFor(600); // The leader hears of the new process.
+        CompletableFuture<Outcome<Integer>> outcome = cluster.done(propose(follower, "bug"));
+        assertThat(outcome.join()).isInstanceOf(Outcome.Unknown.class);
+        cluster.until("the failures", () -> cluster.is(leader, State.DEGRADED) && cluster.is(follower, State.DEGRADED));
+        cluster.untilServing(third);
+        assertViews(List.of(third), "created", "first", "bug");
+    }
+
+    @Test
+    void theNextLeaderFindsTheVerdict() {
+        cluster.sim.node(leader).hang(lanes -> List.of(lanes.applier()), 1_000_000);
+        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
+        cluster.sim.runFor(200);
+        assertThat(wrong).isNotDone();
+        cluster.sim.crash(leader);
+        failure(wrong);
+        assertViews(List.of(follower, third), "created", "first");
+    }
+
+    /** Lets a command of the third node be decided, before that node has tried it. */
+    private void decideUntried(String name) {
+        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 60_000_000);
+        var unused = propose(third, name);
+        cluster.sim.runFor(100);
+    }
+
+    @Test
+    void anOriginThatClosesDelaysNoVerdict() {
+        decideUntried("bug");
+        cluster.sim.node(third).close();
+        put(follower, "after");
+        assertViews(List.of(leader, follower), "created", "first", "after");
+    }
+
+    @Test
+    void anOriginThatHasCrashedNeedsAnOperator() throws IOException {
+        decideUntried("bug");
+        cluster.sim.crash(third);
+        cluster.sim.restart(third);
+        cluster.sim.runFor(10_000);
+        assertThat(cluster.is(follower, State.STATE_MACHINE_BUSY)).isTrue();
+        String advice = cluster.health(follower).detail();
+        assertThat(advice).contains("a process of " + third, "cannot handle bug");
+        long index = Long.parseLong(advice.substring(advice.lastIndexOf(" skip ") + " skip ".length()));
+        assertThatThrownBy(() -> cluster.admin(follower).skip(index + 1)).hasMessageContaining("but on index " + index);
+        assertThat(cluster.admin(follower).planSkip(index).steps().toString()).contains("Put[name=bug]", third);
+        cluster.admin(follower).skip(index);
+        cluster.untilAllServe();
+        assertViews(cluster.sim.names(), "created", "first");
+    }
+
+    @Test
+    void aLaterOriginThatHasCrashedMayHaveAcknowledgedWhatFollows() {
+        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 60_000_000);
+        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
+        cluster.sim.runFor(100);
+        decideUntried("later");
+        cluster.sim.crash(third);
+        cluster.until("the advice", () -> cluster.health(leader).detail().contains(" skip "));
+        assertThat(wrong).isNotCompletedExceptionally();
+    }
+
+    @Test
+    void anAcknowledgedCommandIsNeverSkippedForANewBug() {
+        start(machine(Release.FIXED));
+        cluster.sim.runFor(1_200); // A store commits, so that the next command stays in its open transaction.
+        put(follower, "bug");
+        cluster.sim.names().forEach(cluster.sim::crash);
+        cluster.sim.names().forEach(node -> cluster.sim.restart(node, machine(Release.BUGGY)));
+        cluster.sim.runFor(15_000);
+        cluster.sim.names().forEach(node -> assertThat(cluster.is(node, State.STATE_MACHINE_BUSY)).isTrue());
+        cluster.sim.names().forEach(cluster.sim::crash);
+        cluster.sim.names().forEach(node -> cluster.sim.restart(node, machine(Release.FIXED)));
+        cluster.untilAllServe();
+        assertViews(cluster.sim.names(), "created", "first", "bug");
+    }
+
+    @Test
+    void aCorrectedNodeThatIsCutOffAtTheWrongMomentStopsAtTheVerdict() {
+        cluster.upgrade(third, machine(Release.FIXED));
+        cluster.untilAllServe();
+        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 300_000);
+        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
+        cluster.sim.runFor(100);
+        cluster.sim.isolate(third);
+        failure(wrong);
+        cluster.sim.heal();
+        cluster.until("the contradiction", () -> cluster.is(third, State.DEGRADED));
+        assertThat(cluster.health(third).detail()).contains("has failed on the others");
+    }
+
+    @Test
+    void manyFailuresInARowCostOneShortRoundEach() {
+        long began = cluster.sim.nowMillis();
+        put(follower, "alone");
+        long round = Math.max(5, cluster.sim.nowMillis() - began);
+        List<CompletableFuture<Outcome<Integer>>> all =
+                IntStream.range(0, 300).mapToObj(i -> propose(follower, i % 100 == 50 ? "put" + i : "bug" + i)).toList();
+        cluster.done(all.get(299));
+        assertThat(all).filteredOn(CompletableFuture::isCompletedExceptionally).hasSize(297);
+        assertThat(cluster.sim.nowMillis() - began).isLessThan(2 * 300 * round);
+        assertViews(cluster.sim.names(), "created", "first", "alone", "put50", "put150", "put250");
+    }
+
+    @Test
+    void withoutTheLineAllStopAndALocalBackupHasTheLastGoodState(@TempDir Path directory) throws IOException {
+        start(Shop.plain(Release.BUGGY, isStored));
+        long good = ((Outcome.Decided<Integer>) cluster.done(propose(follower, "good")).join()).index();
+        cluster.done(propose(follower, "bug"));
+        cluster.until("the failures", () -> cluster.sim.names().stream().allMatch(node -> cluster.is(node, State.DEGRADED)));
+        assertThat(cluster.admin(third).status().notes()).anyMatch(note -> note.endsWith("is Put[name=bug]"));
+        assertThat(cluster.health(third).detail()).doesNotContain("Put[");
+        for (String file : List.of("first", "second")) {
+            Path path = directory.resolve(file);
+            BackupFile backup = cluster.admin(third).backup(new AdminRequest.Backup(true), path, false, (done, all) -> {});
+            assertThat(backup.snapshot().mark().index()).isBetween(good, good + 1);
+            assertThat(path).content(StandardCharsets.ISO_8859_1).contains("good").doesNotContain(Shop.HALF);
+        }
+        assertThat(cluster.done(cluster.replica(third).read(Shop::view, Consistency.LOCAL)).join()).isInstanceOf(Outcome.Dropped.class);
+    }
+}

@@ -1,0 +1,30 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.sim.FailingCommands.Report;
+import io.quorate.system.sim.Level;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Searches {@link FailingCommands}. Repeat one seed with {@code ./quorate test FailingSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
+@Tag("slow")
+class FailingSeedsTest {
+    private static final int SEEDS = Level.seeds(10, 30, 1_000);
+    private static final long FROM = Long.getLong("quorate.seed", 1);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void noAnswerIsContradictedAndNoReplicaDiffersInSilence(String protocol) {
+        ProtocolFactory factory = Quorate.with().protocol(protocol);
+        Report all = Seeds.results(seed -> SimSetup.swarm(factory, seed), FROM, SEEDS, setup -> new FailingCommands(setup).run())
+                .stream()
+                .reduce(Report::plus)
+                .orElseThrow();
+        System.out.println(protocol + ": " + SEEDS + " runs, " + all);
+        assertThat(all.failed()).isGreaterThanOrEqualTo(SEEDS / 2);
+    }
+}

@@ -1,0 +1,149 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.Consistency;
+import io.quorate.api.Outcome;
+import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.api.StartException;
+import io.quorate.api.StateMachine;
+import io.quorate.testkit.sim.Shop.Put;
+import io.quorate.testkit.sim.Shop.Refund;
+import io.quorate.testkit.sim.Shop.Release;
+import io.quorate.testkit.sim.Shop.Size;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Migrations of an application whose commands do not fail alone. */
+@ParameterizedClass(name = "{0}, stored: {1}")
+@CsvSource({"omnipaxos, false", "omnipaxos, true", "raft, false", "raft, true"})
+class SchemaMigrationTest {
+    @Parameter(0)
+    String protocol;
+
+    @Parameter(1)
+    boolean isStored;
+
+    private ShopCluster cluster;
+
+    private StateMachine<Shop> first() {
+        return Shop.plain(Release.FIXED, isStored);
+    }
+
+    private StateMachine<Shop> second(Release release) {
+        return Shop.second(Shop.plain(release, isStored));
+    }
+
+    private void start(StateMachine<Shop> machine) {
+        cluster = new ShopCluster(SimSetup.of(Quorate.with().protocol(protocol), 1), machine);
+    }
+
+    private void startWithData() {
+        start(first());
+        cluster.untilAllServe();
+        cluster.result(cluster.replica("n1").propose(new Put("old")));
+    }
+
+    private void roll(StateMachine<Shop> release, String... nodes) {
+        for (String node : nodes) {
+            cluster.upgrade(node, release);
+            cluster.untilAllServe();
+        }
+    }
+
+    private void assertViews(String... lines) {
+        cluster.sim.names().forEach(node -> assertThat(cluster.view(node)).as(node).containsExactly(lines));
+    }
+
+    private String refusal(CompletableFuture<? extends Outcome<?>> future) {
+        return ((Outcome.Dropped<?>) cluster.done(future).join()).reason();
+    }
+
+    @Test
+    void theFirstReadOfANewClusterSeesAllMigrationsInTheirOrder() {
+        start(second(Release.FIXED).version(5).migration((shop, context) -> shop.lines.add("of " + context.version())));
+        CompletableFuture<Outcome<List<String>>> local = cluster.replica("n2").read(Shop::view, Consistency.LOCAL);
+        CompletableFuture<List<String>> watched = cluster.replica("n3").await(shop -> Optional.of(shop.view()));
+        assertViews("created", "migrated", "of 5");
+        assertThat(cluster.result(local)).hasSize(3);
+        assertThat(cluster.done(watched).join()).hasSize(3);
+    }
+
+    @Test
+    void aMigrationRunsOnceAtTheSwitchAndItsCommandsAndQueriesWaitForIt() {
+        startWithData();
+        roll(second(Release.FIXED), "n1", "n2");
+        Client<Shop> client = new SimClient<>(cluster.sim, second(Release.FIXED), List.of("n1")).client();
+        assertThat(refusal(cluster.replica("n1").propose(new Refund()))).contains("needs version 2");
+        assertThat(refusal(cluster.replica("n1").query(new Size()))).contains("needs the migration to version 2");
+        assertThat(refusal(client.query(new Size()))).contains("needs the migration to version 2");
+        assertViews("created", "old");
+        roll(second(Release.FIXED), "n3");
+        assertThat(cluster.result(cluster.replica("n3").query(new Size()))).isEqualTo(3);
+        assertThat(cluster.result(client.propose(new Refund()))).isTrue();
+        cluster.done(cluster.replica("n1").snapshot());
+        cluster.sim.names().forEach(cluster.sim::crash);
+        cluster.sim.names().forEach(cluster.sim::restart);
+        assertViews("created", "old", "migrated");
+    }
+
+    @Test
+    void afterAMigrationThatThrowsTheOldVersionServesOnUntilTheCorrection() throws IOException {
+        startWithData();
+        roll(second(Release.BUGGY), "n1", "n2", "n3");
+        cluster.sim.runFor(5_000);
+        assertThat(cluster.admin("n2").status().notes())
+                .singleElement()
+                .asString()
+                .contains("version 1 stays in force", ".version(3)", "the migration of version 2", "cannot handle bug");
+        assertThat(refusal(cluster.replica("n1").propose(new Refund()))).contains("the switch to version 2 has failed");
+        cluster.result(cluster.replica("n1").propose(new Put("meanwhile")));
+        assertViews("created", "old", "meanwhile");
+
+        roll(first(), "n1");
+        StateMachine<Shop> corrected = second(Release.FIXED).version(3);
+        roll(corrected, "n2", "n3");
+        assertViews("created", "old", "meanwhile");
+        roll(corrected, "n1");
+        assertThat(cluster.result(cluster.replica("n1").propose(new Refund()))).isTrue();
+        assertViews("created", "old", "meanwhile", "migrated");
+    }
+
+    @Test
+    void aFirstMigrationThatThrowsDegradesItsNodeWithAdvice() {
+        start(first().migration((shop, context) -> Release.BUGGY.check("bug")));
+        cluster.until("the failure", () -> cluster.is("n1", State.DEGRADED));
+        assertThat(cluster.health("n1").detail()).contains("the migration of version 1 has thrown", "cannot handle bug");
+        cluster.sim.names().forEach(cluster.sim::crash);
+        cluster.sim.names().forEach(node -> cluster.sim.restart(node, first()));
+        assertViews("created");
+    }
+
+    @Test
+    void aVersionThatIsInUseGetsAndLosesNoRule() {
+        start(first().version(2));
+        cluster.untilAllServe();
+        cluster.sim.runFor(3_000);
+        cluster.sim.crash("n1");
+        for (StateMachine<Shop> wrong : List.of(second(Release.FIXED), first().failingAlone().version(2))) {
+            assertThatThrownBy(() -> cluster.sim.restart("n1", wrong))
+                    .isInstanceOf(StartException.class)
+                    .hasMessageContaining("it was added in a version that is in use");
+        }
+        cluster.sim.restart("n1", first().version(2).version(3).migration((shop, context) -> {}));
+        cluster.untilAllServe();
+        cluster.sim.runFor(3_000);
+        cluster.sim.crash("n1");
+        assertThatThrownBy(() -> cluster.sim.restart("n1", first().version(2).version(3)))
+                .hasMessageContainingAll("the migration of version 3", "it was removed");
+    }
+}

@@ -1,0 +1,79 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.admin.AdminClient;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/** A simulated cluster that runs a {@link Shop}. Its replicas may be degraded. */
+final class ShopCluster {
+    private static final long PATIENCE_MILLIS = 30_000;
+
+    final SimCluster sim;
+
+    ShopCluster(SimSetup setup, StateMachine<Shop> machine) {
+        sim = new SimCluster(setup, Optional.of(machine));
+        sim.world.expectsDegraded = true;
+    }
+
+    @SuppressWarnings("unchecked")
+    Replica<Shop> replica(String node) {
+        return (Replica<Shop>) (Replica<?>) sim.replica(node).orElseThrow();
+    }
+
+    Health health(String node) {
+        return sim.replicaStatus(node).orElseThrow().health();
+    }
+
+    boolean is(String node, Health.State state) {
+        return sim.replicaStatus(node).map(ReplicaStatus::health).filter(now -> now.state() == state).isPresent();
+    }
+
+    AdminClient admin(String node) {
+        return SimOperator.at(sim, node);
+    }
+
+    void until(String what, BooleanSupplier done) {
+        sim.await(() -> what, done, PATIENCE_MILLIS);
+    }
+
+    void untilAllServe() {
+        until("service", () -> sim.names().stream().allMatch(node -> is(node, Health.State.SERVING)));
+    }
+
+    void untilServing(String node) {
+        until("the service of " + node, () -> is(node, Health.State.SERVING));
+    }
+
+    String leader() {
+        until("a leader", () -> sim.leader().isPresent());
+        return sim.leader().orElseThrow();
+    }
+
+    /** Runs the cluster until a future is done, and returns it. */
+    <T> CompletableFuture<T> done(CompletableFuture<T> future) {
+        until("an answer", future::isDone);
+        return future;
+    }
+
+    <T> T result(CompletableFuture<Outcome<T>> future) {
+        return done(future).join().orThrow();
+    }
+
+    List<String> view(String node) {
+        return result(replica(node).read(Shop::view));
+    }
+
+    /** Closes a node in the normal way, and starts it with a release. */
+    void upgrade(String node, StateMachine<Shop> release) {
+        sim.node(node).close();
+        until("the end of " + node, () -> !sim.isUp(node));
+        sim.restart(node, release);
+    }
+}

@@ -1,0 +1,96 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.SnapshotFormat.Frozen;
+import io.quorate.api.Store;
+import io.quorate.spi.support.Invariant;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+
+/** A store for a {@link Shop} without files. Its commits last as long as the simulated node knows the directory. */
+final class ShopStore implements Store<Shop> {
+    private static final Map<Path, Commit> COMMITS = Collections.synchronizedMap(new WeakHashMap<>());
+
+    private final Path directory;
+    private final Shop shop;
+    private final Library library;
+
+    private record Commit(List<String> lines, Optional<byte[]> position, String library) {}
+
+    ShopStore(Path directory, Shop.Release release) {
+        this(directory, release, "Shelf 1");
+    }
+
+    ShopStore(Path directory, Shop.Release release, String library) {
+        this.directory = directory;
+        this.shop = new Shop(release);
+        COMMITS.putIfAbsent(directory, new Commit(List.of(), Optional.empty(), library));
+        this.library = new Library(library, !last().library.equals(library), Optional.empty());
+        rollback();
+    }
+
+    private Commit last() {
+        return COMMITS.get(directory);
+    }
+
+    @Override
+    public Shop state() {
+        return shop;
+    }
+
+    @Override
+    public Optional<byte[]> position() {
+        return last().position.map(byte[]::clone);
+    }
+
+    @Override
+    public void commit(byte[] position) {
+        Invariant.check(!shop.lines.contains(Shop.HALF), () -> "half a command is committed: " + shop.lines);
+        COMMITS.put(directory, new Commit(shop.view(), Optional.of(position.clone()), library.name()));
+    }
+
+    @Override
+    public boolean rollback() {
+        clear();
+        shop.lines.addAll(last().lines);
+        return true;
+    }
+
+    @Override
+    public void migrate(Runnable work) {
+        Invariant.check(shop.lines.equals(last().lines), () -> "a migration begins within a transaction");
+        work.run();
+    }
+
+    @Override
+    public Optional<Library> library() {
+        return Optional.of(library);
+    }
+
+    @Override
+    public Frozen freeze() {
+        Shop copy = new Shop(shop.release);
+        copy.lines.addAll(last().lines);
+        return copy::write;
+    }
+
+    @Override
+    public void clear() {
+        shop.lines.clear();
+    }
+
+    @Override
+    public void load(InputStream in) throws IOException {
+        shop.read(in);
+    }
+
+    @Override
+    public void close() {
+        // The open transaction ends with its process.
+    }
+}
