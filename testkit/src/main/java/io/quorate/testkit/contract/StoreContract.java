@@ -8,6 +8,7 @@ import static io.quorate.testkit.contract.StoreHistory.assertPosition;
 import static io.quorate.testkit.contract.StoreHistory.export;
 import static io.quorate.testkit.contract.StoreHistory.position;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.SnapshotFormat.Frozen;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * steps, and of the damages to files.
  *
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
+ * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false.
  *
  * @param <S> the type of the state
  */
@@ -362,6 +364,101 @@ public abstract class StoreContract<S> {
     private void assumePieces() throws IOException {
         try (Store<S> store = open(directory())) {
             assumeTrue(store.pieces().isPresent(), "the store offers no pieces");
+        }
+    }
+
+    /**
+     * {@code rollback} drops the changes of the content and of the pieces, also before the first commit. The store then has
+     * an open transaction again.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aRollbackReturnsToTheLastCommit() throws Exception {
+        assumeRollback();
+        try (Store<S> store = open(directory())) {
+            for (int commit = 0; commit < 2; commit++) {
+                for (int dropped : new int[] {LAST, LOADED}) {
+                    history().change(store, dropped);
+                    PieceHistory.change(store, dropped);
+                    history().assertRollsBack(store, commit, "after a rollback");
+                }
+                history().commit(store, commit + 1);
+            }
+            store.rollback();
+            history().change(store, LAST);
+        }
+        history().assertStored(directory(), 2, "after rollbacks, commits and a restart");
+    }
+
+    /**
+     * A rollback changes no open view, and leaves no trace in later ones.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aRollbackKeepsOpenViews() throws Exception {
+        assumeRollback();
+        byte[] image = image();
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            byte[] first = export(store);
+            try (Frozen view = store.freeze()) {
+                history().commit(store, LOADED);
+                history().change(store, LAST);
+                history().assertRollsBack(store, LOADED, "after a rollback with an open view");
+                assertSameBytes("an open view after a rollback", StoreHistory.save(view), first);
+            }
+            store.commit(position(LOADED));
+            assertSameBytes("a new view after a rollback", export(store), image);
+        }
+    }
+
+    /**
+     * {@code migrate} passes the exception of its work on. A rollback then drops the changes, and the next migration works.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    public void aMigrationThatThrowsIsRolledBack() throws Exception {
+        assumeRollback();
+        RuntimeException mistake = new IllegalStateException("the mistake of a migration");
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            Throwable thrown = catchThrowable(() -> store.migrate(() -> {
+                history().changeAll(store.state(), LAST);
+                throw mistake;
+            }));
+            assertThat(thrown).as("what migrate throws if its work throws").isSameAs(mistake);
+            history().assertRollsBack(store, 1, "after the rollback of a migration");
+            history().migrate(store, 2);
+        }
+        history().assertStored(directory(), 2, "after a migration and a restart");
+    }
+
+    /**
+     * A process is killed at each step of a migration and its commit. The store then has all of it with the new position, or
+     * none of it with the old one.
+     *
+     * @throws Exception fails the test
+     */
+    @Test
+    @Tag("process")
+    @Timeout(value = 900, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts a process for each step.
+    public void aKillAtAnyStepOfAMigrationLeavesAWholeCommit() throws Exception {
+        assumeRollback();
+        Map<String, String> faulty = faultyDisk();
+        byte[] image = image();
+        for (int run = 0; files().struckSteps().size() == run; run++) {
+            int step = StoreFiles.step(run, triesEveryStep ? 1 : 11);
+            int acknowledged = run(Task.KILL_MIGRATION, step, faulty).acknowledged(step);
+            assertRecovers(files().store(step), acknowledged, run, image, "a kill at step " + step + " of a migration");
+        }
+    }
+
+    private void assumeRollback() throws IOException {
+        try (Store<S> store = open(directory())) {
+            assumeTrue(store.rollback(), "the store offers no rollback");
         }
     }
 

@@ -86,6 +86,29 @@ final class StoreHistory<S> {
         commitPosition(store, commit);
     }
 
+    void changeAll(S state, int commit) {
+        for (int key = 0; key < KEYS; key++) {
+            change(state, commit, key);
+        }
+    }
+
+    /** Makes a commit whose changes are those of a migration. */
+    void migrate(Store<S> store, int commit) throws IOException {
+        store.migrate(() -> changeAll(store.state(), commit));
+        store.check();
+        commitPosition(store, commit);
+    }
+
+    /** Rolls back, and expects exactly one commit. */
+    void assertRollsBack(Store<S> store, int commit, String when) throws IOException {
+        assertThat(store.rollback()).as("the result of each rollback").isTrue();
+        store.check();
+        assertPosition(store, commit, when);
+        assertContent(store.state(), commit, when);
+        assertContent(store.readOnlyState(), commit, when);
+        PieceHistory.assertPieces(store, commit, when);
+    }
+
     /** Commits the position and the pieces of a commit, with the content as it is. */
     static void commitPosition(Store<?> store, int commit) throws IOException {
         PieceHistory.change(store, commit);

@@ -36,6 +36,8 @@ final class StoreProgram<S> {
         FAIL_SYNCS,
         /** Plays the history, and is killed at the step with the number. */
         KILL,
+        /** Commits once, and is killed at the step with the number, counted from the beginning of a migration. */
+        KILL_MIGRATION,
         /** Plays the history again and again, with a full disk from a later step on. The number is their distance. */
         FULL,
         /** The same with an I/O error at one step. */
@@ -91,8 +93,19 @@ final class StoreProgram<S> {
                 trigger("kill " + number);
                 play(number, commit -> {});
             }
+            case KILL_MIGRATION -> migrateUntilKill(number);
             case FULL -> failSteps("full ", number);
             case ERROR -> failSteps("error ", number);
+        }
+    }
+
+    private void migrateUntilKill(int step) throws IOException {
+        try (Store<S> store = test.open(files.store(step))) {
+            history.commit(store, StoreHistory.LOADED);
+            System.out.println(COMMITTED + step + " " + StoreHistory.LOADED);
+            trigger("kill " + step);
+            history.migrate(store, StoreHistory.LAST);
+            System.out.println(COMMITTED + step + " " + StoreHistory.LAST);
         }
     }
 

@@ -21,6 +21,8 @@ final class ToyPieces implements Store.Pieces {
     private final TreeMap<Long, Place> index = new TreeMap<>();
     private final List<byte[]> cache = new ArrayList<>();
 
+    private Map<Long, Place> committed = Map.of();
+
     private record Place(long offset, int length, int hash) {}
 
     ToyPieces(Path file, Optional<StoreFlaw> flaw) {
@@ -64,6 +66,15 @@ final class ToyPieces implements Store.Pieces {
     public void removeBefore(long number) {
         index.headMap(number, flaw.equals(Optional.of(StoreFlaw.REMOVES_ONE_PIECE_TOO_MANY)))
                 .clear();
+    }
+
+    void noteCommit() {
+        committed = Map.copyOf(index);
+    }
+
+    void rollBack() {
+        index.clear();
+        index.putAll(committed);
     }
 
     void writeIndex(DataOutputStream out) throws IOException {

@@ -91,6 +91,8 @@ final class ToyStore implements Store<ToyStore.Table> {
         lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE);
         try {
             recover();
+            committed = Map.copyOf(content);
+            pieces.noteCommit();
         } catch (IOException e) {
             close();
             throw e;
@@ -188,7 +190,37 @@ final class ToyStore implements Store<ToyStore.Table> {
         replaceFile(withChecksum(bytes.toByteArray()));
         position = Optional.of(kept);
         committed = Map.copyOf(content);
+        pieces.noteCommit();
         loaded = false;
+    }
+
+    @Override
+    public boolean rollback() {
+        if (!has(StoreFlaw.ROLLS_BACK_NO_NEW_KEYS)) {
+            content.clear();
+        }
+        content.putAll(committed);
+        if (!has(StoreFlaw.ROLLS_BACK_NO_PIECES)) {
+            pieces.rollBack();
+        }
+        if (has(StoreFlaw.ROLLS_BACK_ITS_VIEW) && !lastView.isEmpty()) {
+            lastView.putAll(committed);
+        }
+        return true;
+    }
+
+    @Override
+    public void migrate(Runnable work) throws IOException {
+        try {
+            work.run();
+        } catch (RuntimeException e) {
+            if (!has(StoreFlaw.HIDES_A_FAILED_MIGRATION)) {
+                throw e;
+            }
+        }
+        if (has(StoreFlaw.COMMITS_A_MIGRATION_AT_ONCE)) {
+            commit(position.orElseThrow());
+        }
     }
 
     @Override

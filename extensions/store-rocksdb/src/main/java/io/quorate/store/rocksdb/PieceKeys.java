@@ -20,6 +20,8 @@ final class PieceKeys {
     /** No piece has a lower number. A search from 0 would visit the tombstones of all removed pieces. */
     private long lowest;
 
+    private long lowestCommitted;
+
     PieceKeys(Database database) {
         this.database = database;
     }
@@ -52,9 +54,13 @@ final class PieceKeys {
         lowest = Math.max(lowest, number);
     }
 
+    void noteCommit() {
+        lowestCommitted = lowest;
+    }
+
     /** Forgets the removals of a transaction that is dropped. */
     void rollBack() {
-        lowest = 0;
+        lowest = lowestCommitted;
     }
 
     private static byte[] key(long number) {

@@ -99,7 +99,16 @@ public final class RocksStore implements Store<KeyValues> {
     @Override
     public void commit(byte[] position) throws IOException {
         Objects.requireNonNull(position, "position");
-        endTransaction(() -> database.commit(transaction, position));
+        endTransaction(() -> {
+            database.commit(transaction, position);
+            pieceKeys.noteCommit();
+        });
+    }
+
+    @Override
+    public boolean rollback() throws IOException {
+        endTransaction(pieceKeys::rollBack);
+        return true;
     }
 
     @Override

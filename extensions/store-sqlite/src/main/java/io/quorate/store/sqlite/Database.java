@@ -71,6 +71,11 @@ final class Database implements AutoCloseable {
         return run(sql, values).stream().map(row -> (String) row[0]).toList();
     }
 
+    /** Returns the number of rows that this connection has changed. A rollback does not lower it. */
+    long totalChanges() throws SQLException {
+        return connection.getDatabase().total_changes();
+    }
+
     static String quote(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
     }

@@ -182,6 +182,22 @@ public final class SqliteStore implements Store<Sql> {
     }
 
     @Override
+    public boolean rollback() throws IOException {
+        transaction.rollBack();
+        return true;
+    }
+
+    /**
+     * Runs migrations without foreign keys, so that they can rebuild a table that others refer to.
+     *
+     * @throws IllegalArgumentException if a row refers to a missing one at the end
+     */
+    @Override
+    public void migrate(Runnable work) throws IOException {
+        transaction.migrate(work);
+    }
+
+    @Override
     public Optional<Pieces> pieces() {
         return Optional.of(pieces);
     }

@@ -51,6 +51,12 @@ final class Transaction {
     private boolean isReading;
     private long readBegin;
     private boolean hasLargestRowId;
+    private boolean mayHaveNewSchema;
+
+    /** True from the beginning of a migration to the end of its transaction. Foreign keys are off meanwhile. */
+    private boolean isMigrating;
+
+    private long changesAtBegin;
 
     /** An {@link UncheckedIOException} of the database, or the mistake of a command. Null until then. */
     private RuntimeException failure;
@@ -94,19 +100,82 @@ final class Transaction {
     private void begin() throws SQLException {
         database.run("begin immediate");
         isOpen = true;
+        mayHaveNewSchema = false;
+        changesAtBegin = database.totalChanges();
     }
 
     /** Runs work that ends the transaction, and begins the next one. */
     synchronized void end(Work work) throws IOException {
         check();
+        restart(work, false);
+    }
+
+    /** SQLite switches foreign keys only between two transactions. */
+    private void restart(Work work, boolean migrates) throws IOException {
         try {
             work.run();
+            if (migrates != isMigrating) {
+                database.run("pragma foreign_keys = " + (migrates ? "off" : "on"));
+                isMigrating = migrates;
+                forgetSchema();
+            }
             begin();
         } catch (SQLException e) {
             throw broken(Database.failure(e)).getCause();
         } catch (IOException e) {
             throw broken(e).getCause();
         }
+    }
+
+    /** Rolls back, forgets the mistake of a command, and begins the next transaction. */
+    synchronized void rollBack() throws IOException {
+        if (failure == null || failure instanceof UncheckedIOException) {
+            check();
+        }
+        failure = null;
+        hasLargestRowId = false;
+        restart(this::dropChanges, false);
+    }
+
+    private void dropChanges() throws SQLException {
+        // SQLite may have rolled back by itself, after an AUTOINCREMENT counter has run out.
+        if (isOpen) {
+            database.run("rollback");
+        }
+        if (mayHaveNewSchema) {
+            forgetSchema();
+        } else if (upkeep != null) {
+            upkeep.afterRollback();
+        }
+    }
+
+    /** Runs work without foreign keys, and then checks them. They stay off until this transaction ends. */
+    synchronized void migrate(Runnable work) throws IOException {
+        check();
+        restart(this::endEmpty, true);
+        work.run();
+        check();
+        Optional<String> violation;
+        try {
+            violation = ForeignKeys.violation(database);
+        } catch (SQLException e) {
+            RuntimeException translated = translate(false, "pragma foreign_key_check", e);
+            if (translated instanceof UncheckedIOException broken) {
+                throw broken.getCause();
+            }
+            throw translated;
+        }
+        if (violation.isPresent()) {
+            failure = new IllegalArgumentException(violation.get());
+            throw failure;
+        }
+    }
+
+    private void endEmpty() throws SQLException, IOException {
+        if (mayHaveNewSchema || database.totalChanges() != changesAtBegin) {
+            throw new IOException("a migration must directly follow a commit or a rollback");
+        }
+        database.run("rollback");
     }
 
     /** Rolls back, and runs work that has its own transactions, without the checks for commands and foreign keys. */
@@ -174,8 +243,11 @@ final class Transaction {
         text.checkUse(isRead);
         Object version = known == null && text.changesSchema() ? schemaVersion() : null;
         Upkeep.Steps steps = known == null ? stepsFor(sql, text) : known.steps;
+        boolean hadNewSchema = mayHaveNewSchema;
+        mayHaveNewSchema |= version != null;
         T result = attempt(text, steps, () -> step(isRead, sql, take(sql, text, steps), values, reader));
         boolean hasNewSchema = version != null && !schemaVersion().equals(version);
+        mayHaveNewSchema = hadNewSchema || hasNewSchema;
         complete(steps, hasNewSchema);
         if (hasNewSchema) {
             upkeep().completeSchemaChange(sql);

@@ -58,6 +58,11 @@ final class Upkeep {
         }
     }
 
+    /** Follows a rollback that has left the schema as it is. */
+    void afterRollback() throws SQLException {
+        sequences.refresh();
+    }
+
     /** Returns the table whose exhausted {@code AUTOINCREMENT} explains why a statement has found the disk full. */
     Optional<String> exhaustedTable(String sql) {
         return sequences.exhaustedIn(schema.reach(sql));

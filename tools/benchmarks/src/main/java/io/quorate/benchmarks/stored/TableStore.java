@@ -54,6 +54,26 @@ public class TableStore implements Store<Table> {
     }
 
     @Override
+    public boolean rollback() throws IOException {
+        return opened.store().rollback();
+    }
+
+    @Override
+    public void migrate(Runnable work) throws IOException {
+        opened.store().migrate(work);
+    }
+
+    @Override
+    public void failingAlone(boolean isInForce) {
+        opened.store().failingAlone(isInForce);
+    }
+
+    @Override
+    public Optional<Library> library() {
+        return opened.store().library();
+    }
+
+    @Override
     public SnapshotFormat.Frozen freeze() throws IOException {
         return opened.store().freeze();
     }
