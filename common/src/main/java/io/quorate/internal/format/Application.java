@@ -267,8 +267,9 @@ public final class Application<S> {
                         .filter(type -> type.type().isInstance(query))
                         .filter(type -> !migrations(inForce, type.version()).isEmpty())
                         .findFirst()
-                        .map(type -> "the query needs the migration to version " + type.version() + " of the application, but"
-                                + " version " + inForce + " is in force; the status of a node names the reason");
+                        .map(type -> "the query needs the migration to version " + type.version()
+                                + " of the application, but" + " version " + inForce
+                                + " is in force; the status of a node names the reason");
     }
 
     /** Gives the application and its parts empty states again. Leaves a store as it is. */

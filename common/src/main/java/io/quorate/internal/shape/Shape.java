@@ -141,7 +141,8 @@ public final class Shape {
                 && releases.stream().noneMatch(one -> one.endsWith(WITH_STORE))
                 && elements().stream()
                         .noneMatch(one -> (one.isRule() && one.name().startsWith(Element.OF_STORE))
-                                || (one.path().equals(Element.STATE) && one.type().equals(Element.STORE)));
+                                || (one.path().equals(Element.STATE)
+                                        && one.type().equals(Element.STORE)));
     }
 
     /** True if this release has the version that has added an element, so that it is no earlier release. */

@@ -104,8 +104,11 @@ public final class ShapeEdits {
         for (Element one : having.elements()) {
             boolean differs = one.isRule() && lacking.at(one.path()).isEmpty() && lacking.hasVersionOf(one);
             if (differs && !(moves && one.isMigration()) && !stored.hasRun(release)) {
-                add(one, one.subject(), "it was " + edit + " in a version that is in use, so replicas would apply the same log"
-                        + " differently: restore that version, and put anything new after .version(NEXT)");
+                add(
+                        one,
+                        one.subject(),
+                        "it was " + edit + " in a version that is in use, so replicas would apply the same log"
+                                + " differently: restore that version, and put anything new after .version(NEXT)");
             }
         }
     }

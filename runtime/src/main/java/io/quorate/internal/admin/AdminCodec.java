@@ -72,7 +72,11 @@ final class AdminCodec {
                     (it, out) -> out.number(it.offset()),
                     in -> new AdminRequest.Types(in.number(TypesBlock.MAX_BYTES)))
             .add(8, AdminRequest.Releases.class, (it, out) -> {}, in -> new AdminRequest.Releases())
-.add(9, AdminRequest.Skip.class, (it, out) -> out.number(it.index()).flag(it.dryRun()), in -> new AdminRequest.Skip(in.number(), in.flag()));
+            .add(
+                    9,
+                    AdminRequest.Skip.class,
+                    (it, out) -> out.number(it.index()).flag(it.dryRun()),
+                    in -> new AdminRequest.Skip(in.number(), in.flag()));
 
     /** The answers. All except {@link Progress} end a request. {@link Refused} is also the answer to a bad request. */
     static final Codec<Object> ANSWERS = new TaggedCodec<>(Reception.MAX_ANSWER_BYTES)

@@ -58,7 +58,8 @@ public final class AdminHandler {
             VersionSwitch versions,
             ReplicaMetrics metrics,
             Proposals proposals,
-            StateReports reports, FailureNotes failures) {
+            StateReports reports,
+            FailureNotes failures) {
         this.me = me;
         this.api = api;
         this.loop = loop;

@@ -20,7 +20,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Gives administrators the snapshot and the types of a backup in parts. Any thread may call it. */
-public record BackupSource(Replica<?> api, Supplier<CompletionStage<Long>> localSnapshot, SnapshotCatalog catalog, StateHome home, LogWriter writer, Lanes lanes) {
+public record BackupSource(
+        Replica<?> api,
+        Supplier<CompletionStage<Long>> localSnapshot,
+        SnapshotCatalog catalog,
+        StateHome home,
+        LogWriter writer,
+        Lanes lanes) {
     CompletionStage<?> serve(AdminRequest.OfBackup request, Consumer<Progress> listener) {
         if (request instanceof AdminRequest.Backup backup) {
             CompletionStage<Long> taken = backup.local() ? localSnapshot.get() : currentSnapshot();

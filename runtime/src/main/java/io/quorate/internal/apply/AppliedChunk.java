@@ -16,4 +16,5 @@ import java.util.Optional;
  * @param failures the entries that were skipped so far
  * @param exceptions the indexes at which the applied command differs from the log; see {@link AppliedCommands}
  */
-public record AppliedChunk(LogTime time, ClusterTime nextTimer, int version, Failures failures, Map<Long, Optional<byte[]>> exceptions) {}
+public record AppliedChunk(
+        LogTime time, ClusterTime nextTimer, int version, Failures failures, Map<Long, Optional<byte[]>> exceptions) {}

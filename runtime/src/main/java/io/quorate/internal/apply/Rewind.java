@@ -109,7 +109,8 @@ public final class Rewind {
                     }
                     return () -> {
                         newest.ifPresent(snapshot -> scheduler.catalog().unpin(snapshot.mark()));
-                        replayAfter(newest.map(snapshot -> snapshot.mark().index()).orElse(0L));
+                        replayAfter(
+                                newest.map(snapshot -> snapshot.mark().index()).orElse(0L));
                     };
                 },
                 this::failed);

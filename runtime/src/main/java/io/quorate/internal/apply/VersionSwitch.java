@@ -94,7 +94,8 @@ public final class VersionSwitch implements Proposals.Versions {
     }
 
     private String failureOf(Failures all) {
-        return "the switch to version " + all.version() + " has failed, so version " + inForce + " stays in force. Correct"
+        return "the switch to version " + all.version() + " has failed, so version " + inForce
+                + " stays in force. Correct"
                 + " the migration in place, and append .version(" + (all.version() + 1L) + "). The failure was "
                 + all.migration().map(CommandFailure::text).orElse("");
     }
@@ -103,7 +104,9 @@ public final class VersionSwitch implements Proposals.Versions {
     private boolean isBlocked() {
         return failures.version() > inForce
                 && (offered <= failures.version()
-                        || members.stream().mapToInt(this::version).anyMatch(one -> one > 0 && one <= failures.version()));
+                        || members.stream()
+                                .mapToInt(this::version)
+                                .anyMatch(one -> one > 0 && one <= failures.version()));
     }
 
     /** True if a switch with a migration may be about to come, because no member is known to lack its version. */
@@ -148,7 +151,8 @@ public final class VersionSwitch implements Proposals.Versions {
     @Override
     public Optional<String> refusal(int version) {
         if (isBlocked()) {
-            return Optional.of("the command needs version " + version + " of the application, but " + failureOf(failures));
+            return Optional.of(
+                    "the command needs version " + version + " of the application, but " + failureOf(failures));
         }
         Optional<Member> lagging = lagging(version);
         boolean mayCome = lagging.map(this::version).orElse(0) == 0;

@@ -289,9 +289,10 @@ final class ReconfigureTask implements ChangeTask {
     }
 
     /** Waits until the next epoch works without the removed members. Only then may the operator stop them. */
-    private void waitUntilOpen(Configuration opened, Next then) {
-        int needed = Math.max(opened.quorums().prepare(), opened.quorums().accept());
+    private void waitUntilOpen(Configuration sealed, Next then) {
         stage = () -> {
+            Configuration opened = orLater(sealed);
+            int needed = Math.max(opened.quorums().prepare(), opened.quorums().accept());
             List<Member> there = opened.voters().stream()
                     .filter(voter -> hasOpened(voter, opened))
                     .toList();
@@ -304,6 +305,12 @@ final class ReconfigureTask implements ChangeTask {
                                 + opened.voterIds() + " are needed");
             }
         };
+    }
+
+    /** Another change may have ended the epoch already. Its voters may then be gone, and those of the present one count. */
+    private Configuration orLater(Configuration sealed) {
+        Configuration newest = replica.newest();
+        return newest.epoch() > sealed.epoch() && newest.epoch() == replica.epoch() ? newest : sealed;
     }
 
     private boolean hasOpened(Member voter, Configuration opened) {

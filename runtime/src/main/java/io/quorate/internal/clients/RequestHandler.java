@@ -176,7 +176,10 @@ public final class RequestHandler {
 
     /** A node that is behind asks the leader, because a linearizable read sees the index of every outcome. */
     private void ask(Ticket ticket, RemoteRequest.Ask ask, Query<?, ?> query) {
-        if (!ask.isLinearizable() && status.get().canServe() && !schema.isHolding() && applier.applied() >= ask.atLeast()) {
+        if (!ask.isLinearizable()
+                && status.get().canServe()
+                && !schema.isHolding()
+                && applier.applied() >= ask.atLeast()) {
             answer(ticket, evaluate(ask.id(), query, false).orElseThrow());
         } else if (requests.reads().admit()) {
             PendingRead<RemoteAnswer> read = new PendingRead<>(() -> applier.applied() >= ask.atLeast()

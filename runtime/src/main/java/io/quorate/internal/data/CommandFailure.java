@@ -55,6 +55,7 @@ public record CommandFailure(long index, String subject, String reason, String p
 
     /** Describes the failure in one line, for operators. */
     public String text() {
-        return ForeignText.line(subject + " at index " + index + (place.isEmpty() ? "" : ", in " + place) + ": " + reason);
+        return ForeignText.line(
+                subject + " at index " + index + (place.isEmpty() ? "" : ", in " + place) + ": " + reason);
     }
 }

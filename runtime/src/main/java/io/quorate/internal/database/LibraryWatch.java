@@ -67,17 +67,22 @@ final class LibraryWatch {
         if (others.keySet().retainAll(members)) {
             describe();
         }
-        boolean areEqual = members.stream().allMatch(member -> member.equals(self) || own.name().equals(others.get(member)));
-        if (!areEqual || !needsCheck || equalLooks == 0) {
-            equalAfter = decided;
-        }
+        boolean areEqual = members.stream()
+                .allMatch(member -> member.equals(self) || own.name().equals(others.get(member)));
+        equalAfter = equalLooks == 0 ? decided : equalAfter;
         equalLooks = areEqual && needsCheck ? equalLooks + 1 : 0;
         if (equalLooks > 0 && checked > equalAfter) {
             needsCheck = false;
-        } else if (equalLooks % (TURN_LOOKS * (members.size() + 10L)) == TURN_LOOKS * (members.indexOf(self) + 1L) && equalLooks > 0) {
+        } else if (isOwnTurn(members)) {
             LOG.info("all members have {} now, so they compare their databases", own.name());
             check.run();
         }
+    }
+
+    /** The turns repeat after a pause, because a check may be dropped. */
+    private boolean isOwnTurn(List<NodeId> members) {
+        long round = TURN_LOOKS * (members.size() + 10L);
+        return members.contains(self) && equalLooks % round == TURN_LOOKS * (members.indexOf(self) + 1L);
     }
 
     private void describe() {
@@ -87,9 +92,12 @@ final class LibraryWatch {
                 .collect(Collectors.joining(", and "));
         String difference = different.isEmpty()
                 ? ""
-                : self + " has " + own.name() + ", but " + different + ", so their results may differ: give all members the"
+                : self + " has " + own.name() + ", but " + different
+                        + ", so their results may differ: give all members the"
                         + " same version. They then compare their databases";
-        note = own.defect().map(defect -> difference.isEmpty() ? defect : difference + "; " + defect).orElse(difference);
+        note = own.defect()
+                .map(defect -> difference.isEmpty() ? defect : difference + "; " + defect)
+                .orElse(difference);
     }
 
     /** Returns the note for the health; empty if there is none. */

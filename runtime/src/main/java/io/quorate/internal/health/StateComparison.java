@@ -236,7 +236,9 @@ final class StateComparison {
                 .map(text -> "the decided log of " + self + " contradicts that of " + text
                         + "; keep all directories, and compare the entries of both: quorate log entries DIR --from "
                         + (firstEqual() + 1))
-                .or(() -> damaged.stream().findFirst().map(node -> node + " has found damage in its database; its status has the reason"))
+                .or(() -> damaged.stream()
+                        .findFirst()
+                        .map(node -> node + " has found damage in its database; its status has the reason"))
                 .or(() -> differences(states)
                         .map(text -> "the state of " + self + " differs from that of " + text
                                 + ": apply or save of the state machine is not deterministic, or the nodes run different releases,"

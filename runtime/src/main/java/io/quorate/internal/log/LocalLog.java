@@ -10,7 +10,12 @@ package io.quorate.internal.log;
  * @param verdicts the verdicts in the log
  * @param entries loads entries from the cache or the disk
  */
-public record LocalLog(LogCache cache, ConfigurationHistory configurations, LogWriter writer, LoggedVerdicts verdicts, EntryLoader entries) {
+public record LocalLog(
+        LogCache cache,
+        ConfigurationHistory configurations,
+        LogWriter writer,
+        LoggedVerdicts verdicts,
+        EntryLoader entries) {
     /** Creates the log of recovered parts. */
     public LocalLog(LogCache cache, ConfigurationHistory configurations, LogWriter writer, LoggedVerdicts verdicts) {
         this(cache, configurations, writer, verdicts, new EntryLoader(cache, writer));

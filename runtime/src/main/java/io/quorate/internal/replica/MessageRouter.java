@@ -25,7 +25,7 @@ import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaControl;
-import io.quorate.internal.verdict.Verdicts;
+import io.quorate.internal.verdict.VerdictExchange;
 import io.quorate.internal.wire.Frame;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeCodec;
@@ -59,7 +59,7 @@ final class MessageRouter {
     private final EntryServer entryServer;
     private final SnapshotTransfers transfers;
     private final StateHome state;
-    private final Verdicts verdicts;
+    private final VerdictExchange verdicts;
     /** The address of frames from nodes that know only the name of the cluster. */
     private final Frame.Address name;
 
@@ -87,7 +87,9 @@ final class MessageRouter {
             StateReports reports,
             ReplicaMetrics metrics,
             EntryServer entryServer,
-            SnapshotTransfers transfers, StateHome state, Verdicts verdicts) {
+            SnapshotTransfers transfers,
+            StateHome state,
+            VerdictExchange verdicts) {
         this.me = me;
         this.control = control;
         this.epoch = epoch;

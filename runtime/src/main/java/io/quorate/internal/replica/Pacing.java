@@ -160,7 +160,10 @@ final class Pacing {
 
     /** True if clients of this replica wait until further entries are applied. */
     private boolean clientsWait() {
-        return open.bytes().now() > 0 || feeder.isBarred() || !requests.questions().isEmpty() || hasReadsOrSubscriptions();
+        return open.bytes().now() > 0
+                || feeder.isBarred()
+                || !requests.questions().isEmpty()
+                || hasReadsOrSubscriptions();
     }
 
     /** True if questions or subscriptions wait. Unlike commands and reads, they send nothing to the leader. */

@@ -111,7 +111,8 @@ public final class OpenCommands {
         }
         answered = index; // Before the command is removed: see lastAnswered.
         if (result instanceof CommandFailure failure) {
-            Optional.ofNullable(end(sequence, new Outcome.Decided<>(index, null))).ifPresent(command -> command.future.fail(failure.exception()));
+            Optional.ofNullable(end(sequence, new Outcome.Decided<>(index, null)))
+                    .ifPresent(command -> command.future.fail(failure.exception()));
         } else {
             settle(sequence, new Outcome.Decided<>(index, result));
         }

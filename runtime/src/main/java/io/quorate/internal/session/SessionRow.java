@@ -122,9 +122,7 @@ final class SessionRow {
         }
         Result kept = results.get(first + (int) (command.sequence() - settled - 1));
         return Optional.of(
-                kept.checksum == command.checksum(checksum)
-                        ? kept.verdict()
-                        : SessionVerdict.Refusal.ANOTHER);
+                kept.checksum == command.checksum(checksum) ? kept.verdict() : SessionVerdict.Refusal.ANOTHER);
     }
 
     void keep(Result result) {

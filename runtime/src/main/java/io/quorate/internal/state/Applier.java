@@ -18,7 +18,6 @@ import io.quorate.internal.session.SessionTable;
 import io.quorate.internal.session.SessionVerdict;
 import io.quorate.spi.ConfigurationFormat;
 import io.quorate.spi.EntryBlock;
-import io.quorate.spi.MalformedException;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Origin;
 import io.quorate.spi.ProposalId;
@@ -341,7 +340,10 @@ public final class Applier {
      * used the same start numbers. A replay answers nothing.
      */
     private boolean isOwn() {
-        return !executions.isReplaying && origin.start() == start && origin.node().equals(self) && origins.isMember(self, incarnation);
+        return !executions.isReplaying
+                && origin.start() == start
+                && origin.node().equals(self)
+                && origins.isMember(self, incarnation);
     }
 
     private Object execute(Command<?, ?> command) {

@@ -68,19 +68,21 @@ public final class ApplyFailure extends RuntimeException {
                 : "upgrade this node to the release that runs on " + proposer
                         + ". If that is the same one, start a release that still has this command";
         return new ApplyFailure(
-                index,
-                "the command at index " + index + ", proposed by " + proposer + ", cannot be read: "
-                        + Guard.reason(cause) + "; " + advice,
-                cause).ofEntry("");
+                        index,
+                        "the command at index " + index + ", proposed by " + proposer + ", cannot be read: "
+                                + Guard.reason(cause) + "; " + advice,
+                        cause)
+                .ofEntry("");
     }
 
     /** Creates the failure of a codec that does not know the command of a timer. */
     static ApplyFailure ofTimer(long index, long timer, Throwable cause) {
         return new ApplyFailure(
-                index,
-                "the command of timer " + timer + ", which fired at index " + index + ", cannot be read: "
-                        + Guard.reason(cause) + "; start a release that knows this command",
-                cause).ofEntry("");
+                        index,
+                        "the command of timer " + timer + ", which fired at index " + index + ", cannot be read: "
+                                + Guard.reason(cause) + "; start a release that knows this command",
+                        cause)
+                .ofEntry("");
     }
 
     /** Creates the failure of a release that cannot read a snapshot. It may be older or newer than the snapshot. */
@@ -121,10 +123,11 @@ public final class ApplyFailure extends RuntimeException {
     /** Creates the failure of a release that is too old for a switch of the version. */
     static ApplyFailure outdated(long index, Throwable cause) {
         return new ApplyFailure(
-                index,
-                "the switch at index " + index + " cannot be read: " + Guard.reason(cause)
-                        + "; upgrade this node to the release that runs on the other nodes",
-                cause).ofEntry("");
+                        index,
+                        "the switch at index " + index + " cannot be read: " + Guard.reason(cause)
+                                + "; upgrade this node to the release that runs on the other nodes",
+                        cause)
+                .ofEntry("");
     }
 
     /**

@@ -29,7 +29,11 @@ final class Executions {
     /** True while entries are applied a second time. Their effects were seen already, and they must not throw. */
     boolean isReplaying;
 
-    Executions(Application<?> application, ApplyContext context, PositionChanges changes, Optional<AppliedResults> results) {
+    Executions(
+            Application<?> application,
+            ApplyContext context,
+            PositionChanges changes,
+            Optional<AppliedResults> results) {
         this.application = application;
         this.context = context;
         this.changes = changes;
@@ -106,8 +110,10 @@ final class Executions {
         if (ofStore.isPresent()) {
             return ofStore.get();
         }
-        boolean needsVerdict =
-                mayFailAlone && !isReplaying && !verdicts.containsKey(context.index) && !(cause instanceof OutOfMemoryError);
+        boolean needsVerdict = mayFailAlone
+                && !isReplaying
+                && !verdicts.containsKey(context.index)
+                && !(cause instanceof OutOfMemoryError);
         return needsVerdict
                 ? new Thrown(failures.count() + 1, CommandFailure.of(context.index, subject, cause), values, cause)
                 : ApplyFailure.ofCommand(context.index, values, cause);
@@ -141,7 +147,8 @@ final class Executions {
 
     /** True if a switch would run a migration. */
     boolean migratesTo(int next) {
-        return next > failures.version() && !application.migrations(context.version, next).isEmpty();
+        return next > failures.version()
+                && !application.migrations(context.version, next).isEmpty();
     }
 
     /** Switches to the version that all members had, with the migrations up to it. */

@@ -25,11 +25,17 @@ public record Failures(long count, Optional<CommandFailure> command, int version
     }
 
     void write(WireOutput out) {
-        out.number(count).optional(command, CommandFailure::write).number(version).optional(migration, CommandFailure::write);
+        out.number(count)
+                .optional(command, CommandFailure::write)
+                .number(version)
+                .optional(migration, CommandFailure::write);
     }
 
     static Failures read(WireInput in) {
         return new Failures(
-                in.number(), in.optional(CommandFailure::read), in.number(Integer.MAX_VALUE), in.optional(CommandFailure::read));
+                in.number(),
+                in.optional(CommandFailure::read),
+                in.number(Integer.MAX_VALUE),
+                in.optional(CommandFailure::read));
     }
 }

@@ -37,7 +37,7 @@ public record SnapshotHead(
         Configuration configuration,
         SortedMap<NodeId, OriginRow> rows,
         List<DepartedOrigin> departed,
- Failures failures) {
+        Failures failures) {
     private static final int VERSION = 6;
     private static final int WITH_FAILURES = 7;
     private static final int MAX_BYTES = 64 << 20;
@@ -51,7 +51,13 @@ public record SnapshotHead(
 
     /** Creates the head of a state in which no entry has failed. */
     public SnapshotHead(
-            Mark mark, long log, LogTime time, int version, Configuration configuration, SortedMap<NodeId, OriginRow> rows, List<DepartedOrigin> departed) {
+            Mark mark,
+            long log,
+            LogTime time,
+            int version,
+            Configuration configuration,
+            SortedMap<NodeId, OriginRow> rows,
+            List<DepartedOrigin> departed) {
         this(mark, log, time, version, configuration, rows, departed, Failures.NONE);
     }
 
@@ -96,17 +102,18 @@ public record SnapshotHead(
         WireInput all = WireInput.readFrom(from, MAX_BYTES);
         long format = all.number();
         if (format != VERSION && format != WITH_FAILURES) {
-            throw new MalformedException("data of format " + format + ", but this release reads format " + VERSION + " or "
-                    + WITH_FAILURES + " only: use the release that wrote it");
+            throw new MalformedException("data of format " + format + ", but this release reads format " + VERSION
+                    + " or " + WITH_FAILURES + " only: use the release that wrote it");
         }
         return all.whole(in -> new SnapshotHead(
-                        new Mark(in.number(), in.number()),
-                        in.bits(),
-                        LogTime.read(in),
-                        in.number(Integer.MAX_VALUE),
-                        in.configuration(),
-                        rows(in),
-                        in.list(Origins.MOST_DEPARTED, one -> new DepartedOrigin(one.node(), one.uuid(), row(one))), format == VERSION ? Failures.NONE : Failures.read(in)));
+                new Mark(in.number(), in.number()),
+                in.bits(),
+                LogTime.read(in),
+                in.number(Integer.MAX_VALUE),
+                in.configuration(),
+                rows(in),
+                in.list(Origins.MOST_DEPARTED, one -> new DepartedOrigin(one.node(), one.uuid(), row(one))),
+                format == VERSION ? Failures.NONE : Failures.read(in)));
     }
 
     /**

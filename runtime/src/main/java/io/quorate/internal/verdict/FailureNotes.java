@@ -25,7 +25,7 @@ public final class FailureNotes {
     /** A verdict that only waits for a slow member comes before this. */
     private static final int LONG_TICKS = Jury.PATIENCE_TICKS + Ticks.ofMillis(1_000);
 
-    private final Verdicts verdicts;
+    private final VerdictExchange verdicts;
     private final CurrentEpoch epoch;
     private final String address;
     private final Supplier<Optional<ApplyFailure>> degraded;
@@ -37,7 +37,8 @@ public final class FailureNotes {
     private record Skip(long index, CompletableFuture<Long> passed) {}
 
     /** Creates the notes of the node that listens at an address. */
-    public FailureNotes(Verdicts verdicts, CurrentEpoch epoch, String address, Supplier<Optional<ApplyFailure>> degraded) {
+    public FailureNotes(
+            VerdictExchange verdicts, CurrentEpoch epoch, String address, Supplier<Optional<ApplyFailure>> degraded) {
         this.verdicts = verdicts;
         this.epoch = epoch;
         this.address = address;
@@ -65,8 +66,9 @@ public final class FailureNotes {
                 .filter(failure -> !failure.values().isEmpty())
                 .ifPresent(failure -> notes.add("the entry at index " + failure.index() + " is " + failure.values()));
         failures.command()
-                .ifPresent(last -> notes.add("entries that have failed alone: " + failures.count() + ". The last command was "
-                        + last.text() + ". The log of a node that has tried it has the stack trace"));
+                .ifPresent(last ->
+                        notes.add("entries that have failed alone: " + failures.count() + ". The last command was "
+                                + last.text() + ". The log of a node that has tried it has the stack trace"));
         return notes;
     }
 
@@ -82,7 +84,8 @@ public final class FailureNotes {
         return "applies nothing until the cluster has a verdict on " + thrown.getMessage() + ". "
                 + (missing.isEmpty()
                         ? "It waits until the leader and a majority of the voters have tried it; their status names the reason"
-                        : "It waits for " + names(missing) + ", which may have acknowledged it. If that process has ended, run "
+                        : "It waits for " + names(missing)
+                                + ", which may have acknowledged it. If that process has ended, run "
                                 + AdminHint.at(address, "skip " + thrown.index()));
     }
 
@@ -102,7 +105,9 @@ public final class FailureNotes {
         Thrown thrown = verdicts.waiting()
                 .filter(waiting -> waiting.index() == index)
                 .orElseThrow(() -> new IllegalStateException("this node does not wait for a verdict on index " + index
-                        + verdicts.waiting().map(other -> ", but on index " + other.index()).orElse("")
+                        + verdicts.waiting()
+                                .map(other -> ", but on index " + other.index())
+                                .orElse("")
                         + "; its status names the entry at which it waits"));
         List<Origin> missing = verdicts.missing(index);
         if (missing.isEmpty()) {
@@ -111,7 +116,8 @@ public final class FailureNotes {
         return List.of(
                 "skip " + thrown.getMessage() + ". It is " + thrown.values() + ", of about "
                         + Instant.ofEpochMilli(calendar).truncatedTo(ChronoUnit.SECONDS),
-                "do without the report of " + names(missing) + ", also for later entries that are in the log now. If that process"
+                "do without the report of " + names(missing)
+                        + ", also for later entries that are in the log now. If that process"
                         + " ran a release in which the command works, it may have acknowledged it, and that write is lost");
     }
 

@@ -2,7 +2,6 @@ package io.quorate.internal.verdict;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Stopped;
@@ -10,7 +9,6 @@ import io.quorate.internal.wire.RuntimeMessage.Threw;
 import io.quorate.spi.Origin;
 import io.quorate.spi.support.Ticks;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

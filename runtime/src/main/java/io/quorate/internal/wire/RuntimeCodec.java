@@ -183,9 +183,17 @@ public final class RuntimeCodec {
                     (it, out) -> out.text(it.release()),
                     in -> new Runs(ForeignText.line(in.text(MAX_RELEASE))))
             .add(105, Moved.class, (it, out) -> out.configuration(it.entry()), in -> new Moved(configuration(in)))
-            .add(106, Threw.class, (it, out) -> out.number(it.index()).number(it.waivedUpTo()), in -> new Threw(number(in), number(in)))
+            .add(
+                    106,
+                    Threw.class,
+                    (it, out) -> out.number(it.index()).number(it.waivedUpTo()),
+                    in -> new Threw(number(in), number(in)))
             .add(107, Stopped.class, (it, out) -> out.number(it.answered()), in -> new Stopped(number(in)))
-            .add(108, Library.class, (it, out) -> out.text(it.name()), in -> new Library(ForeignText.line(in.text(MAX_REASON))))
+            .add(
+                    108,
+                    Library.class,
+                    (it, out) -> out.text(it.name()),
+                    in -> new Library(ForeignText.line(in.text(MAX_REASON))))
             .add(
                     112,
                     ConfigurationRequest.class,

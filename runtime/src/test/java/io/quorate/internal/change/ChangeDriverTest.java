@@ -316,6 +316,24 @@ class ChangeDriverTest {
     }
 
     @Test
+    void aHandOverIsDoneWhenALaterEpochWorks() {
+        replica.stands("n2", 1);
+        replica.stands("n3", 1);
+        reconfigure(replica.newest.withProtocol("omnipaxos"));
+        Configuration sealed = replica.lastWish().next();
+        answer(Admission.ACCEPTED);
+        replica.inForce(sealed);
+        replica.epoch = 1;
+        ticks(5);
+        assertThat(change.progress().step()).isEqualTo(Step.OPENING);
+        replica.inForce(sealed.withMembers(List.of(Nodes.member("n1")), List.of(), Quorums.majority(1))
+                .nextEpoch());
+        replica.epoch = 2;
+        ticks(1);
+        assertThat(result()).isInstanceOf(Result.Done.class);
+    }
+
+    @Test
     void flexibleQuorumsUnderRaftAreRefused() {
         reconfigure(replica.newest.withQuorums(new Quorums(3, 1)));
         assertThat(refusal()).contains("majorities only");

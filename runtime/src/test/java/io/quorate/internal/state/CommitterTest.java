@@ -103,7 +103,8 @@ class CommitterTest {
         StoredNode node = withManyTimers().apply(new Note(0));
         node.committer.commit();
         assertThat(node.committer.commitWhole()).isTrue();
-        StorePosition.Range range = StorePosition.of(store).orElseThrow().range().orElseThrow();
+        StorePosition.Range range =
+                StorePosition.of(store).orElseThrow().range().orElseThrow();
         assertThat(range.changes()).isEqualTo(range.end());
     }
 

@@ -76,7 +76,8 @@ class FailingAloneTest {
     }
 
     private CommandFailedException failure(CompletableFuture<?> future) {
-        Throwable thrown = cluster.done(future).handle((result, failure) -> failure).join();
+        Throwable thrown =
+                cluster.done(future).handle((result, failure) -> failure).join();
         assertThat(thrown).isInstanceOf(CommandFailedException.class);
         return (CommandFailedException) thrown;
     }
@@ -102,7 +103,8 @@ class FailingAloneTest {
                 .singleElement()
                 .asString()
                 .contains("the command Put at index " + failure.index(), "Shop.java:", failure.reason());
-        assertThat(cluster.replica(third).metrics().value(Metric.COMMANDS_THROWN)).isEqualTo(1);
+        assertThat(cluster.replica(third).metrics().value(Metric.COMMANDS_THROWN))
+                .isEqualTo(1);
         assertThat(cluster.admin(leader).check().isEqual()).isTrue();
     }
 
@@ -129,7 +131,8 @@ class FailingAloneTest {
         cluster.sim.runFor(1_000);
         assertThat(cluster.result(till.propose(new Pay(1)))).isEqualTo(6);
         assertViews(cluster.sim.names(), "created", "first", "sets+bug");
-        assertThat(cluster.replica(leader).metrics().value(Metric.COMMANDS_THROWN)).isEqualTo(2);
+        assertThat(cluster.replica(leader).metrics().value(Metric.COMMANDS_THROWN))
+                .isEqualTo(2);
     }
 
     @Test
@@ -143,15 +146,19 @@ class FailingAloneTest {
 
     @Test
     void aSessionRemembersTheFailureAfterASnapshotAndACorrection() {
-        SessionToken token = cluster.done(cluster.replica(follower).session()).join().token();
-        long index = failure(cluster.replica(follower).session(token).propose(new Put("bug"))).index();
+        SessionToken token =
+                cluster.done(cluster.replica(follower).session()).join().token();
+        long index = failure(cluster.replica(follower).session(token).propose(new Put("bug")))
+                .index();
         cluster.view(third);
         cluster.done(cluster.replica(third).snapshot());
         for (String node : cluster.sim.names()) {
             cluster.upgrade(node, machine(Release.FIXED));
             cluster.untilAllServe();
         }
-        assertThat(failure(cluster.replica(third).session(token).propose(new Put("bug"))).index()).isEqualTo(index);
+        assertThat(failure(cluster.replica(third).session(token).propose(new Put("bug")))
+                        .index())
+                .isEqualTo(index);
         put(third, "bug that is corrected");
         assertViews(cluster.sim.names(), "created", "first", "bug that is corrected");
     }
@@ -164,7 +171,9 @@ class FailingAloneTest {
         cluster.until("the failure", () -> cluster.is(third, State.DEGRADED));
         long began = cluster.sim.nowMillis();
         failure(propose(follower, "bug"));
-        assertThat(cluster.sim.nowMillis() - began).as("a degraded member delays nothing").isLessThan(500);
+        assertThat(cluster.sim.nowMillis() - began)
+                .as("a degraded member delays nothing")
+                .isLessThan(500);
         cluster.upgrade(third, machine(Release.BUGGY));
         cluster.untilAllServe();
         assertViews(cluster.sim.names(), "created", "first", "odd");
@@ -254,7 +263,10 @@ class FailingAloneTest {
         cluster.sim.names().forEach(cluster.sim::crash);
         cluster.sim.names().forEach(node -> cluster.sim.restart(node, machine(Release.BUGGY)));
         cluster.sim.runFor(15_000);
-        cluster.sim.names().forEach(node -> assertThat(cluster.is(node, State.STATE_MACHINE_BUSY)).isTrue());
+        cluster.sim
+                .names()
+                .forEach(node ->
+                        assertThat(cluster.is(node, State.STATE_MACHINE_BUSY)).isTrue());
         cluster.sim.names().forEach(cluster.sim::crash);
         cluster.sim.names().forEach(node -> cluster.sim.restart(node, machine(Release.FIXED)));
         cluster.untilAllServe();
@@ -280,8 +292,9 @@ class FailingAloneTest {
         long began = cluster.sim.nowMillis();
         put(follower, "alone");
         long round = Math.max(5, cluster.sim.nowMillis() - began);
-        List<CompletableFuture<Outcome<Integer>>> all =
-                IntStream.range(0, 300).mapToObj(i -> propose(follower, i % 100 == 50 ? "put" + i : "bug" + i)).toList();
+        List<CompletableFuture<Outcome<Integer>>> all = IntStream.range(0, 300)
+                .mapToObj(i -> propose(follower, i % 100 == 50 ? "put" + i : "bug" + i))
+                .toList();
         cluster.done(all.get(299));
         assertThat(all).filteredOn(CompletableFuture::isCompletedExceptionally).hasSize(297);
         assertThat(cluster.sim.nowMillis() - began).isLessThan(2 * 300 * round);
@@ -291,17 +304,26 @@ class FailingAloneTest {
     @Test
     void withoutTheLineAllStopAndALocalBackupHasTheLastGoodState(@TempDir Path directory) throws IOException {
         start(Shop.plain(Release.BUGGY, isStored));
-        long good = ((Outcome.Decided<Integer>) cluster.done(propose(follower, "good")).join()).index();
+        long good = ((Outcome.Decided<Integer>)
+                        cluster.done(propose(follower, "good")).join())
+                .index();
         cluster.done(propose(follower, "bug"));
-        cluster.until("the failures", () -> cluster.sim.names().stream().allMatch(node -> cluster.is(node, State.DEGRADED)));
+        cluster.until(
+                "the failures", () -> cluster.sim.names().stream().allMatch(node -> cluster.is(node, State.DEGRADED)));
         assertThat(cluster.admin(third).status().notes()).anyMatch(note -> note.endsWith("is Put[name=bug]"));
         assertThat(cluster.health(third).detail()).doesNotContain("Put[");
         for (String file : List.of("first", "second")) {
             Path path = directory.resolve(file);
-            BackupFile backup = cluster.admin(third).backup(new AdminRequest.Backup(true), path, false, (done, all) -> {});
+            BackupFile backup =
+                    cluster.admin(third).backup(new AdminRequest.Backup(true), path, false, (done, all) -> {});
             assertThat(backup.snapshot().mark().index()).isBetween(good, good + 1);
-            assertThat(path).content(StandardCharsets.ISO_8859_1).contains("good").doesNotContain(Shop.HALF);
+            assertThat(path)
+                    .content(StandardCharsets.ISO_8859_1)
+                    .contains("good")
+                    .doesNotContain(Shop.HALF);
         }
-        assertThat(cluster.done(cluster.replica(third).read(Shop::view, Consistency.LOCAL)).join()).isInstanceOf(Outcome.Dropped.class);
+        assertThat(cluster.done(cluster.replica(third).read(Shop::view, Consistency.LOCAL))
+                        .join())
+                .isInstanceOf(Outcome.Dropped.class);
     }
 }

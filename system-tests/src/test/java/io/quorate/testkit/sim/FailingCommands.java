@@ -7,6 +7,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.admin.StateCheck;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.Shop.Put;
@@ -75,7 +76,7 @@ final class FailingCommands {
             }
             check();
             return new Report(history.failed.size(), skips, late.size(), sim.snapshotsFetched());
-        } catch (RuntimeException | AssertionError e) {
+        } catch (IOException | RuntimeException | AssertionError e) {
             throw new SimFailure("seed " + sim.world.setup.seed() + ": " + e.getMessage() + sim.statuses(), e);
         }
     }
@@ -160,11 +161,12 @@ final class FailingCommands {
     }
 
     private boolean isLate(String node) {
-        return cluster.is(node, Health.State.DEGRADED) && cluster.health(node).detail().contains("has failed on the others");
+        return cluster.is(node, Health.State.DEGRADED)
+                && cluster.health(node).detail().contains("has failed on the others");
     }
 
     /** Heals all faults, and lets an operator follow the advice of the nodes. Then it compares answers and states. */
-    private void check() {
+    private void check() throws IOException {
         sim.runFor(1_600);
         sim.heal();
         sim.names().forEach(this::start);
@@ -184,6 +186,10 @@ final class FailingCommands {
             Invariant.check(view.equals(last), () -> node + " differs in silence: " + view + " and " + last);
         }
         history.check(last, late);
+        if (serving.size() == sim.names().size()) {
+            StateCheck check = cluster.admin(serving.get(0)).check();
+            Invariant.check(check.isEqual(), () -> "sessions, timers or failures differ in silence: " + check);
+        }
     }
 
     /** True if all commands, also those of timers and of retries, are applied, and no replica is on its way anywhere. */
@@ -197,11 +203,16 @@ final class FailingCommands {
                 .filter(node -> cluster.is(node, Health.State.DEGRADED) && !isLate(node) && corrected.add(node))
                 .toList()
                 .forEach(node -> cluster.upgrade(node, machine(Release.FIXED)));
-        return settle() && sim.decided() == decided && sim.names().stream().allMatch(node -> isLate(node) || serving().contains(node));
+        return settle()
+                && sim.decided() == decided
+                && sim.names().stream()
+                        .allMatch(node -> isLate(node) || serving().contains(node));
     }
 
     private List<String> serving() {
-        return sim.names().stream().filter(node -> cluster.is(node, Health.State.SERVING)).toList();
+        return sim.names().stream()
+                .filter(node -> cluster.is(node, Health.State.SERVING))
+                .toList();
     }
 
     /** Follows the advice to skip an entry. Returns true if each replica is degraded, or has applied all entries. */
@@ -226,7 +237,8 @@ final class FailingCommands {
             cluster.admin(node).skip(index);
             skips++;
         } catch (IOException e) {
-            if (!e.getMessage().matches(".*(does not wait|no report of an origin|state machine failed|on the others).*")) {
+            if (!e.getMessage()
+                    .matches(".*(does not wait|no report of an origin|state machine failed|on the others).*")) {
                 throw new UncheckedIOException(e);
             }
             sim.runFor(20);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
-import io.quorate.testkit.sim.FailingCommands.Report;
 import io.quorate.system.sim.Level;
+import io.quorate.testkit.sim.FailingCommands.Report;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,7 +20,8 @@ class FailingSeedsTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void noAnswerIsContradictedAndNoReplicaDiffersInSilence(String protocol) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
-        Report all = Seeds.results(seed -> SimSetup.swarm(factory, seed), FROM, SEEDS, setup -> new FailingCommands(setup).run())
+        Report all = Seeds.results(
+                        seed -> SimSetup.swarm(factory, seed), FROM, SEEDS, setup -> new FailingCommands(setup).run())
                 .stream()
                 .reduce(Report::plus)
                 .orElseThrow();

@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /** Follows the manual's way to another version of a store's library. The two versions compute different results. */
 class LibraryChangeTest {
-    private final ShopCluster cluster = new ShopCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), with("Shelf 1"));
+    private final ShopCluster cluster =
+            new ShopCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), with("Shelf 1"));
 
     /** Has an effect that depends on the library. */
     record Round() implements Command<Shop, Void> {
@@ -24,7 +25,8 @@ class LibraryChangeTest {
 
     private static StateMachine<Shop> with(String library) {
         Release results = library.equals("Shelf 1") ? Release.BUGGY : Release.FIXED;
-        return StateMachine.<Shop>stored(directory -> new ShopStore(directory, results, library)).command(1, Round.class);
+        return StateMachine.<Shop>stored(directory -> new ShopStore(directory, results, library))
+                .command(1, Round.class);
     }
 
     private void round() {
@@ -48,8 +50,12 @@ class LibraryChangeTest {
         upgrade("n3");
         long before = cluster.sim.decided();
         cluster.sim.runFor(60_000);
-        assertThat(cluster.sim.decided() - before).as("one check, with its time stamps").isBetween(1L, 3L);
-        cluster.sim.names().forEach(node -> assertThat(cluster.health(node).detail()).isEmpty());
+        assertThat(cluster.sim.decided() - before)
+                .as("one check, with its time stamps")
+                .isBetween(1L, 3L);
+        cluster.sim
+                .names()
+                .forEach(node -> assertThat(cluster.health(node).detail()).isEmpty());
     }
 
     @Test
@@ -59,7 +65,8 @@ class LibraryChangeTest {
         round();
         upgrade("n2");
         upgrade("n3");
-        cluster.until("the alarm", () -> cluster.health("n1").detail().contains("the state of n1 differs from that of n2"));
+        cluster.until(
+                "the alarm", () -> cluster.health("n1").detail().contains("the state of n1 differs from that of n2"));
     }
 
     @Test

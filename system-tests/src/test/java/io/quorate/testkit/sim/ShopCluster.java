@@ -32,7 +32,10 @@ final class ShopCluster {
     }
 
     boolean is(String node, Health.State state) {
-        return sim.replicaStatus(node).map(ReplicaStatus::health).filter(now -> now.state() == state).isPresent();
+        return sim.replicaStatus(node)
+                .map(ReplicaStatus::health)
+                .filter(now -> now.state() == state)
+                .isPresent();
     }
 
     AdminClient admin(String node) {

@@ -62,7 +62,8 @@ final class ShopHistory {
         Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
         if (cause != null) {
             expect(
-                    cause instanceof CommandFailedException failure && failure.reason().endsWith("cannot handle " + name),
+                    cause instanceof CommandFailedException failure
+                            && failure.reason().endsWith("cannot handle " + name),
                     name + " has ended with " + cause);
             failed.add(name);
         }
@@ -99,12 +100,15 @@ final class ShopHistory {
                 expect(last.indexOf(name) == position, name + " was acknowledged at position " + position));
         for (String name : failed) {
             expect(!last.contains(name), name + " has failed, but is applied");
-            expect(!last.contains(name.substring(name.indexOf('+') + 1)), name + " has failed, but its timer has fired");
+            expect(
+                    !last.contains(name.substring(name.indexOf('+') + 1)),
+                    name + " has failed, but its timer has fired");
         }
         expect(Collections.disjoint(dropped, last), "one of the dropped commands is applied: " + dropped);
         expect(Set.copyOf(last).size() == last.size() && !last.contains(Shop.HALF), "the state is not whole");
         for (Read read : reads) {
-            boolean fits = read.view.size() <= last.size() && last.subList(0, read.view.size()).equals(read.view);
+            boolean fits = read.view.size() <= last.size()
+                    && last.subList(0, read.view.size()).equals(read.view);
             expect(fits || late.contains(read.node), read.node + " has shown " + read.view);
         }
         Invariant.check(findings.isEmpty(), () -> findings.get(0) + "; the last state is " + last);

@@ -260,12 +260,12 @@ final class MemberChanges {
                 .noneMatch(member -> SimTransport.place(member.address()).equals(place));
     }
 
-    /** Returns the only machine with a name, if all present members hear that it waits. */
+    /** Returns the only machine with a name, if all present members hear that it waits, and none has its address. */
     private Optional<SimNode> stillWaiting(NodeId name) {
         List<SimNode> namesakes =
                 machines.all().stream().filter(one -> one.id.equals(name)).toList();
         return namesakes.stream()
-                .filter(machine -> namesakes.size() == 1 && machines.isPresent(machine))
+                .filter(machine -> namesakes.size() == 1 && machines.isPresent(machine) && isFree(machine.place))
                 .filter(machine ->
                         machines.present(now.members()).stream().allMatch(member -> waitsAt(member, machine)))
                 .findFirst();

@@ -488,7 +488,9 @@ final class SimNode {
         checked = present;
         long newest = disk.committed();
         for (SnapshotStore.Published one : disk.snapshots.published()) {
-            world.applied.published(id, one.snapshot());
+            if (!world.expectsDegraded) {
+                world.applied.published(id, one.snapshot());
+            }
             newest = Math.max(newest, one.snapshot().mark().index());
         }
         long last = newest;

@@ -25,7 +25,7 @@ final class SimWorld {
 
     /** True if the {@link Ledger} has queries and keeps results, for remote clients. */
     final boolean hasRemoteLedger;
-    /** True if a scenario judges degraded replicas itself. */
+    /** True if a scenario judges degraded replicas itself, and compares the states: one may differ until it is degraded. */
     boolean expectsDegraded;
 
     /** True if the {@link Ledger} is in a {@link MemoryStore}. */

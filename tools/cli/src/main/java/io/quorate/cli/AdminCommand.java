@@ -175,7 +175,8 @@ final class AdminCommand extends CommandGroup {
                 return Answer.of(plan);
             } else if (!isConfirmed) {
                 return Answer.failed(
-                        Outcome.REFUSED, "this would " + String.join(".\nIt would ", plan.steps()) + ".\nTo do so, add --yes");
+                        Outcome.REFUSED,
+                        "this would " + String.join(".\nIt would ", plan.steps()) + ".\nTo do so, add --yes");
             }
             client.skip(index);
             return Answer.done("the cluster has passed index " + index, Map.of("index", index));

@@ -73,7 +73,8 @@ final class AdminSamples {
                 new AdminRequest.Backup(true),
                 new AdminRequest.Part(MARK, 300),
                 new AdminRequest.Types(300),
-                new AdminRequest.Releases());
+                new AdminRequest.Releases(),
+                new AdminRequest.Skip(300, true));
     }
 
     private static List<Object> changes() {

@@ -137,7 +137,7 @@ final class LogSamples {
         return copy.build();
     }
 
-    private static byte[] snapshot(Applier applier, Mark end) throws IOException {
+    static byte[] snapshot(Applier applier, Mark end) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         Internals.call(Internals.call(applier, "preface", end), "write", bytes);
         applier.save(bytes);

@@ -61,6 +61,7 @@ class RecordedBytesTest {
                         ApplicationSamples.all(),
                         StoreSamples.all(),
                         PieceSamples.all(),
+                        FailureSamples.all(),
                         MessageSamples.all(),
                         AdminSamples.all(),
                         ClientSamples.all(),

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Migrations of an application whose commands do not fail alone. */
 @ParameterizedClass(name = "{0}, stored: {1}")
 @CsvSource({"omnipaxos, false", "omnipaxos, true", "raft, false", "raft, true"})
-class SchemaMigrationTest {
+class VersionMigrationTest {
     @Parameter(0)
     String protocol;
 
@@ -61,7 +61,9 @@ class SchemaMigrationTest {
     }
 
     private void assertViews(String... lines) {
-        cluster.sim.names().forEach(node -> assertThat(cluster.view(node)).as(node).containsExactly(lines));
+        cluster.sim
+                .names()
+                .forEach(node -> assertThat(cluster.view(node)).as(node).containsExactly(lines));
     }
 
     private String refusal(CompletableFuture<? extends Outcome<?>> future) {
@@ -122,7 +124,8 @@ class SchemaMigrationTest {
     void aFirstMigrationThatThrowsDegradesItsNodeWithAdvice() {
         start(first().migration((shop, context) -> Release.BUGGY.check("bug")));
         cluster.until("the failure", () -> cluster.is("n1", State.DEGRADED));
-        assertThat(cluster.health("n1").detail()).contains("the migration of version 1 has thrown", "cannot handle bug");
+        assertThat(cluster.health("n1").detail())
+                .contains("the migration of version 1 has thrown", "cannot handle bug");
         cluster.sim.names().forEach(cluster.sim::crash);
         cluster.sim.names().forEach(node -> cluster.sim.restart(node, first()));
         assertViews("created");
@@ -134,7 +137,8 @@ class SchemaMigrationTest {
         cluster.untilAllServe();
         cluster.sim.runFor(3_000);
         cluster.sim.crash("n1");
-        for (StateMachine<Shop> wrong : List.of(second(Release.FIXED), first().failingAlone().version(2))) {
+        for (StateMachine<Shop> wrong :
+                List.of(second(Release.FIXED), first().failingAlone().version(2))) {
             assertThatThrownBy(() -> cluster.sim.restart("n1", wrong))
                     .isInstanceOf(StartException.class)
                     .hasMessageContaining("it was added in a version that is in use");

@@ -27,8 +27,8 @@ import java.util.concurrent.Executor;
  * Reports the entries that throw on this replica, and keeps the applier before those that await a verdict. While this replica
  * leads, it appends the verdicts. Owned by the loop.
  */
-public final class Verdicts {
-    private static final GuardedLogger LOG = new GuardedLogger(Verdicts.class);
+public final class VerdictExchange {
+    private static final GuardedLogger LOG = new GuardedLogger(VerdictExchange.class);
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
 
     /** A replica that has applied so much less than another one would delay each verdict with its commands. */
@@ -56,7 +56,8 @@ public final class Verdicts {
 
     private long now;
 
-    public Verdicts(Origin self, LoggedVerdicts log, Feeder feeder, PeerReports peers, Proposals proposals, Executor loop) {
+    public VerdictExchange(
+            Origin self, LoggedVerdicts log, Feeder feeder, PeerReports peers, Proposals proposals, Executor loop) {
         this.self = self;
         this.log = log;
         this.feeder = feeder;
@@ -73,7 +74,11 @@ public final class Verdicts {
     /** Handles an entry that has thrown on this replica. */
     public void threw(Thrown thrown, EpochRun epoch) {
         LOG.warn(
-                "{}: {} has thrown at index {}, and is undone", self.node(), thrown.values(), thrown.index(), thrown.getCause());
+                "{}: {} has thrown at index {}, and is undone",
+                self.node(),
+                thrown.values(),
+                thrown.index(),
+                thrown.getCause());
         waiting = Optional.of(thrown);
         since = now;
         report(epoch);
@@ -110,7 +115,9 @@ public final class Verdicts {
         if (++now % REPEAT_TICKS == 0) {
             report(epoch);
         }
-        List<Standing> standings = running(epoch).stream().flatMap(member -> peers.standing(member).stream()).toList();
+        List<Standing> standings = running(epoch).stream()
+                .flatMap(member -> peers.standing(member).stream())
+                .toList();
         lookAhead.tick(standings, epoch.held(), feeder.applied() < feeder.decided());
         isAlone = epoch.otherMembers().isEmpty();
         proposals.holdBack(standings.stream().anyMatch(other -> other.applied() > feeder.applied() + FAR_BEHIND));
@@ -136,7 +143,8 @@ public final class Verdicts {
         if (waiting.isPresent() && isOver(waiting.get().index())) {
             waiting = Optional.empty();
         }
-        long next = Math.min(log.firstUndecided(feeder.applied()), waiting.map(Thrown::index).orElse(Long.MAX_VALUE));
+        long next = Math.min(
+                log.firstUndecided(feeder.applied()), waiting.map(Thrown::index).orElse(Long.MAX_VALUE));
         feeder.bar(Math.min(next - 1, isAlone ? Long.MAX_VALUE : lookAhead.limit()));
         if (hasNews && status.role() == Role.LEADER) {
             jury.awaited().stream().filter(index -> !log.has(index)).forEach(index -> judge(index, epoch));
@@ -153,7 +161,8 @@ public final class Verdicts {
                 || epoch.configuration().members().stream().anyMatch(member -> applied(member) >= index);
         Optional<Verdict> verdict = isApplied
                 ? Optional.of(Verdict.applied(index))
-                : waiting.filter(own -> own.index() == index && hasFailed(index, epoch)).map(Thrown::verdict);
+                : waiting.filter(own -> own.index() == index && hasFailed(index, epoch))
+                        .map(Thrown::verdict);
         if (verdict.isPresent() && epoch.requests().append(verdict.get())) {
             loop.execute(() -> {}); // Only begins the turn that carries it out.
         }
@@ -161,8 +170,10 @@ public final class Verdicts {
 
     private boolean hasFailed(long index, EpochRun epoch) {
         Map<Origin, Long> processes = new LinkedHashMap<>();
-        running(epoch).forEach(member -> peers.origin(member).ifPresent(origin -> processes.put(origin, applied(member))));
-        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration()) && !jury.awaits(index, processes, now - since);
+        running(epoch)
+                .forEach(member -> peers.origin(member).ifPresent(origin -> processes.put(origin, applied(member))));
+        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration())
+                && !jury.awaits(index, processes, now - since);
     }
 
     // For operators
