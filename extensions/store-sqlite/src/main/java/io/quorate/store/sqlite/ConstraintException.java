@@ -2,8 +2,11 @@ package io.quorate.store.sqlite;
 
 /**
  * A statement has violated a constraint, such as {@code UNIQUE}, {@code CHECK} or a foreign key, or a trigger has called
- * {@code RAISE}. The statement has no effect, unless it asks for {@code FAIL}, or has put a wrong type into a nullable
- * column of a {@code STRICT} table: then its earlier rows may stay. Earlier statements of the command keep their effect.
+ * {@code RAISE}. Earlier statements of the command keep their effect.
+ *
+ * <p>In a version with {@code StateMachine.failingAlone}, it also stands for the other errors that values cause, such as
+ * malformed JSON or an overflow, and the statement never has an effect. In other versions, its earlier rows may stay if it
+ * asks for {@code FAIL}, or has put a wrong type into a {@code STRICT} table.
  *
  * <p>This is the only exception of {@link Sql} that a command may catch.
  */

@@ -52,7 +52,7 @@ final class Database implements AutoCloseable {
     }
 
     Prepared prepare(String sql) throws SQLException {
-        return new Prepared(connection.prepareStatement(sql), false);
+        return new Prepared(this, sql, false);
     }
 
     /** Runs a statement, and returns all its rows. */

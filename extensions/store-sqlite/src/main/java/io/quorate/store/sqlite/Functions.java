@@ -15,6 +15,9 @@ import org.sqlite.core.Codes;
  * defaults, views and triggers.
  */
 final class Functions implements AutoCloseable {
+    /** Follows the name of a date function whose arguments ask for the clock or the time zone. */
+    static final String USES_CLOCK = " is not deterministic with the current time, 'localtime' or 'utc': ";
+
     private static final String USE_CONTEXT = "pass the time of the command's Context as a value";
 
     private static final Map<String, List<String>> REFUSED_BY_ADVICE = Map.of(
@@ -147,10 +150,10 @@ final class Functions implements AutoCloseable {
             try {
                 answer(calculate(name, arguments));
             } catch (SQLException e) {
+                boolean hasTime = arguments.length > (name.equals("strftime") ? 1 : 0);
                 error(
                         String.valueOf(e.getMessage()).contains("non-deterministic")
-                                ? name + " is not deterministic with the current time, 'localtime' or 'utc': "
-                                        + USE_CONTEXT
+                                ? name + (hasTime ? USES_CLOCK : " is not deterministic without a time: ") + USE_CONTEXT
                                 : e.getMessage());
             }
         }

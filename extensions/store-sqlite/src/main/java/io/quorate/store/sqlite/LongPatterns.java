@@ -65,7 +65,8 @@ final class LongPatterns {
         return run(database, statement, () -> null);
     }
 
-    private static <T> T run(Database database, Statement<T> statement, Statement<?> undo) throws SQLException {
+    /** Runs a statement that needs more than SQLite to undo its first attempt. */
+    static <T> T run(Database database, Statement<T> statement, Statement<?> undo) throws SQLException {
         try {
             return statement.run();
         } catch (SQLException e) {

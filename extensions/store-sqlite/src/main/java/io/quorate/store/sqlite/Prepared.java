@@ -2,6 +2,8 @@ package io.quorate.store.sqlite;
 
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import org.sqlite.core.Codes;
 import org.sqlite.core.CoreStatement;
 import org.sqlite.core.DB;
@@ -12,12 +14,16 @@ import org.sqlite.core.SafeStmtPtr;
  * value, and does not fetch the names of the columns for each execution.
  */
 final class Prepared implements AutoCloseable {
+    private final String sql;
     private final PreparedStatement statement;
     private final CoreStatement core;
     private final SafeStmtPtr pointer;
     private final int parameters;
     private final boolean changesRows;
     private boolean hasRow;
+
+    /** Null until a row has more columns than its type. */
+    private AddedColumns addedColumns;
 
     /** Text as SQLite stores it, which need not be valid UTF-8. */
     static final class RawText {
@@ -28,8 +34,9 @@ final class Prepared implements AutoCloseable {
         }
     }
 
-    Prepared(PreparedStatement statement, boolean changesRows) throws SQLException {
-        this.statement = statement;
+    Prepared(Database database, String sql, boolean changesRows) throws SQLException {
+        this.sql = sql;
+        this.statement = database.connection().prepareStatement(sql);
         this.core = (CoreStatement) statement;
         this.pointer = core.pointer;
         this.parameters = statement.getParameterMetaData().getParameterCount();
@@ -43,6 +50,10 @@ final class Prepared implements AutoCloseable {
                     "the statement has " + parameters + " parameters, but got " + values.length + " values");
         }
         hasRow = core.getDatabase().execute(core, values);
+    }
+
+    int parameters() {
+        return parameters;
     }
 
     boolean hasRow() {
@@ -59,6 +70,19 @@ final class Prepared implements AutoCloseable {
 
     int columns() throws SQLException {
         return pointer.safeRunInt(DB::column_count);
+    }
+
+    AddedColumns addedColumns() throws SQLException {
+        if (addedColumns == null) {
+            List<AddedColumns.Column> columns = new ArrayList<>();
+            for (int i = 0; i < columns(); i++) {
+                int column = i;
+                columns.add(pointer.safeRun((db, handle) ->
+                        new AddedColumns.Column(db.column_table_name(handle, column), db.column_name(handle, column))));
+            }
+            addedColumns = new AddedColumns(sql, columns);
+        }
+        return addedColumns;
     }
 
     /** Returns each column as null, {@code Long}, {@code Double}, {@code String} or {@code byte[]}. */

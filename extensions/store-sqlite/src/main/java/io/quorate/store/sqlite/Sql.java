@@ -9,21 +9,24 @@ import java.util.Optional;
  * Runs SQL on the state of a replica. Use it only within the command, read or query that has received it. Other
  * use is not detected while the replica runs, and throws an {@link IllegalStateException} after it is closed.
  *
- * <p>Each call runs one statement, with one value for each {@code ?}. A value is null, a {@code Long}, {@code Integer},
- * {@code Double}, {@code Boolean}, {@code String} or {@code byte[]}. The type of a row is one of these types for a single
- * column, or a record whose components are the columns in order.
+ * <p>Each call runs one statement, with one value for each {@code ?}. A value is null, the wrapper of a primitive
+ * type, a {@code String}, {@code byte[]}, {@code ByteBuffer}, {@code BitSet}, {@code BigDecimal}, {@code BigInteger},
+ * {@code UUID}, an enum, a date or time of {@code java.time}, or an {@code Optional} of these. The manual has the form of each.
+ * The type of a row is one of these types for a single column, or a record whose components are the columns in order.
  *
  * <p>All methods block, and throw:
  *
  * <ul>
- *   <li>{@link ConstraintException} if the statement violates a constraint;
+ *   <li>{@link ConstraintException} if the statement violates a constraint. In a version with
+ *       {@code StateMachine.failingAlone}, a command also gets it for the other errors that values cause;
  *   <li>{@link IllegalArgumentException} for a mistake in the statement, its values or the type. This includes SQL that
  *       is not deterministic, that ends the transaction, or that writes or takes more than 5 s within a read;
  *   <li>{@link java.io.UncheckedIOException} if the database fails.
  * </ul>
  *
- * <p>A command may catch only the first. After the others, the replica applies no further commands, even if the command
- * has caught them. A mistake in a read fails only that read.
+ * <p>A command may catch only the first. A mistake fails the command even if that has caught it: with
+ * {@code failingAlone}, it has no effect, and otherwise the replica applies no further commands. A failure of the database
+ * always stops the replica. A mistake in a read fails only that read.
  */
 public final class Sql {
     private final Transaction transaction;
@@ -117,7 +120,7 @@ public final class Sql {
     }
 
     private static <T> List<T> rows(Class<T> type, Prepared statement, int limit) throws SQLException {
-        RowType<T> rowType = new RowType<>(type, statement.columns());
+        RowType<T> rowType = new RowType<>(type, statement);
         List<T> rows = new ArrayList<>();
         while (statement.hasRow() && rows.size() < limit) {
             rows.add(rowType.convert(statement.row()));

@@ -143,7 +143,7 @@ record SqlText(boolean changesRows, boolean changesSchema, boolean readsSchema) 
         refuseIf(
                 find(tokens, "as", "(") >= 0 || tokens.contains("references"),
                 "adding a generated column or a foreign key is refused, because a snapshot could not repeat it: create a"
-                        + " new table, and copy the rows");
+                        + " new table, and copy the rows, in a migration");
     }
 
     private static void checkCalls(List<String> words) {

@@ -41,6 +41,8 @@ public final class SqliteStore implements Store<Sql> {
     private final Deque<AutoCloseable> resources;
 
     private final FileWatch files;
+    private final LibraryWatch libraries = new LibraryWatch();
+    private final Library library;
     private final Database database;
     private final Transaction transaction;
     private final Sql commands;
@@ -56,6 +58,7 @@ public final class SqliteStore implements Store<Sql> {
         FileCheck.run(file, lock.note());
         files = new FileWatch(file, lock);
         resources.push(files);
+        resources.push(libraries);
         Functions functions = new Functions();
         resources.push(functions);
         database = Database.writing(file);
@@ -76,6 +79,7 @@ public final class SqliteStore implements Store<Sql> {
         // A killed process may have written its last commit without syncing it. The replica will rely on that commit.
         database.run("pragma wal_checkpoint(passive)");
         files.begin(database);
+        library = libraries.begin(database, file, !isNew);
         functions.install(database);
         transaction = new Transaction(database, readLimit);
         resources.push(transaction::close);
@@ -177,6 +181,7 @@ public final class SqliteStore implements Store<Sql> {
     public void commit(byte[] position) throws IOException {
         transaction.end(() -> {
             database.run("replace into " + Database.POSITION + " values(?, ?)", FORMAT, position);
+            libraries.beforeCommit(database);
             files.commit(database);
         });
     }
@@ -195,6 +200,17 @@ public final class SqliteStore implements Store<Sql> {
     @Override
     public void migrate(Runnable work) throws IOException {
         transaction.migrate(work);
+    }
+
+    /** Lets commands catch the errors that values cause, and undoes each such statement as a whole. */
+    @Override
+    public void failingAlone(boolean isInForce) {
+        transaction.failingAlone(isInForce);
+    }
+
+    @Override
+    public Optional<Library> library() {
+        return Optional.of(library);
     }
 
     @Override

@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteCommitListener;
 import org.sqlite.SQLiteUpdateListener;
@@ -21,6 +23,8 @@ import org.sqlite.core.Codes;
  * must not disturb a statement, a commit or an import.
  */
 final class Transaction {
+    private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
+
     private static final int CACHED_STATEMENTS = 256;
     private static final int STEPS_BETWEEN_CLOCK_READS = 10_000;
     private static final int QUOTED_CHARACTERS = 300;
@@ -32,11 +36,9 @@ final class Transaction {
     private static final Set<Integer> MISTAKES =
             Set.of(Codes.SQLITE_ERROR, Codes.SQLITE_TOOBIG, Codes.SQLITE_MISMATCH, Codes.SQLITE_LOCKED);
 
-    private static final Set<Class<?>> BOUND_DIRECTLY =
-            Set.of(Long.class, Integer.class, Double.class, String.class, byte[].class);
-
     private final Database database;
     private final Duration readLimit;
+    private final Savepoint savepoint;
 
     /** Prepared for the present schema. A {@code CREATE} or {@code DROP} is among them only if it does nothing. */
     private final Map<String, Cached> cache = new LinkedHashMap<>();
@@ -57,11 +59,12 @@ final class Transaction {
     private boolean isMigrating;
 
     private long changesAtBegin;
+    private boolean isFailingAlone;
 
     /** An {@link UncheckedIOException} of the database, or the mistake of a command. Null until then. */
     private RuntimeException failure;
 
-    private record Cached(SqlText text, Prepared statement, Upkeep.Steps steps) {}
+    private record Cached(SqlText text, Prepared statement, Upkeep.Steps steps, Bytecode bytecode) {}
 
     /** Consumes a statement that has run up to its first row. */
     interface Reader<T> {
@@ -76,6 +79,7 @@ final class Transaction {
     Transaction(Database database, Duration readLimit) throws SQLException {
         this.database = database;
         this.readLimit = readLimit;
+        savepoint = new Savepoint(database);
         database.connection().addCommitListener(new SQLiteCommitListener() {
             @Override
             public void onCommit() {
@@ -206,6 +210,11 @@ final class Transaction {
         }
     }
 
+    /** Chooses the rules for the next statements of commands; see {@link #attemptWhole}. */
+    synchronized void failingAlone(boolean isInForce) {
+        isFailingAlone = isInForce;
+    }
+
     /** Waits for a running statement, and refuses all later ones. */
     synchronized void close() {
         isClosed = true;
@@ -226,6 +235,12 @@ final class Transaction {
             return execute(isRead, sql, values, reader);
         } catch (SQLException e) {
             throw translate(isRead, sql, e);
+        } catch (ConstraintException e) {
+            throw e;
+        } catch (Forms.OutOfRange e) {
+            throw isFailingAlone && !isRead
+                    ? new ConstraintException(e.getMessage(), e)
+                    : mistake(isRead, sql, e.getMessage(), e);
         } catch (RuntimeException e) {
             throw mistake(isRead, sql, e.getMessage(), e);
         } catch (Error e) {
@@ -241,19 +256,74 @@ final class Transaction {
         // The checks come first, because some statements take effect when they are prepared.
         SqlText text = known == null ? SqlText.of(sql) : known.text;
         text.checkUse(isRead);
-        Object version = known == null && text.changesSchema() ? schemaVersion() : null;
         Upkeep.Steps steps = known == null ? stepsFor(sql, text) : known.steps;
+        Object[] bound = Forms.bindable(values);
+        LongPatterns.Statement<T> statement = () -> step(isRead, sql, take(sql, text, steps), bound, reader);
+        if (known == null && text.changesSchema()) {
+            return changeSchema(sql, text, statement);
+        }
+        T result = isFailingAlone && !isRead
+                ? attemptWhole(sql, text, needsSavepoint(sql, text, steps, known), statement)
+                : attempt(text, steps, statement);
+        complete(steps, false);
+        return result;
+    }
+
+    private <T> T changeSchema(String sql, SqlText text, LongPatterns.Statement<T> statement) throws SQLException {
+        Object version = schemaVersion();
+        Optional<String> loss = isMigrating ? Optional.empty() : ForeignKeys.lossByDrop(database, sql);
+        if (loss.isPresent() && isFailingAlone) {
+            throw new IllegalArgumentException(loss.get());
+        }
         boolean hadNewSchema = mayHaveNewSchema;
-        mayHaveNewSchema |= version != null;
-        T result = attempt(text, steps, () -> step(isRead, sql, take(sql, text, steps), values, reader));
-        boolean hasNewSchema = version != null && !schemaVersion().equals(version);
-        mayHaveNewSchema = hadNewSchema || hasNewSchema;
-        complete(steps, hasNewSchema);
-        if (hasNewSchema) {
+        mayHaveNewSchema = true;
+        T result =
+                isFailingAlone ? attemptWhole(sql, text, true, statement) : attempt(text, Upkeep.Steps.NONE, statement);
+        if (schemaVersion().equals(version)) {
+            mayHaveNewSchema = hadNewSchema;
+        } else {
+            loss.ifPresent(LOG::warn);
+            forgetSchema();
             upkeep().completeSchemaChange(sql);
             upkeep = null;
         }
         return result;
+    }
+
+    /** A savepoint costs as much as a small statement, but less than a look at the bytecode of one that runs only once. */
+    private boolean needsSavepoint(String sql, SqlText text, Upkeep.Steps steps, Cached known) throws SQLException {
+        if (known == null) {
+            // An error in the text shows here, where no command can catch it.
+            putBack(sql, take(sql, text, steps));
+        }
+        return text.changesRows() && (known == null || known.bytecode.mayFailHalfway(database));
+    }
+
+    /** Runs a statement of a command that fails alone. If the command may catch its error, the statement has no effect. */
+    private <T> T attemptWhole(String sql, SqlText text, boolean needsSavepoint, LongPatterns.Statement<T> statement)
+            throws SQLException {
+        try {
+            return needsSavepoint ? savepoint.run(statement) : LongPatterns.run(database, statement);
+        } catch (SQLException e) {
+            if (!mayBeCaught(sql, text, e)) {
+                throw e;
+            }
+            if (needsSavepoint) {
+                savepoint.undo();
+            }
+            if (text.changesSchema()) {
+                forgetSchema();
+            }
+            throw new ConstraintException(reason(e), e);
+        }
+    }
+
+    private boolean mayBeCaught(String sql, SqlText text, SQLException e) throws SQLException {
+        if (!isOpen || hasLargestRowId) {
+            return false;
+        }
+        return e.getErrorCode() == Codes.SQLITE_CONSTRAINT
+                || (!text.changesSchema() && ValueErrors.include(e.getErrorCode(), reason(e), sql, upkeep().schema()));
     }
 
     private <T> T attempt(SqlText text, Upkeep.Steps steps, LongPatterns.Statement<T> statement) throws SQLException {
@@ -311,7 +381,7 @@ final class Transaction {
         try {
             isReading = isRead;
             readBegin = isRead ? System.nanoTime() : 0;
-            cached.statement.start(bindable(values));
+            cached.statement.start(values);
             T result = reader.read(cached.statement);
             if (hasLargestRowId) {
                 throw new IllegalArgumentException(LARGEST_ROW_ID);
@@ -332,7 +402,7 @@ final class Transaction {
         if (cached != null) {
             return cached;
         }
-        return new Cached(text, new Prepared(database.connection().prepareStatement(sql), text.changesRows()), steps);
+        return new Cached(text, new Prepared(database, sql, text.changesRows()), steps, new Bytecode(sql));
     }
 
     private void putBack(String sql, Cached cached) throws SQLException {
@@ -342,21 +412,6 @@ final class Transaction {
         } else if (cache.size() > CACHED_STATEMENTS) {
             cache.remove(cache.keySet().iterator().next()).statement.close();
         }
-    }
-
-    private static Object[] bindable(Object[] values) {
-        // Java passes a lone null as the array.
-        Object[] bound = new Object[values == null ? 1 : values.length];
-        for (int i = 0; values != null && i < values.length; i++) {
-            Object value = values[i] instanceof Boolean flag ? (Object) (flag ? 1 : 0) : values[i];
-            if (value != null && !BOUND_DIRECTLY.contains(value.getClass())) {
-                throw new IllegalArgumentException(
-                        "value " + (i + 1) + " is a " + value.getClass().getTypeName()
-                                + ": pass a Long, Integer, Double, Boolean, String, byte[] or null");
-            }
-            bound[i] = value;
-        }
-        return bound;
     }
 
     private RuntimeException translate(boolean isRead, String sql, SQLException e) {
@@ -398,7 +453,7 @@ final class Transaction {
 
     private static String withAdvice(String reason) {
         return reason.startsWith("no such table")
-                ? reason + ". Check its name. In a new database, first propose the command that creates the table"
+                ? reason + ". Check its name. Create tables in a migration, or first propose the command that creates them"
                 : reason;
     }
 

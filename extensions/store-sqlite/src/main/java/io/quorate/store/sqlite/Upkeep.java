@@ -37,6 +37,10 @@ final class Upkeep {
         tablesWithPatterns = LongPatterns.tablesWithPatterns(schema);
     }
 
+    Schema schema() {
+        return schema;
+    }
+
     /** Returns the steps for a statement that changes rows. */
     Steps stepsFor(String sql) {
         if (fragile.isEmpty() && !sequences.exist() && tablesWithPatterns.isEmpty()) {

@@ -48,6 +48,20 @@ class SchemaMigrationTest extends OpenStore {
     }
 
     @Test
+    void aViewIsCreatedAgainAfterTheRebuild() throws IOException {
+        String view = "create view events as select id from event";
+        db.update(view);
+        store.commit(POSITION);
+        store.migrate(() -> {
+            db.update("drop view events");
+            rebuildEvents("true");
+            db.update(view);
+        });
+        store.commit(POSITION);
+        assertThat(db.list(Long.class, "select id from events")).containsExactly(1L, 2L);
+    }
+
+    @Test
     void aMissingParentFailsTheMigration() throws IOException {
         byte[] before = export(store);
         assertThatIllegalArgumentException()

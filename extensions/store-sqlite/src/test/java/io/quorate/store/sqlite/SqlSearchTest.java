@@ -23,6 +23,8 @@ import org.junit.jupiter.api.io.TempDirFactory;
 /**
  * Applies generated SQL to three stores, which must stay equal. The first only runs the commands. The second also gets
  * reads. The third gets reads, too, and is rebuilt from its export after each change. {@code -Dseed} repeats one run.
+ *
+ * <p>With an odd seed, commands fail alone. A statement that fails must then leave the export as it was, also when it is repeated.
  */
 class SqlSearchTest {
     /** A seed takes about a second, so the search runs a third of those that the level allows. */
@@ -36,6 +38,7 @@ class SqlSearchTest {
     private final List<String> history = new ArrayList<>();
     private final List<Node> nodes = new ArrayList<>();
     private int accepted;
+    private boolean isFailingAlone;
 
     @Test
     void storesAgreeWhateverTheirReadsAndImports() throws SQLException {
@@ -60,6 +63,7 @@ class SqlSearchTest {
     private void search(long seed, SqlGenerator generator) throws IOException, SQLException {
         history.clear();
         nodes.clear();
+        isFailingAlone = seed % 2 == 1;
         try (Node plain = new Node(directory.resolve("plain"));
                 Node read = new Node(directory.resolve("read"));
                 Node rebuilt = new Node(directory.resolve("rebuilt"))) {
@@ -79,16 +83,20 @@ class SqlSearchTest {
     private void apply(String sql) throws IOException, SQLException {
         history.add(sql);
         Node rebuilt = nodes.get(2);
+        nodes.forEach(node -> node.store.failingAlone(isFailingAlone));
         Answer expected = rebuilt.answer(false, sql);
+        if (isFailingAlone && expected.isCaught) {
+            assertHasNoEffect(nodes.get(1), sql, expected);
+        }
         for (Node node : nodes.subList(0, 2)) {
             assertThat(node.answer(false, sql)).isEqualTo(expected);
         }
         if (expected.isMistake) {
             // A replica would stop here. The search goes on from the last commit instead.
             history.set(history.size() - 1, "-- refused: " + sql);
-            for (Node node : nodes) {
-                node.reopen();
-            }
+            nodes.get(0).reopen();
+            nodes.get(1).store.rollback();
+            rebuilt.store.rollback();
             return;
         }
         accepted++;
@@ -102,6 +110,14 @@ class SqlSearchTest {
         assertThat(nodes.get(0).inspect()).as("the export").isEqualTo(export);
     }
 
+    /** Only the first run of a statement always has a savepoint. */
+    private static void assertHasNoEffect(Node node, String sql, Answer expected) throws IOException {
+        byte[] before = OpenStore.export(node.store);
+        assertThat(node.answer(false, sql)).isEqualTo(expected);
+        assertThat(node.answer(false, sql)).isEqualTo(expected);
+        assertThat(OpenStore.export(node.store)).as("the export").isEqualTo(before);
+    }
+
     /** Each statement takes several commits, which would mostly wait for a disk. */
     static final class InMemory implements TempDirFactory {
         @Override
@@ -113,7 +129,7 @@ class SqlSearchTest {
         }
     }
 
-    private record Answer(boolean isMistake, List<String> lines) {}
+    private record Answer(boolean isMistake, boolean isCaught, List<String> lines) {}
 
     private static List<String> rows(Prepared statement) throws SQLException {
         List<String> rows = new ArrayList<>();
@@ -145,16 +161,16 @@ class SqlSearchTest {
 
         Answer answer(boolean isRead, String sql) {
             try {
-                return new Answer(false, (isRead ? store.readOnlyState() : store.state()).run(sql, statement -> {
+                return new Answer(false, false, (isRead ? store.readOnlyState() : store.state()).run(sql, statement -> {
                             List<String> lines = rows(statement);
                             lines.add("changed " + statement.changes());
                             return lines;
                         }));
             } catch (ConstraintException e) {
-                return new Answer(false, List.of(e.getMessage()));
+                return new Answer(false, true, List.of(e.getMessage()));
             } catch (IllegalArgumentException e) {
                 // Of several broken views and triggers, ALTER TABLE names the first in the file. It stops each replica.
-                return new Answer(true, List.of(e.getMessage().replaceFirst("^error in .*", "error in the schema")));
+                return new Answer(true, false, List.of(e.getMessage().replaceFirst("^error in .*", "error in the schema")));
             }
         }
 

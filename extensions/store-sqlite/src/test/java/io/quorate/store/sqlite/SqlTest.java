@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
@@ -48,8 +47,8 @@ class SqlTest extends OpenStore {
         Map<String, Consumer<Sql>> calls = Map.ofEntries(
                 Map.entry("2 parameters, but got 1", sql -> sql.one(Long.class, "select ? + ?", 1)),
                 Map.entry("0 parameters, but got 1", sql -> sql.one(Long.class, "select 1", 1)),
-                Map.entry("value 1 is a java.time.Instant", sql -> sql.one(Long.class, "select ?", Instant.EPOCH)),
-                Map.entry("is no type for a row", sql -> sql.list(Instant.class, "select 1 where 0")),
+                Map.entry("value 1 is a java.lang.Object", sql -> sql.one(Long.class, "select ?", new Object())),
+                Map.entry("is no type for a row", sql -> sql.list(Object.class, "select 1 where 0")),
                 Map.entry("2 columns, but Count needs 1", sql -> sql.list(Count.class, "select 1, 2 where 0")),
                 Map.entry("column 1 is text", sql -> sql.one(Long.class, "select '1'")),
                 Map.entry("is NULL, which is no long", sql -> sql.one(Count.class, "select null")),

@@ -1,0 +1,112 @@
+package io.quorate.store.sqlite;
+
+import java.sql.SQLException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds out whether a statement needs a {@link Savepoint}. Most changes of one row do not, because SQLite runs all their
+ * checks before their first write. Each instruction that is not known here counts as one that can fail, so another version
+ * of SQLite can only cost time. The answer is valid until the schema changes, or foreign keys are switched.
+ */
+final class Bytecode {
+    private static final Set<String> WRITES = Set.of("Insert", "IdxInsert", "Delete", "IdxDelete", "Clear");
+
+    /** A trigger has instructions of its own, and a counted violation of a foreign key shows only at the end. */
+    private static final Set<String> FAIL_LATE = Set.of("Program", "FkCounter");
+
+    /** Like the writes, these fail only if the database does, and go on with the next instruction. */
+    private static final Set<String> HARMLESS = Set.of(
+            "Affinity",
+            "Close",
+            "Column",
+            "Copy",
+            "FinishSeek",
+            "IntCopy",
+            "Integer",
+            "Noop",
+            "Null",
+            "RealAffinity",
+            "Rowid",
+            "SCopy");
+
+    /** These may also go on at their second operand. */
+    private static final Set<String> BRANCHES = Set.of("IsNull", "NotExists", "NotNull");
+
+    private final String sql;
+
+    /** Null until it is asked for. */
+    private Boolean mayFailHalfway;
+
+    private record Instruction(String name, long first, long second) {}
+
+    Bytecode(String sql) {
+        this.sql = sql;
+    }
+
+    /** Returns false only if a statement that changes rows cannot fail after its first write. */
+    boolean mayFailHalfway(Database database) throws SQLException {
+        if (mayFailHalfway == null) {
+            mayFailHalfway = mayFailAfterWrite(instructions(database));
+        }
+        return mayFailHalfway;
+    }
+
+    private List<Instruction> instructions(Database database) throws SQLException {
+        try (Prepared explain = database.prepare("explain " + sql)) {
+            List<Instruction> program = new ArrayList<>();
+            for (explain.start(new Object[explain.parameters()]); explain.hasRow(); explain.next()) {
+                Object[] row = explain.row();
+                program.add(new Instruction((String) row[1], (Long) row[2], (Long) row[3]));
+            }
+            return program;
+        }
+    }
+
+    private static boolean mayFailAfterWrite(List<Instruction> program) {
+        Deque<Integer> open = new ArrayDeque<>();
+        for (int address = 0; address < program.size(); address++) {
+            if (FAIL_LATE.contains(program.get(address).name)) {
+                return true;
+            }
+            if (WRITES.contains(program.get(address).name)) {
+                open.add(address);
+            }
+        }
+        return open.isEmpty() || reachesFailure(program, open);
+    }
+
+    private static boolean reachesFailure(List<Instruction> program, Deque<Integer> open) {
+        BitSet seen = new BitSet();
+        while (!open.isEmpty()) {
+            int address = open.remove();
+            if (!seen.get(address)) {
+                seen.set(address);
+                if (!addSuccessors(program.get(address), address, open)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** Returns false if the instruction may fail. */
+    private static boolean addSuccessors(Instruction instruction, int address, Deque<Integer> open) {
+        String name = instruction.name;
+        if (WRITES.contains(name) || HARMLESS.contains(name)) {
+            open.add(address + 1);
+        } else if (BRANCHES.contains(name)) {
+            open.add(address + 1);
+            open.add((int) instruction.second);
+        } else if (name.equals("Goto")) {
+            open.add((int) instruction.second);
+        } else {
+            return name.equals("Halt") && instruction.first == 0;
+        }
+        return true;
+    }
+}
