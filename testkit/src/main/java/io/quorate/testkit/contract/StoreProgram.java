@@ -94,8 +94,7 @@ final class StoreProgram<S> {
                 play(number, commit -> {});
             }
             case KILL_MIGRATION -> migrateUntilKill(number);
-            case FULL -> failSteps("full ", number);
-            case ERROR -> failSteps("error ", number);
+            default -> failSteps(task == Task.FULL ? "full " : "error ", number);
         }
     }
 

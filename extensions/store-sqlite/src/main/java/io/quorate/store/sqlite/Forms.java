@@ -41,7 +41,7 @@ final class Forms {
             form(Integer.class, Long.class, value -> value, Math::toIntExact),
             form(Short.class, Long.class, Short::intValue, n -> n == n.shortValue() ? (Short) n.shortValue() : null),
             form(Byte.class, Long.class, Byte::intValue, n -> n == n.byteValue() ? (Byte) n.byteValue() : null),
-            form(Boolean.class, Long.class, flag -> flag ? 1 : 0, n -> n == 0 || n == 1 ? (Boolean) (n == 1) : null),
+            form(Boolean.class, Long.class, flag -> flag ? 1 : 0, Forms::toBoolean),
             form(Double.class, Number.class, value -> value, Number::doubleValue),
             form(Float.class, Number.class, Float::doubleValue, Forms::toFloat),
             form(BigDecimal.class, Object.class, Decimals::toText, Decimals::fromColumn),
@@ -160,6 +160,10 @@ final class Forms {
         Map<Object, Object> constants = Arrays.stream(type.getEnumConstants())
                 .collect(Collectors.toMap(constant -> ((Enum<?>) constant).name(), constant -> constant));
         return Optional.of(constants::get);
+    }
+
+    private static Boolean toBoolean(long column) {
+        return (column == 0 || column == 1) ? (Boolean) (column == 1) : null;
     }
 
     private static Float toFloat(Number column) {

@@ -55,9 +55,10 @@ final class LibraryWatch implements Closeable {
 
     private static Optional<String> defect(String name) throws SQLException {
         return damagesIndexes()
-                ? Optional.of("SQLite " + name + " damages an index if a command catches the exception of a REPLACE with"
-                        + " a wrong type in a STRICT table, except in versions with failingAlone: use sqlite-jdbc"
-                        + " 3.54.1.0 or newer on all nodes")
+                ? Optional.of(
+                        "SQLite " + name + " damages an index if a command catches the exception of a REPLACE with"
+                                + " a wrong type in a STRICT table, except in versions with failingAlone: use sqlite-jdbc"
+                                + " 3.54.1.0 or newer on all nodes")
                 : Optional.empty();
     }
 

@@ -46,8 +46,9 @@ final class RowType<T> {
         static Function<Object, Object> reader(Class<?> type, Class<?> row) {
             return Forms.reader(MethodType.methodType(type).wrap().returnType())
                     .filter(reader -> !row.isPrimitive())
-                    .orElseThrow(() -> new IllegalArgumentException(row.getTypeName() + " is no type for a row: use "
-                            + Forms.TYPES + ", or a record of these. Only its components may be primitive or Optional"));
+                    .orElseThrow(() ->
+                            new IllegalArgumentException(row.getTypeName() + " is no type for a row: use " + Forms.TYPES
+                                    + ", or a record of these. Only its components may be primitive or Optional"));
         }
 
         Object read(Object[] row, int column) {

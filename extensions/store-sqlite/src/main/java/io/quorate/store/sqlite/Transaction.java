@@ -237,12 +237,8 @@ final class Transaction {
             throw translate(isRead, sql, e);
         } catch (ConstraintException e) {
             throw e;
-        } catch (Forms.OutOfRange e) {
-            throw isFailingAlone && !isRead
-                    ? new ConstraintException(e.getMessage(), e)
-                    : mistake(isRead, sql, e.getMessage(), e);
         } catch (RuntimeException e) {
-            throw mistake(isRead, sql, e.getMessage(), e);
+            throw translate(isRead, sql, e);
         } catch (Error e) {
             if (!isRead) {
                 failure = new UncheckedIOException(new IOException("a statement was stopped by " + e, e));
@@ -414,6 +410,12 @@ final class Transaction {
         }
     }
 
+    private RuntimeException translate(boolean isRead, String sql, RuntimeException e) {
+        return e instanceof Forms.OutOfRange && isFailingAlone && !isRead
+                ? new ConstraintException(e.getMessage(), e)
+                : mistake(isRead, sql, e.getMessage(), e);
+    }
+
     private RuntimeException translate(boolean isRead, String sql, SQLException e) {
         int code = e.getErrorCode();
         if (isOpen && code == Codes.SQLITE_CONSTRAINT) {
@@ -453,7 +455,8 @@ final class Transaction {
 
     private static String withAdvice(String reason) {
         return reason.startsWith("no such table")
-                ? reason + ". Check its name. Create tables in a migration, or first propose the command that creates them"
+                ? reason
+                        + ". Check its name. Create tables in a migration, or first propose the command that creates them"
                 : reason;
     }
 

@@ -141,7 +141,8 @@ class FailingAloneTest extends OpenStore {
 
     @Test
     void aLongPatternRunsOnce() {
-        String insert = "insert into plain select value, ? like case value when 3 then ? else '' end from json_each('[2, 3]')";
+        String insert =
+                "insert into plain select value, ? like case value when 3 then ? else '' end from json_each('[2, 3]')";
         assertThat(db.update(insert, "a".repeat(2000), "a".repeat(2000))).isEqualTo(2);
     }
 

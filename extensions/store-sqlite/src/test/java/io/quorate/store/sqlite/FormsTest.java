@@ -171,10 +171,11 @@ class FormsTest extends OpenStore {
         Booking booking = db.one(Booking.class, join);
         db.update("alter table seat add column note default 'none'");
         assertThat(db.one(Booking.class, join)).isEqualTo(booking);
-        assertThat(db.one(Booking.class, "select *, 'opera' as title from seat")).isEqualTo(booking);
+        assertThat(db.one(Booking.class, "select *, 'opera' as title from seat"))
+                .isEqualTo(booking);
         db.update("alter table seat rename column owner_name to who");
-        for (String sql : List.of(
-                "select * from seat", "select s.* from seat s, event", "update seat set id = 1 returning *")) {
+        for (String sql :
+                List.of("select * from seat", "select s.* from seat s, event", "update seat set id = 1 returning *")) {
             assertThat(db.one(Seat.class, sql)).as(sql).isEqualTo(new Seat(1, "ann"));
         }
         for (String uncertain : List.of(

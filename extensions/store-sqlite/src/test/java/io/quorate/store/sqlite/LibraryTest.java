@@ -40,7 +40,8 @@ class LibraryTest extends OpenStore {
         open();
         assertThat(library().isNew()).isFalse();
         close();
-        try (RandomAccessFile file = new RandomAccessFile(directory.resolve("state.db").toFile(), "rw")) {
+        try (RandomAccessFile file =
+                new RandomAccessFile(directory.resolve("state.db").toFile(), "rw")) {
             file.seek(96);
             file.writeInt(OTHER);
         }

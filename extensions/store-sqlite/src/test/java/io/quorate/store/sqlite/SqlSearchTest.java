@@ -170,7 +170,8 @@ class SqlSearchTest {
                 return new Answer(false, true, List.of(e.getMessage()));
             } catch (IllegalArgumentException e) {
                 // Of several broken views and triggers, ALTER TABLE names the first in the file. It stops each replica.
-                return new Answer(true, false, List.of(e.getMessage().replaceFirst("^error in .*", "error in the schema")));
+                return new Answer(
+                        true, false, List.of(e.getMessage().replaceFirst("^error in .*", "error in the schema")));
             }
         }
 
