@@ -450,6 +450,7 @@ public abstract class StoreContract<S> {
         Map<String, String> faulty = faultyDisk();
         byte[] image = image();
         for (int run = 0; files().struckSteps().size() == run; run++) {
+            Files.deleteIfExists(files().trigger()); // The next process must reach its migration.
             int step = StoreFiles.step(run, triesEveryStep ? 1 : 11);
             int acknowledged = run(Task.KILL_MIGRATION, step, faulty).acknowledged(step);
             assertRecovers(files().store(step), acknowledged, run, image, "a kill at step " + step + " of a migration");
