@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -170,14 +171,14 @@ final class FailingCommands {
         sim.runFor(1_600);
         sim.heal();
         sim.names().forEach(this::start);
-        cluster.until("an end of all verdicts", this::settle);
+        repeatUntil("an end of all verdicts", this::settle);
         for (String node : sim.names()) {
             if (cluster.is(node, Health.State.DEGRADED) && !isLate(node)) {
                 corrected.add(node);
                 cluster.upgrade(node, machine(Release.FIXED));
             }
         }
-        cluster.until("a quiet cluster", this::isQuiet);
+        repeatUntil("a quiet cluster", this::isQuiet);
         List<String> serving = serving();
         Invariant.check(!serving.isEmpty(), () -> "no replica is right");
         List<String> last = cluster.view(serving.get(0));
@@ -189,6 +190,15 @@ final class FailingCommands {
         if (serving.size() == sim.names().size()) {
             StateCheck check = cluster.admin(serving.get(0)).check();
             Invariant.check(check.isEqual(), () -> "sessions, timers or failures differ in silence: " + check);
+        }
+    }
+
+    /** Repeats steps of the operator. They change the cluster, so they are not asked again after they have succeeded. */
+    private void repeatUntil(String what, BooleanSupplier steps) {
+        long end = sim.nowMillis() + 60_000;
+        while (!steps.getAsBoolean()) {
+            Invariant.check(sim.nowMillis() < end, () -> "not within a minute: " + what);
+            sim.runFor(20);
         }
     }
 

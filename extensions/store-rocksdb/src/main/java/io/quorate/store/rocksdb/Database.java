@@ -20,9 +20,13 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
 import org.rocksdb.WriteBatchWithIndex;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** An open database and its layout: the content, and the position in a column family of its own. */
 final class Database implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RocksStore.class);
+
     /** What an operator can do about lost or damaged files. */
     static final String ADVICE =
             "Stop the node if it runs, and bring back all files of that directory, or move the directory"
@@ -136,6 +140,7 @@ final class Database implements AutoCloseable {
         boolean isShortened = log.isShortened();
         rocks.write(tuning.synced, changes);
         if (log.isLost() || isShortened) {
+            LOG.warn("another program has deleted or shortened a *.log file of RocksDB. Stop it; a new log begins");
             // The write buffers still have all that the log had.
             flush();
             log.followNewLog();
@@ -158,6 +163,8 @@ final class Database implements AutoCloseable {
     void clear(boolean isViewed) throws RocksDBException {
         if (!isViewed) {
             // The position that marks the content as incomplete must not depend on the log when the files are gone.
+            LOG.warn(
+                    "another program has deleted or replaced a *.log file of RocksDB. Stop that program; a new log begins");
             flush();
             Optional<byte[]> last = lastKey();
             if (last.isPresent()) {

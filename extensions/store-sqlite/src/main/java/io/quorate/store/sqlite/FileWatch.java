@@ -9,6 +9,8 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.sql.SQLException;
 import java.util.Objects;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.sqlite.core.Codes;
 
 /**
@@ -20,6 +22,8 @@ import org.sqlite.core.Codes;
  * checkpoint, which {@link FileCheck} demands. The note needs no sync, because an older one only demands less.
  */
 final class FileWatch implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
+
     private final Path file;
     private final DirectoryLock lock;
     private final Seen seenLock;
@@ -135,6 +139,9 @@ final class FileWatch implements Closeable {
 
     /** Copies the deleted WAL, which SQLite still has open, into the database file, and begins a new one. */
     private void renewWal(Database database) throws IOException, SQLException {
+        LOG.warn(
+                "another program has deleted or replaced the write-ahead log of {}. Stop that program; a new log begins",
+                file);
         lock.setNote(commits + 1); // After a crash during this checkpoint, no WAL could complete it.
         lock.sync();
         try {
