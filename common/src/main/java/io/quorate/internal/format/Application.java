@@ -272,8 +272,22 @@ public final class Application<S> {
                                 + " is in force; the status of a node names the reason");
     }
 
+    /**
+     * Checks that the state can return to its beginning.
+     *
+     * @throws IllegalArgumentException if the supplier of the application or of a part returns the object that is in use
+     */
+    public void checkEmptyStatesAreNew() {
+        if (stored.isEmpty() && machine.empty() == machine.empty()) {
+            throw new IllegalArgumentException("to undo a command, the supplier in StateMachine.of must create a new state each"
+                    + " time, but it always returns the same " + nameOfState(machine));
+        }
+        parts.values().forEach(Application::checkEmptyStatesAreNew);
+    }
+
     /** Gives the application and its parts empty states again. Leaves a store as it is. */
     public void empty() {
+        checkEmptyStatesAreNew();
         drop();
         parts.values().forEach(Application::complete);
         if (stored.isEmpty()) {

@@ -40,9 +40,13 @@ public final class SchemaWait implements Executor {
         }
     }
 
-    /** Advances time by one tick. Returns true if the wait has ended. */
-    public boolean tick() {
-        waited = versions.inForce() > inForce ? 0 : waited + (waiting.isEmpty() ? 0 : 1);
+    /**
+     * Advances time by one tick. Returns true if the wait has ended.
+     *
+     * @param isWatched true if questions wait for a change of the state. They are not asked meanwhile
+     */
+    public boolean tick(boolean isWatched) {
+        waited = versions.inForce() > inForce ? 0 : waited + (isHolding && (isWatched || !waiting.isEmpty()) ? 1 : 0);
         inForce = versions.inForce();
         boolean wasHolding = isHolding;
         isHolding = waited < MOST_TICKS && versions.isMigrationComing();

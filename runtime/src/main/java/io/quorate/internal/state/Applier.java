@@ -162,7 +162,11 @@ public final class Applier {
 
     /** Returns to the empty state before the first entry. A store must be empty already. */
     public void empty() {
-        application.empty();
+        try {
+            application.empty();
+        } catch (RuntimeException e) {
+            throw failed(ApplyFailure.ofEmptyState(e));
+        }
         sessions.become(SessionSnapshot.NONE);
         context.timers.become(Timers.Kept.NONE);
         context.version = 1;

@@ -43,6 +43,11 @@ public final class ApplyFailure extends RuntimeException {
                 0, "the migration of version 1 has thrown " + cause + "; correct it, and start this node again", cause);
     }
 
+    /** Creates the failure of an application that gives no empty state. */
+    static ApplyFailure ofEmptyState(Throwable cause) {
+        return new ApplyFailure(0, "the state cannot return to its beginning: " + Guard.reason(cause), cause);
+    }
+
     /** Creates the failure of a replica that has applied an entry which the others have skipped. */
     static ApplyFailure contradicted(long index, Verdict verdict) {
         String message = "this replica has applied an entry up to index " + verdict.index() + " that has failed on the"
@@ -125,7 +130,7 @@ public final class ApplyFailure extends RuntimeException {
         return new ApplyFailure(
                         index,
                         "the switch at index " + index + " cannot be read: " + Guard.reason(cause)
-                                + "; upgrade this node to the release that runs on the other nodes",
+                                + "; upgrade this node to the release that runs on the other nodes. If it has that one, start it again",
                         cause)
                 .ofEntry("");
     }

@@ -80,13 +80,17 @@ public final class FailureNotes {
     }
 
     private String longWait(Thrown thrown) {
-        List<Origin> missing = verdicts.missing(thrown.index());
+        List<Origin> missing = silent(thrown.index());
         return "applies nothing until the cluster has a verdict on " + thrown.getMessage() + ". "
                 + (missing.isEmpty()
-                        ? "It waits until the leader and a majority of the voters have tried it; their status names the reason"
+                        ? "It waits until the leader, a majority of the voters and the nodes with later commands have tried it; their status names the reason"
                         : "It waits for " + names(missing)
                                 + ", which may have acknowledged it. If that process has ended, run "
                                 + AdminHint.at(address, "skip " + thrown.index()));
+    }
+
+    private List<Origin> silent(long index) {
+        return epoch.running().map(now -> verdicts.silent(index, now)).orElse(List.of());
     }
 
     private static String names(List<Origin> origins) {
@@ -109,9 +113,9 @@ public final class FailureNotes {
                                 .map(other -> ", but on index " + other.index())
                                 .orElse("")
                         + "; its status names the entry at which it waits"));
-        List<Origin> missing = verdicts.missing(index);
+        List<Origin> missing = silent(index);
         if (missing.isEmpty()) {
-            throw new IllegalStateException("no report of an origin is missing: this node " + longWait(thrown));
+            throw new IllegalStateException("no report of an origin that has ended is missing: this node " + longWait(thrown));
         }
         return List.of(
                 "skip " + thrown.getMessage() + ". It is " + thrown.values() + ", of about "
@@ -126,7 +130,7 @@ public final class FailureNotes {
         try {
             LOG.warn("an operator has decided to {}", String.join(", and to ", plan(index)));
             skips.add(new Skip(index, result));
-            epoch.running().ifPresent(verdicts::waive);
+            epoch.running().ifPresent(now -> verdicts.waive(silent(index), now));
         } catch (IllegalStateException e) {
             result.completeExceptionally(e);
         }

@@ -6,6 +6,7 @@ import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Stopped;
 import io.quorate.internal.wire.RuntimeMessage.Threw;
+import io.quorate.internal.wire.RuntimeMessage.Waived;
 import io.quorate.spi.Origin;
 import io.quorate.spi.support.Ticks;
 import java.util.HashMap;
@@ -34,7 +35,9 @@ final class Jury {
     /** The processes for which the verdict on an entry has waited in vain. They delay no further one until they are there. */
     private final Map<Origin, Long> slow = new HashMap<>();
 
-    private long waivedUpTo;
+    /** The last entry for which an operator has waived the report of each origin. */
+    private final Map<Origin, Long> waived = new LinkedHashMap<>();
+
     private long now;
 
     /**
@@ -57,11 +60,15 @@ final class Jury {
     }
 
     void heard(Origin from, OfVerdict message) {
+        if (message instanceof Waived waiver) {
+            waived.merge(waiver.origin(), waiver.upTo(), Math::max);
+            waived.keySet().removeIf(origin -> waived.size() > MOST_ORIGINS);
+            return;
+        }
         Report before = reports.getOrDefault(from, Report.NONE);
         reports.remove(from);
         if (message instanceof Threw threw) {
             reports.put(from, new Report(Math.max(before.threwAt, threw.index()), before.answered, now));
-            waivedUpTo = Math.max(waivedUpTo, threw.waivedUpTo());
         } else {
             reports.put(from, new Report(before.threwAt, ((Stopped) message).answered(), now));
         }
@@ -90,13 +97,18 @@ final class Jury {
                 .toList();
     }
 
+    /** Forgets the waivers for processes that run after all. They will report, or apply the entry. */
+    void running(Set<Origin> processes) {
+        waived.keySet().removeAll(processes);
+    }
+
     /** True if the verdict <em>failed</em> is safe. {@code origins} are those from this entry to the end of the log. */
     boolean hasFailed(long index, Set<Origin> origins, Configuration configuration) {
         long threw = configuration.voters().stream()
                 .filter(voter -> hasThrown(voter, index))
                 .count();
         return 2 * threw > configuration.voters().size()
-                && (index <= waivedUpTo || missing(index, origins).isEmpty());
+                && missing(index, origins).stream().allMatch(origin -> index <= waived.getOrDefault(origin, 0L));
     }
 
     /**

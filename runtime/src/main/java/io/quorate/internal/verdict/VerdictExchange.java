@@ -13,6 +13,7 @@ import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.Stopped;
 import io.quorate.internal.wire.RuntimeMessage.Threw;
+import io.quorate.internal.wire.RuntimeMessage.Waived;
 import io.quorate.spi.Origin;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 
 /**
@@ -47,7 +49,7 @@ public final class VerdictExchange {
     private Optional<Thrown> waiting = Optional.empty();
 
     private long since;
-    private long waivedUpTo;
+    private List<Waived> waivers = List.of();
     private boolean isStopped;
     private boolean isAlone;
 
@@ -93,11 +95,16 @@ public final class VerdictExchange {
     private void report(EpochRun epoch) {
         Optional<OfVerdict> own = isStopped
                 ? Optional.of(new Stopped(proposals.open().lastAnswered()))
-                : waiting.map(thrown -> new Threw(thrown.index(), waivedUpTo));
+                : waiting.map(thrown -> new Threw(thrown.index()));
         own.ifPresent(message -> {
-            heard(self, message);
-            epoch.tellOthersSinceFormatTwo(message);
+            tellAll(message, epoch);
+            waivers.stream().filter(waiver -> waiver.upTo() > feeder.applied()).forEach(waiver -> tellAll(waiver, epoch));
         });
+    }
+
+    private void tellAll(OfVerdict message, EpochRun epoch) {
+        heard(self, message);
+        epoch.tellOthersSinceFormatTwo(message);
     }
 
     /** Handles the report of any node of the cluster. A removed one may still be the origin of a command. */
@@ -169,11 +176,16 @@ public final class VerdictExchange {
     }
 
     private boolean hasFailed(long index, EpochRun epoch) {
+        Map<Origin, Long> processes = processes(epoch);
+        jury.running(processes.keySet());
+        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration()) && !jury.awaits(index, processes, now - since);
+    }
+
+    /** Returns the processes of the other members that run, with the last entry that each has applied. */
+    private Map<Origin, Long> processes(EpochRun epoch) {
         Map<Origin, Long> processes = new LinkedHashMap<>();
-        running(epoch)
-                .forEach(member -> peers.origin(member).ifPresent(origin -> processes.put(origin, applied(member))));
-        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration())
-                && !jury.awaits(index, processes, now - since);
+        running(epoch).forEach(member -> peers.origin(member).ifPresent(origin -> processes.put(origin, applied(member))));
+        return processes;
     }
 
     // For operators
@@ -187,14 +199,16 @@ public final class VerdictExchange {
         return now - since;
     }
 
-    /** Returns the origins without whose reports an entry cannot fail. */
-    List<Origin> missing(long index) {
-        return jury.missing(index, log.originsFrom(index));
+    /** Returns the origins without whose reports an entry cannot fail, and of which this replica hears nothing. */
+    List<Origin> silent(long index, EpochRun epoch) {
+        Set<Origin> running = processes(epoch).keySet();
+        return jury.missing(index, log.originsFrom(index)).stream().filter(origin -> !running.contains(origin)).toList();
     }
 
-    /** Lets the entries that the log has now fail without the reports of silent origins. */
-    void waive(EpochRun epoch) {
-        waivedUpTo = epoch.status().last();
+    /** Lets the entries that the log has now fail without the reports of some origins. */
+    void waive(List<Origin> origins, EpochRun epoch) {
+        long last = epoch.status().last();
+        waivers = origins.stream().map(origin -> new Waived(origin, last)).toList();
         report(epoch);
     }
 }

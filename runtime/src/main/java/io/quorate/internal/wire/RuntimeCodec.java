@@ -40,10 +40,12 @@ import io.quorate.internal.wire.RuntimeMessage.Taken;
 import io.quorate.internal.wire.RuntimeMessage.Threw;
 import io.quorate.internal.wire.RuntimeMessage.Transfer;
 import io.quorate.internal.wire.RuntimeMessage.Types;
+import io.quorate.internal.wire.RuntimeMessage.Waived;
 import io.quorate.internal.wire.RuntimeMessage.Want;
 import io.quorate.spi.Admission;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Mark;
+import io.quorate.spi.Origin;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.wire.MessageCodec;
@@ -183,11 +185,8 @@ public final class RuntimeCodec {
                     (it, out) -> out.text(it.release()),
                     in -> new Runs(ForeignText.line(in.text(MAX_RELEASE))))
             .add(105, Moved.class, (it, out) -> out.configuration(it.entry()), in -> new Moved(configuration(in)))
-            .add(
-                    106,
-                    Threw.class,
-                    (it, out) -> out.number(it.index()).number(it.waivedUpTo()),
-                    in -> new Threw(number(in), number(in)))
+            .add(106, Threw.class, (it, out) -> out.number(it.index()), in -> new Threw(number(in)))
+            .add(109, Waived.class, (it, out) -> out.node(it.origin().node()).bits(it.origin().start()).number(it.upTo()), in -> new Waived(new Origin(in.node(), in.bits()), number(in)))
             .add(107, Stopped.class, (it, out) -> out.number(it.answered()), in -> new Stopped(number(in)))
             .add(
                     108,

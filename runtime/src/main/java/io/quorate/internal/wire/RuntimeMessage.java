@@ -8,6 +8,7 @@ import io.quorate.internal.data.LeaderTime;
 import io.quorate.spi.Admission;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.Message;
+import io.quorate.spi.Origin;
 import io.quorate.spi.Snapshot;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -149,9 +150,16 @@ public sealed interface RuntimeMessage extends Message {
      * every 100 ms.
      *
      * @param index the index of the entry
-     * @param waivedUpTo the last entry for which an operator has waived the reports of silent origins; 0 if there is none
      */
-    record Threw(long index, long waivedUpTo) implements OfVerdict {}
+    record Threw(long index) implements OfVerdict {}
+
+    /**
+     * Says that an operator does without the report of a process that has ended. Sent together with {@link Threw}.
+     *
+     * @param origin that process
+     * @param upTo the last entry for which this holds
+     */
+    record Waived(Origin origin, long upTo) implements OfVerdict {}
 
     /**
      * Says that the sender closes or is degraded, and gives no more results.

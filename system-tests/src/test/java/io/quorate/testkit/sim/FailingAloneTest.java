@@ -256,6 +256,36 @@ class FailingAloneTest {
     }
 
     @Test
+    void aSkipNeverWaivesAnOriginThatRuns() throws IOException {
+        cluster.upgrade(follower, machine(Release.FIXED));
+        cluster.untilAllServe();
+        cluster.sim.node(follower).hang(lanes -> List.of(lanes.applier()), 8_000_000);
+        decideUntried("bug");
+        CompletableFuture<Outcome<Integer>> later = propose(follower, "later");
+        cluster.sim.runFor(100);
+        cluster.sim.crash(third);
+        cluster.sim.restart(third);
+        cluster.until("the advice", () -> cluster.health(leader).detail().contains(" skip "));
+        long index = Long.parseLong(cluster.health(leader).detail().replaceAll(".* skip ", ""));
+        assertThat(cluster.admin(leader).planSkip(index).steps().get(1)).contains(third).doesNotContain(follower);
+        assertThatThrownBy(() -> cluster.admin(leader).skip(index)).hasMessageContaining("the state machine failed");
+        assertThat(later).isDone();
+        cluster.untilServing(follower);
+        assertViews(List.of(follower), "created", "first", "bug", "later");
+    }
+
+    @Test
+    void aSupplierThatReturnsOneObjectIsRefused(@TempDir Path directory) {
+        Shop only = new Shop(Release.BUGGY);
+        StateMachine<Shop> shared = StateMachine.of(() -> only).snapshots(Shop.format(Release.BUGGY)).command(1, Put.class);
+        assertThatThrownBy(() -> start(shared.failingAlone())).hasMessageContaining("must create a new state");
+        cluster = new ShopCluster(SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(1), shared);
+        cluster.done(propose("n1", "bug"));
+        assertThatThrownBy(() -> cluster.admin("n1").backup(new AdminRequest.Backup(true), directory.resolve("file"), false, (done, all) -> {}))
+                .hasMessageContaining("must create a new state");
+    }
+
+    @Test
     void anAcknowledgedCommandIsNeverSkippedForANewBug() {
         start(machine(Release.FIXED));
         cluster.sim.runFor(1_200); // A store commits, so that the next command stays in its open transaction.

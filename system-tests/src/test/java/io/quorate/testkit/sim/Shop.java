@@ -95,7 +95,7 @@ final class Shop {
 
     static final StateMachine<Till> TILL = StateMachine.of(Till::new).command(1, Pay.class);
 
-    private static SnapshotFormat<Shop> format(Release release) {
+    static SnapshotFormat<Shop> format(Release release) {
         return new SnapshotFormat<>() {
             @Override
             public void save(Shop shop, OutputStream out) throws IOException {

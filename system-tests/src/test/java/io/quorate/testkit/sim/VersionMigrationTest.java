@@ -121,6 +121,18 @@ class VersionMigrationTest {
     }
 
     @Test
+    void aWatchGoesOnWhileTheLastMemberIsDownForItsUpgrade() {
+        startWithData();
+        roll(second(Release.FIXED), "n1", "n2");
+        CompletableFuture<Integer> watched = cluster.replica("n1").await(shop -> Optional.of(shop.lines.size()).filter(size -> size > 2));
+        cluster.sim.runFor(1_000);
+        cluster.sim.crash("n3");
+        cluster.sim.runFor(5_000);
+        cluster.result(cluster.replica("n1").propose(new Put("new")));
+        assertThat(cluster.done(watched).join()).isEqualTo(3);
+    }
+
+    @Test
     void aFirstMigrationThatThrowsDegradesItsNodeWithAdvice() {
         start(first().migration((shop, context) -> Release.BUGGY.check("bug")));
         cluster.until("the failure", () -> cluster.is("n1", State.DEGRADED));

@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class FailingAloneTest extends OpenStore {
+class FailedStatementsTest extends OpenStore {
     private static final String[] SCHEMA = {
         "create table doc(id integer primary key, body text check (json_valid(body)), kind as (body ->> 'kind'))",
         "create table account(id text primary key, balance integer not null check (balance >= 0)) strict, without rowid",
