@@ -25,20 +25,29 @@ import java.util.concurrent.TimeUnit;
 final class MachineCopy<S> implements Context, AutoCloseable {
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
 
-    /** An entry of the log. {@code timer} is the number of the timer that has fired, or 0. */
-    record Entry(long index, long time, long timer, ByteBuffer command) {}
+    /**
+     * An entry of the log.
+     *
+     * @param timer the number of the timer that has fired, or 0
+     * @param command empty for the switch to the newest version
+     */
+    record Entry(long index, long time, long timer, Optional<ByteBuffer> command) {
+        /** Stands for the work on an empty state. */
+        static final Entry BEGINNING = new Entry(0, 0, 0, Optional.empty());
+    }
 
     /** A timer that has not fired. */
     record Timer(long due, ByteBuffer command) {}
 
     /** Everything that must be equal on all replicas after a command. */
-    record Effect(ByteBuffer result, ByteBuffer state, Map<Long, Timer> timers, long lastTimer) {}
+    record Effect(ByteBuffer result, ByteBuffer state, Map<Long, Timer> timers, long lastTimer, int version) {}
 
     final Application<S> application;
     private final Optional<ScratchStore> store;
     private final TreeMap<Long, Timer> timers = new TreeMap<>();
     private long lastTimer;
-    private Entry now = new Entry(0, 0, 0, ByteBuffer.allocate(0));
+    private Entry now = Entry.BEGINNING;
+    private int version = 1;
     private Object result;
 
     MachineCopy(StateMachine<S> machine) {
@@ -46,13 +55,55 @@ final class MachineCopy<S> implements Context, AutoCloseable {
         store = application.stored().map(ScratchStore::new);
     }
 
-    /** Continues from a snapshot, with a new state. */
+    /** Runs the migration of version 1 on the empty state, and switches to a version before the first command. */
+    Effect begin(int first) {
+        application.enter(1);
+        if (!application.migrations(0, 1).isEmpty()) {
+            try {
+                application.migrate(1, this);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        switchTo(first);
+        return effect();
+    }
+
+    /** Runs the migrations up to a version, between two commits. */
+    void switchTo(int next) {
+        if (!application.migrations(version, next).isEmpty()) {
+            try {
+                commit();
+                application.migrate(version, next, this::in);
+                commit();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        enter(next);
+    }
+
+    private Context in(int migrating) {
+        version = migrating;
+        return this;
+    }
+
+    private void enter(int inForce) {
+        version = inForce;
+        application.enter(inForce);
+    }
+
+    private void commit() throws IOException {
+        if (store.isPresent()) {
+            store.get().commit();
+        }
+    }
+
+    /** Continues from a snapshot, with a new state. Converts the snapshot of a state in memory, if this one is stored. */
     void restart(Effect snapshot) {
         try {
-            if (store.isPresent()) {
-                store.get().commit();
-            }
-            application.load(new ByteArrayInputStream(snapshot.state().array()));
+            commit();
+            application.load(new ByteArrayInputStream(snapshot.state().array()), snapshot.version, this::in);
             if (store.isPresent()) {
                 store.get().reopen();
             }
@@ -62,10 +113,16 @@ final class MachineCopy<S> implements Context, AutoCloseable {
         timers.clear();
         timers.putAll(snapshot.timers);
         lastTimer = snapshot.lastTimer;
+        enter(snapshot.version);
     }
 
     Effect apply(Entry entry) {
         now = entry;
+        if (entry.command.isEmpty()) {
+            result = null;
+            switchTo(application.version());
+            return effect();
+        }
         timers.remove(entry.timer);
         Command<?, ?> command = command(entry);
         result = application.apply(command, this);
@@ -75,11 +132,11 @@ final class MachineCopy<S> implements Context, AutoCloseable {
 
     /** Returns everything that must be equal on all replicas now. */
     Effect effect(byte... encodedResult) {
-        return new Effect(ByteBuffer.wrap(encodedResult), state(), new TreeMap<>(timers), lastTimer);
+        return new Effect(ByteBuffer.wrap(encodedResult), state(), new TreeMap<>(timers), lastTimer, version);
     }
 
     Command<?, ?> command(Entry entry) {
-        return application.commands().decode(entry.command.duplicate());
+        return application.commands().decode(entry.command.orElseThrow().duplicate());
     }
 
     /** Returns the result of the last command. */
@@ -143,10 +200,10 @@ final class MachineCopy<S> implements Context, AutoCloseable {
         return now.index;
     }
 
-    /** The newest one, as on a cluster in which every member has it. */
+    /** After a migration has thrown, this is its version. */
     @Override
     public int version() {
-        return application.version();
+        return version;
     }
 
     @Override

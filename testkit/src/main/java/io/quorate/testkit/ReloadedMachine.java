@@ -31,6 +31,7 @@ final class ReloadedMachine extends ReloadingLoader {
         }
         Class<?> state = machine.empty().getClass();
         boolean hasObjects = machine.snapshots().isPresent()
+                || !machine.migrations().isEmpty()
                 || machine.types().stream()
                         .anyMatch(type -> type.codec().isPresent()
                                 || machine.mapping(type.type()).isPresent());

@@ -11,10 +11,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,6 +38,11 @@ import java.util.zip.CRC32C;
  *
  * <p>{@code Set.of}, {@code Map.of} and their copies have one order within a process, but another one in the next. To find
  * code that depends on it, compare the result of {@link #run} with a constant.
+ *
+ * <p>With {@linkplain StateMachine#migration migrations}, all commands run after the last one. For each migration after
+ * version 1, the older commands also run before it, and it then migrates their data. Reads run only in the newest version. An
+ * exception fails the check, also with {@link StateMachine#failingAlone}. The order of a map whose keys contain enums is not
+ * found in an application with migrations.
  *
  * <p>Each copy of a {@linkplain StateMachine#stored stored state} is a real store in a temporary directory. The check compares
  * their exports, so it cannot name the row that differs. It does not find the order of a map whose keys contain enums there.
@@ -70,6 +78,8 @@ public final class StateMachineCheck<S> {
     private final MachineCopy<S> restarted;
 
     private final List<Entry> log = new ArrayList<>();
+    /** The position of each given command in its list, by its index. */
+    private final Map<Long, Integer> positions = new HashMap<>();
     /** The effects of the commands on the first copy, by their index. The empty state has the index 0. */
     private final List<Effect> effects = new ArrayList<>();
 
@@ -95,19 +105,56 @@ public final class StateMachineCheck<S> {
         try (MachineCopy<S> restarted = new MachineCopy<>(machine)) {
             StateMachineCheck<S> check = new StateMachineCheck<>(machine, restarted);
             check.searchCode();
-            check.applyFirst(commands);
-            check.compareCopies();
-            check.compareRestarts();
-            for (int i = 0; i < reads.length; i++) {
-                check.read("read " + (i + 1), reads[i]);
+            List<Function<? super S, ?>> functions = new ArrayList<>();
+            for (Function<? super S, ?> read : reads) {
+                functions.add(read);
             }
-            return check.checksum();
+            check.check(CheckedHistory.newest(machine, commands.size()), commands, functions);
+            String checksum = check.checksum();
+            for (CheckedHistory upgrade :
+                    CheckedHistory.upgrades(machine, restarted.application.commands(), commands)) {
+                try {
+                    check.check(upgrade, commands, functions);
+                } catch (AssertionError e) {
+                    throw new AssertionError(e.getMessage() + "\n" + upgrade.text(), e);
+                }
+            }
+            check.convertEmptyState();
+            return checksum;
+        }
+    }
+
+    private void check(
+            CheckedHistory history, List<? extends Command<?, ?>> commands, List<Function<? super S, ?>> reads) {
+        applyFirst(history, commands);
+        compareCopies();
+        compareRestarts();
+        for (int i = 0; i < reads.size(); i++) {
+            read("read " + (i + 1), reads.get(i));
+        }
+    }
+
+    /** Finds a conversion that does not fit the migrations before and after it, for instance one that creates their tables. */
+    private void convertEmptyState() {
+        if (machine.conversion().isEmpty() || machine.migrations().isEmpty()) {
+            return;
+        }
+        StateMachine<?> former = machine.conversion().get().machine();
+        try (MachineCopy<?> memory = new MachineCopy<>(former);
+                MachineCopy<S> copy = new MachineCopy<>(machine)) {
+            copy.restart(memory.begin(Math.min(former.version(), machine.version())));
+            copy.switchTo(machine.version());
+        } catch (RuntimeException e) {
+            throw new AssertionError(
+                    "The move of an empty state into the database throws " + e + "\nThe migrations up to the version of"
+                            + " a snapshot run before the function of convertingFrom, and the others after it.",
+                    e);
         }
     }
 
     /**
-     * Checks that extreme values cannot make a command throw. Such a command would stop all replicas, so call this with the
-     * commands that remote clients may send. One value at a time is replaced, also within records and collections: by the
+     * Checks that extreme values cannot make a command throw. Such a command would stop or delay all replicas, so call this with
+     * the commands that remote clients may send. One value at a time is replaced, also within records and collections: by the
      * limits of its type, by zero and -1, or by an empty, long or unusual text. The changed command is applied twice in place
      * of the original. The remaining commands and the timers follow.
      *
@@ -127,7 +174,7 @@ public final class StateMachineCheck<S> {
     }
 
     private void surviveExtremes(List<? extends Command<S, ?>> commands) {
-        applyFirst(commands);
+        applyFirst(CheckedHistory.newest(machine, commands.size()), commands);
         for (int i = 0; i < commands.size(); i++) {
             for (Command<?, ?> extreme : ExtremeValues.of(commands.get(i), restarted.application.commands())) {
                 List<Command<?, ?>> changed = new ArrayList<>(commands);
@@ -139,10 +186,8 @@ public final class StateMachineCheck<S> {
     }
 
     private void survive(List<Command<?, ?>> commands, String change) {
-        log.clear();
-        effects.clear();
         try {
-            applyFirst(commands);
+            applyFirst(CheckedHistory.newest(machine, commands.size()), commands);
             restarted.restart(effect(log.size()));
         } catch (AssertionError | RuntimeException | OutOfMemoryError | StackOverflowError e) {
             throw new AssertionError(
@@ -186,16 +231,36 @@ public final class StateMachineCheck<S> {
 
     // Commands
 
-    private void applyFirst(List<? extends Command<?, ?>> commands) {
+    private void applyFirst(CheckedHistory history, List<? extends Command<?, ?>> commands) {
+        log.clear();
+        positions.clear();
+        effects.clear();
         try (MachineCopy<S> copy = new MachineCopy<>(machine)) {
-            effects.add(copy.effect());
-            for (Command<?, ?> command : commands) {
-                long now = (log.size() + 1) * STEP_MILLIS;
-                fire(copy, now);
-                apply(copy, now, 0, ByteBuffer.wrap(copy.application.commands().encode(command)));
+            effects.add(guarded(copy, Entry.BEGINNING, () -> copy.begin(history.version())));
+            history.before().forEach(position -> propose(copy, commands.get(position), position));
+            if (history.version() < machine.version()) {
+                apply(copy, advance(copy), 0, Optional.empty());
             }
+            history.after().forEach(position -> propose(copy, commands.get(position), position));
             fire(copy, Long.MAX_VALUE);
         }
+    }
+
+    private void propose(MachineCopy<S> copy, Command<?, ?> command, int position) {
+        long now = advance(copy);
+        positions.put(log.size() + 1L, position);
+        apply(
+                copy,
+                now,
+                0,
+                Optional.of(ByteBuffer.wrap(copy.application.commands().encode(command))));
+    }
+
+    /** Returns the time of the next entry, after the timers that precede it. */
+    private long advance(MachineCopy<S> copy) {
+        long now = (log.size() + 1) * STEP_MILLIS;
+        fire(copy, now);
+        return now;
     }
 
     /** Fires the timers that are due, but not those that they set. */
@@ -206,34 +271,58 @@ public final class StateMachineCheck<S> {
                 .toList();
         for (Map.Entry<Long, Timer> timer : due) {
             if (copy.timers().containsKey(timer.getKey())) {
-                long last = log.get(log.size() - 1).time();
+                long last = log.isEmpty() ? 0 : log.get(log.size() - 1).time();
                 apply(
                         copy,
                         Math.max(last, timer.getValue().due()),
                         timer.getKey(),
-                        timer.getValue().command());
+                        Optional.of(timer.getValue().command()));
             }
         }
     }
 
-    private void apply(MachineCopy<S> copy, long time, long timer, ByteBuffer command) {
+    private void apply(MachineCopy<S> copy, long time, long timer, Optional<ByteBuffer> command) {
         Entry entry = new Entry(log.size() + 1L, time, timer, command);
         log.add(entry);
+        effects.add(guarded(copy, entry, () -> copy.apply(entry)));
+    }
+
+    private Effect guarded(MachineCopy<?> copy, Entry entry, Supplier<Effect> work) {
         try {
-            effects.add(copy.apply(entry));
+            return work.get();
         } catch (RuntimeException e) {
-            throw new AssertionError(
-                    name(entry) + " throws " + e + "\nAn exception stops all replicas at this command. Return"
-                            + " a rejection as a result, such as Optional.empty().",
-                    e);
+            if (entry.command().isPresent()) {
+                throw new AssertionError(name(entry) + " throws " + e + advice(copy.version()), e);
+            } else if (machine.migrations().containsKey(copy.version())) {
+                throw new AssertionError("The migration of version " + copy.version() + " throws " + e, e);
+            }
+            throw e;
         }
     }
 
+    private String advice(int version) {
+        return (restarted.application.failsAlone(version)
+                        ? "\nThe command would fail alone, but all clients wait while the replicas undo it."
+                        : "\nAn exception stops all replicas at this command.")
+                + " Return a rejection as a result, such as Optional.empty()."
+                + (restarted.application.migrations(1, version).isEmpty()
+                        ? ""
+                        : " The commands of earlier versions must also work after each migration.");
+    }
+
     private String name(Entry entry) {
-        long position = log.stream()
-                .filter(one -> one.timer() == 0 && one.index() <= entry.index())
-                .count();
-        return restarted.command(entry) + " (" + (entry.timer() > 0 ? "a timer" : "command " + position) + ")";
+        if (entry.command().isEmpty()) {
+            int after = entry.index() == 0 ? 0 : effect(entry.index() - 1).version();
+            int upTo = effect(entry.index()).version();
+            Set<Integer> versions = restarted.application.migrations(after, upTo);
+            return switch (versions.size()) {
+                case 0 -> "The switch to version " + upTo;
+                case 1 -> "The migration of version " + versions.iterator().next();
+                default -> "One of the migrations of the versions " + versions;
+            };
+        }
+        return restarted.command(entry) + " ("
+                + (entry.timer() > 0 ? "a timer" : "command " + (positions.get(entry.index()) + 1)) + ")";
     }
 
     /** Applies everything again, as other replicas do. */
@@ -245,6 +334,11 @@ public final class StateMachineCheck<S> {
         for (int i = 0; i < COPIES; i++) {
             StateMachine<?> other = i == 0 ? machine : ReloadedMachine.of(machine);
             try (MachineCopy<?> copy = new MachineCopy<>(other)) {
+                Effect first = guarded(
+                        copy, Entry.BEGINNING, () -> copy.begin(effect(0).version()));
+                if (!machine.migrations().isEmpty()) {
+                    compare(Entry.BEGINNING, first, "on another replica", VALUES);
+                }
                 for (Entry entry : log) {
                     compare(entry, copy.apply(entry), "on another replica", VALUES);
                 }
@@ -334,9 +428,14 @@ public final class StateMachineCheck<S> {
     private void compareAnswers(String name, Function<? super S, ?> read) {
         try (MachineCopy<S> running = new MachineCopy<>(machine);
                 MachineCopy<S> other = new MachineCopy<>(machine)) {
+            running.begin(effect(0).version());
+            other.begin(effect(0).version());
             for (Entry entry : log) {
                 restarted.restart(running.apply(entry));
                 other.apply(entry);
+                if (!isReadable(entry)) {
+                    continue;
+                }
                 String expected = text(running.application.ask(read));
                 String answer = text(restarted.application.ask(read));
                 if (!answer.equals(expected)
@@ -348,8 +447,13 @@ public final class StateMachineCheck<S> {
         }
     }
 
+    /** A read may need the newest schema. */
+    private boolean isReadable(Entry entry) {
+        return effect(entry.index()).version() == machine.version();
+    }
+
     private void readAfterRestarts(String name, Function<? super S, ?> read) {
-        for (Entry entry : log) {
+        for (Entry entry : log.stream().filter(this::isReadable).toList()) {
             Effect effect = effect(entry.index());
             restarted.restart(effect);
             Object answer = restarted.application.ask(read);

@@ -27,7 +27,8 @@ import java.util.Optional;
  *
  * <p>The nodes {@code n1}, {@code n2} and so on run the real protocol and the real runtime in a simulator. They work
  * only while the test waits for a future of a replica, or calls a method of this class. So each run of a test is equal.
- * If a command throws an exception, the next call fails with it.
+ * If a command throws an exception, the next call fails with it. With {@link StateMachine#failingAlone}, only the future of
+ * that command fails. Migrations run as in a real cluster.
  *
  * <p>The time of the state machine ({@link io.quorate.api.Context#time} and {@link io.quorate.api.Context#date}) stands
  * still until the test calls {@link #advance}. Elections and deadlines do not need it.

@@ -42,6 +42,29 @@ class TypeHistoryTest {
     }
 
     @Test
+    void aRuleCannotBeAddedToAReleasedVersion() {
+        StateMachine<First> released = StateMachine.of(First::new);
+        assertRefused(released.failingAlone(), "failingAlone() of version 1", "added");
+        assertRefused(released.migration((state, context) -> state.fees++), "the migration of version 1", "added");
+    }
+
+    @Test
+    void aRuleCannotBeRemovedFromAReleasedVersion() {
+        StateMachine<First> second = StateMachine.of(First::new).version(2);
+        StateMachine<First> migrating = second.migration((state, context) -> state.fees++);
+        StateMachineCheck.types(migrating.failingAlone(), file);
+        assertRefused(migrating, "failingAlone() of version 2", "removed");
+        assertRefused(migrating.version(3).failingAlone(), "failingAlone() of version 2", "removed");
+        assertRefused(second.failingAlone(), "the migration of version 2", "removed");
+    }
+
+    private void assertRefused(StateMachine<?> release, String... words) {
+        assertThatThrownBy(() -> StateMachineCheck.types(release, file))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll(words);
+    }
+
+    @Test
     void aRenameFailsOnce() {
         class Renamed {
             @StoredAs("fees")
