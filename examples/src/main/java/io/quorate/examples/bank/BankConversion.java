@@ -2,6 +2,7 @@ package io.quorate.examples.bank;
 
 import io.quorate.api.StateMachine;
 import io.quorate.store.sqlite.Sql;
+import io.quorate.store.sqlite.SqliteStore;
 import java.util.TreeMap;
 
 /** Lets the bank continue from the snapshots of a release that kept the accounts in memory. */
@@ -11,11 +12,14 @@ public final class BankConversion {
         final TreeMap<String, Long> balances = new TreeMap<>();
     }
 
-    public static final StateMachine<Sql> MACHINE =
-            BankExample.MACHINE.convertingFrom(StateMachine.of(Accounts::new), (accounts, db) -> {
-                db.update(BankExample.SCHEMA);
+    public static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
+            .migration((db, context) -> db.update(BankExample.SCHEMA))
+            .command(1, BankExample.Deposit.class)
+            .convertingFrom(StateMachine.of(Accounts::new), (accounts, db) -> {
                 accounts.balances.forEach((id, balance) -> db.update("insert into account values(?, ?)", id, balance));
-            });
+            })
+            .version(2) // The earlier release lacks the next line, so it needs a new version.
+            .failingAlone();
 
     private BankConversion() {}
 }

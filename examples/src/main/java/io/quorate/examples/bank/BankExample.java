@@ -15,14 +15,13 @@ import java.util.Map;
 /** A bank on three nodes. Each node has the accounts in its own SQLite file. */
 public final class BankExample {
     static final String SCHEMA = """
-            create table if not exists account(id text primary key, balance integer check (balance >= 0))
+            create table account(id text primary key, balance integer check (balance >= 0))
             strict, without rowid""";
 
     /** Adds an amount, which may be negative. Returns false if the account would be overdrawn. */
     public record Deposit(String account, long amount) implements Command<Sql, Boolean> {
         @Override
         public Boolean apply(Sql db, Context context) {
-            db.update(SCHEMA);
             db.update("insert or ignore into account values(?, 0)", account);
             try {
                 return db.update("update account set balance = balance + ? where id = ?", amount, account) == 1;
@@ -32,8 +31,10 @@ public final class BankExample {
         }
     }
 
-    public static final StateMachine<Sql> MACHINE =
-            StateMachine.stored(SqliteStore::open).command(1, Deposit.class);
+    public static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
+            .failingAlone()
+            .migration((db, context) -> db.update(SCHEMA))
+            .command(1, Deposit.class);
 
     private BankExample() {}
 

@@ -14,10 +14,13 @@ import io.quorate.examples.bank.BankConversion.Accounts;
 import io.quorate.examples.bank.BankExample.Deposit;
 import io.quorate.store.sqlite.Sql;
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.StateMachineCheck;
+import io.quorate.testkit.TestCluster;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -62,6 +65,40 @@ class BankExampleTest {
             assertThat(deposit(bank, "alice", Long.MAX_VALUE)).isFalse();
             assertThat(deposit(bank, "alice", -10)).isTrue();
             assertThat(accounts(bank)).containsExactly("alice 20");
+        }
+    }
+
+    @Test
+    void theTableExistsBeforeTheFirstCommand() {
+        assertThat(accounts(TestCluster.of(1, BankExample.MACHINE).replica("n1")))
+                .isEmpty();
+    }
+
+    @Test
+    void allReplicasStayEqual() {
+        var commands = List.of(new Deposit("alice", 30), new Deposit("alice", -31));
+        StateMachineCheck.run(BankExample.MACHINE, commands);
+        StateMachineCheck.run(BankConversion.MACHINE, commands);
+    }
+
+    @Test
+    void theBankMovesIntoTheDatabaseNodeByNode() {
+        var memory = TestCluster.of(3, StateMachine.of(Accounts::new).command(1, InMemory.Deposit.class));
+        var stored = memory.as(BankConversion.MACHINE);
+        memory.replica("n1").propose(new InMemory.Deposit("alice", 30)).join().orThrow();
+        memory.restartFromSnapshot("n1");
+
+        stored.restart("n1", BankConversion.MACHINE); // Converts its snapshot.
+        assertThat(deposit(stored.replica("n1"), "bob", 12)).isTrue();
+        stored.restart("n2", BankConversion.MACHINE); // Has no snapshot, and repeats the log.
+        memory.replica("n3").propose(new InMemory.Deposit("alice", -10)).join().orThrow();
+        memory.restartFromSnapshot("n3");
+        stored.restart("n3", BankConversion.MACHINE);
+        stored.advance(Duration.ofSeconds(2));
+
+        for (String node : List.of("n1", "n2", "n3")) {
+            assertThat(accounts(stored.replica(node))).containsExactly("alice 20", "bob 12");
+            assertThat(stored.replica(node).status().version()).isEqualTo(2);
         }
     }
 
