@@ -58,7 +58,12 @@ final class Node implements Caller {
     }
 
     void start(HostProcess process) {
-        process.ask(words("start", application.program()));
+        start(process, application.program());
+    }
+
+    /** Starts another release of the application, by the name of its class below the package {@code second}. */
+    void start(HostProcess process, String program) {
+        process.ask(words("start", program));
         host = process;
     }
 

@@ -13,7 +13,7 @@ public final class Ledger {
     public static final StateMachine<Ledger> COMMANDS =
             StateMachine.of(Ledger::new).command(1, Append.class).command(2, Tick.class);
 
-    static final StateMachine<Ledger> MACHINE =
+    public static final StateMachine<Ledger> MACHINE =
             COMMANDS.with(100, Coordination.MACHINE).version(2).version(3);
 
     private final List<String> lines = new ArrayList<>();
@@ -43,7 +43,8 @@ public final class Ledger {
         }
     }
 
-    private String append(String name, Context context) {
+    /** Adds a line, and returns it. */
+    public String append(String name, Context context) {
         String line = name + "," + context.index() + "," + context.version() + "," + context.time();
         lines.add(line);
         return line;

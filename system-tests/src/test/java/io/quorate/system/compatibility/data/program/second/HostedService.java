@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * An application with remote clients, which has the ledger and coordination as parts. This package may use only the
@@ -45,9 +46,19 @@ abstract class HostedService<S> implements Host.Service {
     /** Returns a query for the content with a label. It has no answer until the timer has fired. */
     abstract Query<S, Optional<String>> content(String label);
 
+    /** Returns the operations that only this service has. */
+    Map<String, Operation> operations(Client<S> client) {
+        return Map.of();
+    }
+
     @Override
     public final Map<String, Operation> start(Path settings) {
-        Replica<S> replica = Quorate.start(settings, machine);
+        return start(settings, same -> same);
+    }
+
+    /** Starts a replica of a later release, which adds lines to the state machine. */
+    public final Map<String, Operation> start(Path settings, UnaryOperator<StateMachine<S>> additions) {
+        Replica<S> replica = Quorate.start(settings, additions.apply(machine));
         return withOwnOperations(HostedReplica.operationsOf(replica, replica.part(RemoteLedger.PART)), replica);
     }
 
@@ -59,6 +70,7 @@ abstract class HostedService<S> implements Host.Service {
 
     private Map<String, Operation> withOwnOperations(Map<String, Operation> others, Client<S> client) {
         Map<String, Operation> all = new HashMap<>(others);
+        all.putAll(operations(client));
         all.put("fill", args -> fill(client, args.get(0)));
         all.put(
                 "content",

@@ -1,5 +1,6 @@
 package io.quorate.system.compatibility.data.program.second;
 
+import io.quorate.api.Client;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Query;
@@ -7,10 +8,12 @@ import io.quorate.api.StateMachine;
 import io.quorate.store.sqlite.ConstraintException;
 import io.quorate.store.sqlite.Sql;
 import io.quorate.store.sqlite.SqliteStore;
+import io.quorate.system.compatibility.data.program.Operation;
 import io.quorate.system.compatibility.data.program.Trace;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A service with its state in SQLite. Each statement of {@link SqlScript} is one command. */
@@ -109,6 +112,13 @@ public final class Tables extends HostedService<Sql> {
         commands.add(new Bind(label));
         commands.add(new Later(label));
         return commands;
+    }
+
+    @Override
+    Map<String, Operation> operations(Client<Sql> client) {
+        return Map.of(
+                "update", args -> client.propose(new Update(args.get(0))).join().orThrow(),
+                "select", args -> client.propose(new Select(args.get(0))).join().orThrow());
     }
 
     @Override
