@@ -279,8 +279,9 @@ public final class Application<S> {
      */
     public void checkEmptyStatesAreNew() {
         if (stored.isEmpty() && machine.empty() == machine.empty()) {
-            throw new IllegalArgumentException("to undo a command, the supplier in StateMachine.of must create a new state each"
-                    + " time, but it always returns the same " + nameOfState(machine));
+            throw new IllegalArgumentException(
+                    "to undo a command, the supplier in StateMachine.of must create a new state each"
+                            + " time, but it always returns the same " + nameOfState(machine));
         }
         parts.values().forEach(Application::checkEmptyStatesAreNew);
     }

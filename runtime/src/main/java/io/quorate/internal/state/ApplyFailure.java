@@ -53,7 +53,7 @@ public final class ApplyFailure extends RuntimeException {
         String message = "this replica has applied an entry up to index " + verdict.index() + " that has failed on the"
                 + " others, perhaps because it has a corrected release. Start it again. If that does not help, replace it"
                 + " by a node with empty directories";
-        return new ApplyFailure(index, message, new IllegalStateException(message));
+        return new ApplyFailure(index, message, new IllegalStateException(message)).ofEntry("");
     }
 
     /** Creates the failure of a state machine that has thrown. */

@@ -41,7 +41,7 @@ final class PositionChanges {
             time.write(new WireOutput(MAX_BYTES).number(index))
                     .number(version)
                     .number(nextTimer)
-                    .bytes(command.array())
+                    .bytes(bytesOf(command.duplicate()))
                     .writeTo(to);
         }
 
@@ -80,11 +80,16 @@ final class PositionChanges {
     /** Notes that command, directly before it is applied. */
     void applying(Command<?, ?> command) {
         if (isCollecting && application.isOfPart(command)) {
-            byte[] encoded = new byte[decoded.remaining()];
-            decoded.get(encoded);
+            byte[] encoded = bytesOf(decoded);
             commands.add(new OfPart(
                     context.index, context.time, context.version, context.timers.next(), ByteBuffer.wrap(encoded)));
         }
+    }
+
+    private static byte[] bytesOf(ByteBuffer buffer) {
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return bytes;
     }
 
     /** Writes the changes since the last {@link #restart}, or nothing if there are none. */

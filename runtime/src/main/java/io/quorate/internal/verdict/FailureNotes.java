@@ -115,7 +115,8 @@ public final class FailureNotes {
                         + "; its status names the entry at which it waits"));
         List<Origin> missing = silent(index);
         if (missing.isEmpty()) {
-            throw new IllegalStateException("no report of an origin that has ended is missing: this node " + longWait(thrown));
+            throw new IllegalStateException(
+                    "no report of an origin that has ended is missing: this node " + longWait(thrown));
         }
         return List.of(
                 "skip " + thrown.getMessage() + ". It is " + thrown.values() + ", of about "

@@ -98,7 +98,9 @@ public final class VerdictExchange {
                 : waiting.map(thrown -> new Threw(thrown.index()));
         own.ifPresent(message -> {
             tellAll(message, epoch);
-            waivers.stream().filter(waiver -> waiver.upTo() > feeder.applied()).forEach(waiver -> tellAll(waiver, epoch));
+            waivers.stream()
+                    .filter(waiver -> waiver.upTo() > feeder.applied())
+                    .forEach(waiver -> tellAll(waiver, epoch));
         });
     }
 
@@ -178,13 +180,15 @@ public final class VerdictExchange {
     private boolean hasFailed(long index, EpochRun epoch) {
         Map<Origin, Long> processes = processes(epoch);
         jury.running(processes.keySet());
-        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration()) && !jury.awaits(index, processes, now - since);
+        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration())
+                && !jury.awaits(index, processes, now - since);
     }
 
     /** Returns the processes of the other members that run, with the last entry that each has applied. */
     private Map<Origin, Long> processes(EpochRun epoch) {
         Map<Origin, Long> processes = new LinkedHashMap<>();
-        running(epoch).forEach(member -> peers.origin(member).ifPresent(origin -> processes.put(origin, applied(member))));
+        running(epoch)
+                .forEach(member -> peers.origin(member).ifPresent(origin -> processes.put(origin, applied(member))));
         return processes;
     }
 
@@ -202,7 +206,9 @@ public final class VerdictExchange {
     /** Returns the origins without whose reports an entry cannot fail, and of which this replica hears nothing. */
     List<Origin> silent(long index, EpochRun epoch) {
         Set<Origin> running = processes(epoch).keySet();
-        return jury.missing(index, log.originsFrom(index)).stream().filter(origin -> !running.contains(origin)).toList();
+        return jury.missing(index, log.originsFrom(index)).stream()
+                .filter(origin -> !running.contains(origin))
+                .toList();
     }
 
     /** Lets the entries that the log has now fail without the reports of some origins. */

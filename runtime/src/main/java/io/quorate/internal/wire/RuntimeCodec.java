@@ -186,7 +186,13 @@ public final class RuntimeCodec {
                     in -> new Runs(ForeignText.line(in.text(MAX_RELEASE))))
             .add(105, Moved.class, (it, out) -> out.configuration(it.entry()), in -> new Moved(configuration(in)))
             .add(106, Threw.class, (it, out) -> out.number(it.index()), in -> new Threw(number(in)))
-            .add(109, Waived.class, (it, out) -> out.node(it.origin().node()).bits(it.origin().start()).number(it.upTo()), in -> new Waived(new Origin(in.node(), in.bits()), number(in)))
+            .add(
+                    109,
+                    Waived.class,
+                    (it, out) -> out.node(it.origin().node())
+                            .bits(it.origin().start())
+                            .number(it.upTo()),
+                    in -> new Waived(new Origin(in.node(), in.bits()), number(in)))
             .add(107, Stopped.class, (it, out) -> out.number(it.answered()), in -> new Stopped(number(in)))
             .add(
                     108,

@@ -264,7 +264,7 @@ final class VerdictModel implements Exploration.Model<VerdictState> {
         Reports reports = question.reports;
         IntStream.range(0, NODES * (restarts + 1))
                 .filter(origin -> (reports.threw() >> origin & 1) == 1)
-                .forEach(origin -> jury.heard(origin(origin), new Threw(1, 0)));
+                .forEach(origin -> jury.heard(origin(origin), new Threw(1)));
         if (reports.closed() >= 0) {
             int answered = mistakes.contains(Mistake.ACCEPTS_EVERY_REPORT_OF_A_CLOSE) ? 0 : reports.answered();
             jury.heard(origin(reports.closed()), new Stopped(answered));

@@ -267,7 +267,9 @@ class FailingAloneTest {
         cluster.sim.restart(third);
         cluster.until("the advice", () -> cluster.health(leader).detail().contains(" skip "));
         long index = Long.parseLong(cluster.health(leader).detail().replaceAll(".* skip ", ""));
-        assertThat(cluster.admin(leader).planSkip(index).steps().get(1)).contains(third).doesNotContain(follower);
+        assertThat(cluster.admin(leader).planSkip(index).steps().get(1))
+                .contains(third)
+                .doesNotContain(follower);
         assertThatThrownBy(() -> cluster.admin(leader).skip(index)).hasMessageContaining("the state machine failed");
         assertThat(later).isDone();
         cluster.untilServing(follower);
@@ -277,11 +279,15 @@ class FailingAloneTest {
     @Test
     void aSupplierThatReturnsOneObjectIsRefused(@TempDir Path directory) {
         Shop only = new Shop(Release.BUGGY);
-        StateMachine<Shop> shared = StateMachine.of(() -> only).snapshots(Shop.format(Release.BUGGY)).command(1, Put.class);
+        StateMachine<Shop> shared = StateMachine.of(() -> only)
+                .snapshots(Shop.format(Release.BUGGY))
+                .command(1, Put.class);
         assertThatThrownBy(() -> start(shared.failingAlone())).hasMessageContaining("must create a new state");
-        cluster = new ShopCluster(SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(1), shared);
+        cluster = new ShopCluster(
+                SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(1), shared);
         cluster.done(propose("n1", "bug"));
-        assertThatThrownBy(() -> cluster.admin("n1").backup(new AdminRequest.Backup(true), directory.resolve("file"), false, (done, all) -> {}))
+        assertThatThrownBy(() -> cluster.admin("n1")
+                        .backup(new AdminRequest.Backup(true), directory.resolve("file"), false, (done, all) -> {}))
                 .hasMessageContaining("must create a new state");
     }
 
@@ -304,7 +310,7 @@ class FailingAloneTest {
     }
 
     @Test
-    void aCorrectedNodeThatIsCutOffAtTheWrongMomentStopsAtTheVerdict() {
+    void aCorrectedNodeThatIsCutOffAtTheWrongMomentStopsAtTheVerdict(@TempDir Path directory) throws IOException {
         cluster.upgrade(third, machine(Release.FIXED));
         cluster.untilAllServe();
         cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 300_000);
@@ -315,6 +321,9 @@ class FailingAloneTest {
         cluster.sim.heal();
         cluster.until("the contradiction", () -> cluster.is(third, State.DEGRADED));
         assertThat(cluster.health(third).detail()).contains("has failed on the others");
+        Path backup = directory.resolve("backup");
+        cluster.admin(third).backup(new AdminRequest.Backup(true), backup, false, (done, all) -> {});
+        assertThat(backup).content(StandardCharsets.ISO_8859_1).contains("first");
     }
 
     @Test

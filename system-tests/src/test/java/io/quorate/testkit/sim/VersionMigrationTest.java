@@ -124,7 +124,8 @@ class VersionMigrationTest {
     void aWatchGoesOnWhileTheLastMemberIsDownForItsUpgrade() {
         startWithData();
         roll(second(Release.FIXED), "n1", "n2");
-        CompletableFuture<Integer> watched = cluster.replica("n1").await(shop -> Optional.of(shop.lines.size()).filter(size -> size > 2));
+        CompletableFuture<Integer> watched = cluster.replica("n1")
+                .await(shop -> Optional.of(shop.lines.size()).filter(size -> size > 2));
         cluster.sim.runFor(1_000);
         cluster.sim.crash("n3");
         cluster.sim.runFor(5_000);

@@ -102,7 +102,7 @@ final class MessageSamples {
                 new RuntimeMessage.Exporting(),
                 new RuntimeMessage.Runs("1.2.0"),
                 new RuntimeMessage.Threw(300),
-new RuntimeMessage.Waived(LogSamples.ORIGIN, 400),
+                new RuntimeMessage.Waived(LogSamples.ORIGIN, 400),
                 new RuntimeMessage.Stopped(299),
                 new RuntimeMessage.Library("SQLite 3.50.3"),
                 new RuntimeMessage.Moved(Values.CONFIGURATION),
