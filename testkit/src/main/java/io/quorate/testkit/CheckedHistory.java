@@ -5,7 +5,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.format.CommandFormat;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
@@ -28,7 +28,7 @@ record CheckedHistory(int version, List<Integer> before, List<Integer> after) {
      */
     static List<CheckedHistory> upgrades(
             StateMachine<?> machine, CommandFormat format, List<? extends Command<?, ?>> commands) {
-        SortedSet<Integer> changes = new TreeSet<>(machine.migrations().keySet());
+        NavigableSet<Integer> changes = new TreeSet<>(machine.migrations().keySet());
         machine.failsAloneFrom().ifPresent(changes::add);
         List<CheckedHistory> histories = new ArrayList<>();
         for (int change : changes.tailSet(2)) {

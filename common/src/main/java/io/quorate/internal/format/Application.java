@@ -278,12 +278,17 @@ public final class Application<S> {
      * @throws IllegalArgumentException if the supplier of the application or of a part returns the object that is in use
      */
     public void checkEmptyStatesAreNew() {
-        if (stored.isEmpty() && machine.empty() == machine.empty()) {
+        if (stored.isEmpty() && isAlwaysTheSame()) {
             throw new IllegalArgumentException(
                     "to undo a command, the supplier in StateMachine.of must create a new state each"
                             + " time, but it always returns the same " + nameOfState(machine));
         }
         parts.values().forEach(Application::checkEmptyStatesAreNew);
+    }
+
+    private boolean isAlwaysTheSame() {
+        Object first = machine.empty();
+        return first == machine.empty();
     }
 
     /** Gives the application and its parts empty states again. Leaves a store as it is. */

@@ -131,7 +131,7 @@ public final class FailureNotes {
         try {
             LOG.warn("an operator has decided to {}", String.join(", and to ", plan(index)));
             skips.add(new Skip(index, result));
-            epoch.running().ifPresent(now -> verdicts.waive(silent(index), now));
+            epoch.running().ifPresent(now -> verdicts.waive(index, now));
         } catch (IllegalStateException e) {
             result.completeExceptionally(e);
         }

@@ -211,10 +211,17 @@ public final class VerdictExchange {
                 .toList();
     }
 
-    /** Lets the entries that the log has now fail without the reports of some origins. */
-    void waive(List<Origin> origins, EpochRun epoch) {
+    /**
+     * Lets the entries that the log has now fail without the reports of the origins that have ended. That includes those whose
+     * reports this replica has, because the leader may have started after them.
+     */
+    void waive(long index, EpochRun epoch) {
         long last = epoch.status().last();
-        waivers = origins.stream().map(origin -> new Waived(origin, last)).toList();
+        Set<Origin> running = processes(epoch).keySet();
+        waivers = log.originsFrom(index).stream()
+                .filter(origin -> !origin.equals(self) && !running.contains(origin))
+                .map(origin -> new Waived(origin, last))
+                .toList();
         report(epoch);
     }
 }
