@@ -146,8 +146,9 @@ final class Pacing {
     /** Sends the frames of a turn, and tells the leader if it must not delay its decisions. */
     void sendFrames() {
         outbox.endTurn(clientsWait());
-        if (epoch.active().isEmpty()) {
-            outbox.flush(); // The other members need the decision of a stop-sign to open the next epoch.
+        if (epoch.active().isEmpty() || feeder.isBarred()) {
+            // The other members need the decision: of a stop-sign to open the next epoch, of an entry to report on it.
+            outbox.flush();
         } else if (isWatched() || entryServer.awaitsDecisions()) {
             epoch.get()
                     .requests()
