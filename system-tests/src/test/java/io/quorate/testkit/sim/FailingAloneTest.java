@@ -17,6 +17,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
 import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
+import io.quorate.spi.support.Ticks;
 import io.quorate.testkit.sim.Shop.Pay;
 import io.quorate.testkit.sim.Shop.Put;
 import io.quorate.testkit.sim.Shop.Release;
@@ -338,6 +339,18 @@ class FailingAloneTest {
         assertThat(all).filteredOn(CompletableFuture::isCompletedExceptionally).hasSize(297);
         assertThat(cluster.sim.nowMillis() - began).isLessThan(2 * 300 * round);
         assertViews(cluster.sim.names(), "created", "first", "alone", "put50", "put150", "put250");
+    }
+
+    /** The third node has no clients, so the leader would usually tell it of a decision only in the next tick. */
+    @Test
+    void aClientThatAwaitsEachFailureWaitsForNoTick() {
+        long began = cluster.sim.nowMillis();
+        CompletableFuture<?> last = CompletableFuture.completedFuture(null);
+        for (int i = 0; i < 200; i++) {
+            last = last.thenCompose(before -> propose(follower, "bug").handle((result, failure) -> failure));
+        }
+        assertThat(cluster.done(last).join()).isInstanceOf(CommandFailedException.class);
+        assertThat(cluster.sim.nowMillis() - began).isLessThan(200L * Ticks.MILLIS);
     }
 
     @Test
