@@ -85,8 +85,20 @@ public final class FailureNotes {
                 + (missing.isEmpty()
                         ? "It waits until the leader, a majority of the voters and the nodes with later commands have tried it; their status names the reason"
                         : "It waits for " + names(missing)
-                                + ", which may have acknowledged it. If that process has ended, run "
+                                + ", which may have acknowledged it. A new start of that node cannot tell. "
+                                + cutOff(missing) + "If that process has ended, run "
                                 + AdminHint.at(address, "skip " + thrown.index()));
+    }
+
+    /** A node of which no process is heard may still run, and serve its clients from its decided entries. */
+    private String cutOff(List<Origin> missing) {
+        return missing.stream()
+                .map(Origin::node)
+                .distinct()
+                .filter(node ->
+                        epoch.running().filter(now -> verdicts.hears(node, now)).isEmpty())
+                .map(node -> node + " may only be cut off: connect it again, or make sure that it has stopped. ")
+                .collect(Collectors.joining());
     }
 
     private List<Origin> silent(long index) {
@@ -122,8 +134,9 @@ public final class FailureNotes {
                 "skip " + thrown.getMessage() + ". It is " + thrown.values() + ", of about "
                         + Instant.ofEpochMilli(calendar).truncatedTo(ChronoUnit.SECONDS),
                 "do without the report of " + names(missing)
-                        + ", also for later entries that are in the log now. If that process"
-                        + " ran a release in which the command works, it may have acknowledged it, and that write is lost");
+                        + ", also for later entries that are in the log now. "
+                        + cutOff(missing)
+                        + "If that process ran a release in which the command works, it may have acknowledged it, and that write is lost");
     }
 
     /** Waives the reports that are missing for an entry. The result completes when this replica has passed the entry. */

@@ -1,6 +1,7 @@
 package io.quorate.internal.verdict;
 
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.data.SystemEntry.Verdict;
@@ -201,6 +202,12 @@ public final class VerdictExchange {
 
     long waitedTicks() {
         return now - since;
+    }
+
+    /** True if a process of a node has reported recently. */
+    boolean hears(NodeId node, EpochRun epoch) {
+        return node.equals(self.node())
+                || running(epoch).stream().anyMatch(member -> member.id().equals(node));
     }
 
     /** Returns the origins without whose reports an entry cannot fail, and of which this replica hears nothing. */

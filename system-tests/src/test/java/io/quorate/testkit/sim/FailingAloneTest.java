@@ -229,6 +229,17 @@ class FailingAloneTest {
     }
 
     @Test
+    void theAdviceWarnsOfAnOriginThatMayOnlyBeCutOff() {
+        decideUntried("bug");
+        cluster.sim.isolate(third);
+        cluster.sim.runFor(10_000);
+        assertThat(cluster.health(leader).detail()).contains(third + " may only be cut off");
+        cluster.sim.heal();
+        cluster.sim.runFor(5_000);
+        assertThat(cluster.health(leader).detail()).doesNotContain("cut off", "skip");
+    }
+
+    @Test
     void anOriginThatHasCrashedNeedsAnOperator() throws IOException {
         decideUntried("bug");
         cluster.sim.crash(third);
@@ -236,7 +247,9 @@ class FailingAloneTest {
         cluster.sim.runFor(10_000);
         assertThat(cluster.is(follower, State.STATE_MACHINE_BUSY)).isTrue();
         String advice = cluster.health(follower).detail();
-        assertThat(advice).contains("a process of " + third, "cannot handle bug");
+        assertThat(advice)
+                .contains("a process of " + third, "cannot handle bug")
+                .doesNotContain("cut off");
         long index = Long.parseLong(advice.substring(advice.lastIndexOf(" skip ") + " skip ".length()));
         assertThatThrownBy(() -> cluster.admin(follower).skip(index + 1)).hasMessageContaining("but on index " + index);
         assertThat(cluster.admin(follower).planSkip(index).steps().toString()).contains("Put[name=bug]", third);

@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Client;
 import io.quorate.api.Consistency;
+import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Session;
@@ -14,10 +15,13 @@ import io.quorate.testkit.sim.Shop.Put;
 import io.quorate.testkit.sim.Shop.Release;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,6 +41,7 @@ final class FailingCommands {
     private final ShopHistory history = new ShopHistory();
     private final Set<String> corrected = new TreeSet<>();
     private final Set<String> late = new TreeSet<>();
+    private final List<CompletableFuture<?>> remoteCommands = new ArrayList<>();
     private final double troubleChance;
     private final double correctionChance;
     private Optional<SessionToken> token = Optional.empty();
@@ -92,7 +97,9 @@ final class FailingCommands {
         String name = name();
         long kind = random.below(10);
         if (kind < 2) {
-            history.proposed(name, remote.propose(new Put(name)));
+            CompletableFuture<Outcome<Integer>> sent = remote.propose(new Put(name));
+            remoteCommands.add(sent);
+            history.proposed(name, sent);
         } else if (sim.isUp(node)) {
             Replica<Shop> replica = cluster.replica(node);
             if (kind < 4) {
@@ -171,7 +178,7 @@ final class FailingCommands {
         sim.runFor(1_600);
         sim.heal();
         sim.names().forEach(this::start);
-        repeatUntil("an end of all verdicts", this::settle);
+        repeatUntil("an end of all verdicts", () -> settle() || needsRepairFirst());
         for (String node : sim.names()) {
             if (cluster.is(node, Health.State.DEGRADED) && !isLate(node)) {
                 corrected.add(node);
@@ -191,6 +198,15 @@ final class FailingCommands {
             StateCheck check = cluster.admin(serving.get(0)).check();
             Invariant.check(check.isEqual(), () -> "sessions, timers or failures differ in silence: " + check);
         }
+    }
+
+    /** A degraded replica exports no state, so the only other one may be unable to catch up. */
+    private boolean needsRepairFirst() {
+        return sim.names().stream()
+                .map(node -> cluster.health(node).state())
+                .sorted(Comparator.comparing(Health.State::name))
+                .toList()
+                .equals(List.of(Health.State.CATCHING_UP, Health.State.DEGRADED, Health.State.DEGRADED));
     }
 
     /** Repeats steps of the operator. They change the cluster, so they are not asked again after they have succeeded. */
@@ -214,6 +230,7 @@ final class FailingCommands {
                 .toList()
                 .forEach(node -> cluster.upgrade(node, machine(Release.FIXED)));
         return settle()
+                && remoteCommands.stream().allMatch(CompletableFuture::isDone)
                 && sim.decided() == decided
                 && sim.names().stream()
                         .allMatch(node -> isLate(node) || serving().contains(node));
@@ -230,8 +247,11 @@ final class FailingCommands {
         noteLate();
         sim.names().forEach(this::start);
         for (String node : sim.names()) {
-            Matcher advice = SKIP.matcher(cluster.health(node).detail());
-            if (advice.find()) {
+            String detail = cluster.health(node).detail();
+            Matcher advice = SKIP.matcher(detail);
+            if (detail.contains("may only be cut off")) {
+                return false; // All nodes are connected again.
+            } else if (advice.find()) {
                 skip(node, Long.parseLong(advice.group(1)));
                 return false;
             }

@@ -97,6 +97,7 @@ record Answer(Outcome outcome, boolean isError, String text, Map<String, ?> valu
                                 + " releases, or a database is damaged or was changed by another program";
             default ->
                 "not all members have answered: the others are down, lagging, or taking a snapshot; try again."
+                        + " A degraded member never answers: its status says what to do."
                         + " During a move to a database, members with the other kind of state count as not answering";
         };
         return new Answer(outcome, false, table + verdict + "\n", Map.of("index", check.index(), "digests", digests));
