@@ -34,7 +34,7 @@ public final class FailureNotes {
     private long calendar;
 
     /** An operator who waits until an entry is passed. */
-    private record Skip(long index, CompletableFuture<Long> passed) {}
+    private record Skip(long index, List<Origin> waived, CompletableFuture<Long> passed) {}
 
     /** Creates the notes of the node that listens at an address. */
     public FailureNotes(
@@ -52,6 +52,16 @@ public final class FailureNotes {
         if (!skips.isEmpty()) {
             skips.removeIf(skip -> skip.index <= index && skip.passed.complete(skip.index));
         }
+    }
+
+    /** Answers the operators whose decision is not enough, because a further origin is missing. */
+    public void tick() {
+        skips.removeIf(skip -> !skip.waived.containsAll(silent(skip.index))
+                && verdicts.waiting()
+                        .filter(thrown -> thrown.index() == skip.index)
+                        .isPresent()
+                && skip.passed.completeExceptionally(new IllegalStateException(
+                        "the report of a further process is missing now; read the status, and run the command again")));
     }
 
     /** Returns the number of entries that the cluster has skipped. Any thread may call this. */
@@ -143,8 +153,7 @@ public final class FailureNotes {
     public void skip(long index, CompletableFuture<Long> result) {
         try {
             LOG.warn("an operator has decided to {}", String.join(", and to ", plan(index)));
-            skips.add(new Skip(index, result));
-            epoch.running().ifPresent(now -> verdicts.waive(index, now));
+            skips.add(new Skip(index, verdicts.waive(index, epoch.get()), result));
         } catch (IllegalStateException e) {
             result.completeExceptionally(e);
         }

@@ -220,9 +220,9 @@ public final class VerdictExchange {
 
     /**
      * Lets the entries that the log has now fail without the reports of the origins that have ended. That includes those whose
-     * reports this replica has, because the leader may have started after them.
+     * reports this replica has, because the leader may have started after them. Returns these origins.
      */
-    void waive(long index, EpochRun epoch) {
+    List<Origin> waive(long index, EpochRun epoch) {
         long last = epoch.status().last();
         Set<Origin> running = processes(epoch).keySet();
         waivers = log.originsFrom(index).stream()
@@ -230,5 +230,6 @@ public final class VerdictExchange {
                 .map(origin -> new Waived(origin, last))
                 .toList();
         report(epoch);
+        return waivers.stream().map(Waived::origin).toList();
     }
 }

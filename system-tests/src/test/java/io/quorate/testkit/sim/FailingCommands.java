@@ -268,7 +268,8 @@ final class FailingCommands {
             skips++;
         } catch (IOException e) {
             if (!e.getMessage()
-                    .matches(".*(does not wait|no report of an origin|state machine failed|on the others).*")) {
+                    .matches(
+                            ".*(does not wait|no report of an origin|further process|state machine failed|on the others).*")) {
                 throw new UncheckedIOException(e);
             }
             sim.runFor(20);
