@@ -286,6 +286,10 @@ public final class Application<S> {
         parts.values().forEach(Application::checkEmptyStatesAreNew);
     }
 
+    public boolean hasParts() {
+        return !parts.isEmpty();
+    }
+
     private boolean isAlwaysTheSame() {
         Object first = machine.empty();
         return first == machine.empty();

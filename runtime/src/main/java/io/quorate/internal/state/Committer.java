@@ -135,7 +135,7 @@ public final class Committer {
 
     /** Commits like {@link #commit}, but leaves no commands of parts in the position, as a snapshot in memory would. */
     public boolean commitWhole() {
-        if (positions.isInPieces() && (positions.wouldChange(0) || applier.applied() > committed)) {
+        if (positions.mayKeepCommands() && (positions.wouldChange(0) || applier.applied() > committed)) {
             commit(mark -> positions.prepareWhole(cluster, mark, 0));
         }
         return commit();

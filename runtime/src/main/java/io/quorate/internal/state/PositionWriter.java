@@ -147,6 +147,11 @@ final class PositionWriter {
         return form.range.isPresent();
     }
 
+    /** True if the changes of the position may contain commands of parts. */
+    boolean mayKeepCommands() {
+        return isInPieces() && application.hasParts();
+    }
+
     /** True if {@link #prepareWhole} would give the position another form. */
     boolean wouldChange(long mostArrayBytes) {
         return isInPieces() && (form.changedBytes > 0 || form.bytes <= mostArrayBytes);
