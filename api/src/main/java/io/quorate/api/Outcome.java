@@ -51,7 +51,21 @@ public sealed interface Outcome<R> {
      * @param reason explains the cause to operators
      * @param <R> type of the result
      */
-    record Dropped<R>(String reason) implements Outcome<R> {}
+    record Dropped<R>(String reason) implements Outcome<R> {
+        /** The end of the reason carries the fact, so that it survives where only the text is passed on. */
+        private static final String RETRYABLE = " (a retry can help)";
+
+        /**
+         * Creates an outcome whose cause can pass, so that it {@linkplain #isRetryable is retryable}.
+         *
+         * @param reason explains the cause to operators; the outcome adds a mark at its end
+         * @param <R> type of the result
+         * @return the outcome
+         */
+        public static <R> Dropped<R> retryable(String reason) {
+            return new Dropped<>(reason.endsWith(RETRYABLE) ? reason : reason + RETRYABLE);
+        }
+    }
 
     /**
      * The command may have been applied, may be applied later, or may never be applied.
@@ -60,6 +74,19 @@ public sealed interface Outcome<R> {
      * @param <R> type of the result
      */
     record Unknown<R>(String reason) implements Outcome<R> {}
+
+    /**
+     * Tells if a retry can help: the command was not applied, and the same command or read can succeed later. This is true
+     * for {@link Overloaded}, for {@link NotLeader}, and for a {@link Dropped} whose cause can pass, such as an election or a
+     * rolling upgrade. It is false for {@link Unknown}, because a retry could apply the command twice.
+     *
+     * @return true if the caller should try again after a pause
+     */
+    default boolean isRetryable() {
+        return this instanceof Dropped<R> dropped
+                ? dropped.reason() != null && dropped.reason().endsWith(Dropped.RETRYABLE)
+                : this instanceof Overloaded || this instanceof NotLeader;
+    }
 
     /**
      * Returns the result, for callers that treat every other outcome as a failure.

@@ -10,6 +10,7 @@ import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Overloaded;
 import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.Retries;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -97,7 +98,9 @@ final class ImplicitSession extends CommandStream {
                 oldest instanceof Proposal<?> proposal && proposal.deadline <= core.now();
                 oldest = first()) {
             String cause = proposal.obstacle.isEmpty() ? "" : "; the last answer was: " + proposal.obstacle;
-            abandon(proposal, "no decision within " + core.deadline() + "; " + core.contact.describe() + cause);
+            abandon(
+                    proposal,
+                    Retries.mark("no decision within " + core.deadline() + "; " + core.contact.describe() + cause));
             core.ready(this);
         }
         super.tick();
@@ -129,7 +132,7 @@ final class ImplicitSession extends CommandStream {
 
         private void judge(Failure failure) {
             switch (failure.cause()) {
-                case REFUSED -> abandon(this, failure.reason());
+                case REFUSED -> abandon(this, Retries.ofNode(failure.reason()));
                 case FAILED ->
                     endWith(() -> {
                         throw FailedAnswers.exception(failure);
@@ -150,7 +153,8 @@ final class ImplicitSession extends CommandStream {
 
         @Override
         void giveUp(String reason) {
-            Outcome<R> outcome = mayBeApplied() ? new Outcome.Unknown<>(reason) : new Outcome.Dropped<>(reason);
+            Outcome<R> outcome =
+                    mayBeApplied() ? new Outcome.Unknown<>(Retries.unmarked(reason)) : new Outcome.Dropped<>(reason);
             Completions.complete(callbacks, future, () -> outcome);
         }
     }

@@ -4,6 +4,7 @@ import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.Retries;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -170,7 +171,8 @@ final class RepeatedCalls implements CallSource {
     public void tick() {
         while (!timed.isEmpty() && timed.iterator().next() instanceof Timed oldest && oldest.deadline <= core.now()) {
             String cause = oldest.obstacle.isEmpty() ? "" : "; the last answer was: " + oldest.obstacle;
-            oldest.abandon("no answer within " + core.deadline() + "; " + core.contact.describe() + cause);
+            oldest.abandon(
+                    Retries.mark("no answer within " + core.deadline() + "; " + core.contact.describe() + cause));
         }
         if (!paused.isEmpty()) {
             List<Repeated> due =

@@ -19,6 +19,7 @@ import io.quorate.internal.messages.RemoteAnswer.Overloaded;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.Retries;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.PendingRead;
 import io.quorate.internal.request.SessionProposal;
@@ -119,7 +120,10 @@ public final class RequestHandler {
         if (outcome instanceof Outcome.Overloaded<?> full) {
             return new Overloaded(id, full.pendingBytes(), full.limitBytes());
         } else if (outcome instanceof Outcome.Dropped<?> dropped) {
-            return new Failure(id, isFinal ? Cause.REFUSED : Cause.DROPPED, dropped.reason());
+            return new Failure(
+                    id,
+                    isFinal ? Cause.REFUSED : Cause.DROPPED,
+                    isFinal ? dropped.reason() : Retries.unmarked(dropped.reason()));
         } else if (outcome instanceof Outcome.NotLeader<?> other) {
             return new Failure(
                     id,
@@ -210,7 +214,7 @@ public final class RequestHandler {
         }
         Optional<String> early = application.tooEarly(query, applier.version());
         if (early.isPresent()) {
-            return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, early.get()));
+            return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, Retries.mark(early.get())));
         }
         try {
             Object answer = application.answer(query);

@@ -107,7 +107,7 @@ public final class OpenCommands {
      */
     public void applied(long sequence, long index, Object result) {
         for (long older = first(); older < sequence; older = first()) {
-            settle(older, new Outcome.Dropped<>("overtaken by a later command on the way to the leader"));
+            settle(older, Outcome.Dropped.retryable("overtaken by a later command on the way to the leader"));
         }
         answered = index; // Before the command is removed: see lastAnswered.
         if (result instanceof CommandFailure failure) {

@@ -42,7 +42,12 @@ public final class PendingRead<R> {
         }
     }
 
-    /** Ends the read without an answer. The client may safely repeat it. */
+    /** Ends the read at its deadline. */
+    void expire(String reason) {
+        outcome.complete(Outcome.Dropped.retryable(reason));
+    }
+
+    /** Ends the read because this replica answers none any more. */
     void drop(String reason) {
         outcome.complete(new Outcome.Dropped<>(reason));
     }

@@ -264,7 +264,7 @@ public final class Proposals {
         open.settleEach(
                 open.last(),
                 command -> command.deadline <= upTo && !command.isOfSession(),
-                command -> new Outcome.Dropped<>(known.reason()));
+                command -> Outcome.Dropped.retryable(known.reason()));
     }
 
     private Outcome<Object> expired(PendingCommand command) {
@@ -272,7 +272,7 @@ public final class Proposals {
         String seconds = limits.deadlineTicks() / 100.0 + " s";
         return command.exposed
                 ? new Outcome.Unknown<>("no decision within " + seconds + "; " + who)
-                : new Outcome.Dropped<>("the command was not sent within " + seconds + "; " + who);
+                : Outcome.Dropped.retryable("the command was not sent within " + seconds + "; " + who);
     }
 
     /**
@@ -341,7 +341,7 @@ public final class Proposals {
         Optional<String> reason = refusal(command.version);
         if (reason.isPresent()) {
             command.isTooNew = true;
-            open.settle(command.sequence, new Outcome.Dropped<>(reason.get()));
+            open.settle(command.sequence, Outcome.Dropped.retryable(reason.get()));
         }
         return reason.isPresent();
     }

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -53,9 +54,9 @@ public final class Reads {
         }
 
         /** Ends the reads with deadlines up to a time. Returns true if no read is left. */
-        boolean end(long upTo, String reason) {
+        boolean end(long upTo, Consumer<PendingRead<?>> ending) {
             while (!isDone && ended < reads.size() && reads.get(ended).deadline <= upTo) {
-                reads.get(ended++).read.drop(reason);
+                ending.accept(reads.get(ended++).read);
             }
             return isDone || ended == reads.size();
         }
@@ -207,14 +208,18 @@ public final class Reads {
         expire(asked, now, this::expired);
         expire(waiting, now, this::expired);
         granted.removeIf(one -> expire(one.reads, now, () -> "this replica is lagging too far to answer in time"));
-        passed.removeIf(reads ->
-                reads.end(now, "this replica did not finish the read" + inTime() + "; its health names the reason"));
+        passed.removeIf(reads -> reads.end(now, this::expireOnLane));
+    }
+
+    private void expireOnLane(PendingRead<?> read) {
+        read.expire("this replica did not finish the read" + inTime() + "; its health names the reason");
     }
 
     /** Drops the reads with deadlines up to a time. Returns true if no read is left. */
     private boolean expire(Deque<Waiting> reads, long upTo, Supplier<String> reason) {
         while (!reads.isEmpty() && reads.peek().deadline <= upTo) {
-            drop(reads.remove(), reason.get());
+            open.decrementAndGet();
+            reads.remove().read.expire(reason.get());
         }
         return reads.isEmpty();
     }
@@ -333,9 +338,10 @@ public final class Reads {
         askAgain();
         granted.forEach(answered -> waiting.addAll(answered.reads));
         granted.clear();
+        waiting.addAll(stateless);
+        stateless.clear();
         dropWaiting(reason);
-        expire(stateless, Long.MAX_VALUE, () -> reason);
-        passed.forEach(reads -> reads.end(Long.MAX_VALUE, reason));
+        passed.forEach(reads -> reads.end(Long.MAX_VALUE, read -> read.drop(reason)));
         passed.clear();
     }
 }
