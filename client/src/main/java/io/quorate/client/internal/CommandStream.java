@@ -1,6 +1,7 @@
 package io.quorate.client.internal;
 
 import io.quorate.api.Command;
+import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -36,6 +37,8 @@ abstract class CommandStream implements CallSource {
 
         private boolean isUnderWay;
         private boolean isDone;
+        /** Reads the result; null before it has arrived. */
+        private AnswerReader reader;
         /** The reason of the last attempt without success. */
         String obstacle = "";
 
@@ -59,9 +62,8 @@ abstract class CommandStream implements CallSource {
         R result(Value value) {
             return value.value().isEmpty()
                     ? null
-                    : (R) core.formats
-                            .commands()
-                            .decodeResult(command, value.value().get().array());
+                    : (R) reader.result(
+                            command, value.index(), value.value().get().array());
         }
 
         @Override
@@ -75,6 +77,7 @@ abstract class CommandStream implements CallSource {
         public void answered(RemoteAnswer answer) {
             isUnderWay = false;
             if (answer instanceof Value value) {
+                reader = core.contact.reader();
                 adapt(value.value().map(ByteBuffer::remaining).orElse(0));
             } else if (answer instanceof Failure failure) {
                 isUncertain |= failure.cause() == Cause.UNCERTAIN;

@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
+import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Service;
 import io.quorate.internal.messages.RemoteAnswer.Standing;
@@ -55,6 +56,9 @@ final class NodeContact {
     private long answerDue;
 
     private Optional<Welcome> welcome = Optional.empty();
+    /** Null before the first admission. */
+    private AnswerReader reader;
+
     private long lineage;
     private String problem = "no node has answered yet";
     private Optional<StartException> refusal = Optional.empty();
@@ -85,6 +89,11 @@ final class NodeContact {
     /** Returns the newest admission. */
     Optional<Welcome> welcome() {
         return welcome;
+    }
+
+    /** Returns the reader for the answers of the present node. Take it with an answer, because the next node may differ. */
+    AnswerReader reader() {
+        return reader;
     }
 
     /** Describes the present node, or the reason why there is none. A refusal says more than an absent node. */
@@ -181,6 +190,7 @@ final class NodeContact {
             answerDue = 0;
             due = core.now() + ANSWER_TICKS;
             welcome = Optional.of(admitted);
+            reader = new AnswerReader(core.formats, admitted.types().isEmpty() ? types : Shape.parse(admitted.types()));
             refusal = Optional.empty();
             admission.complete(null);
         }

@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
+import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
@@ -35,8 +36,8 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
 
     /** Decodes the answer to a query. This runs code of the application. */
     @SuppressWarnings("unchecked") // The format is that of the query's answer.
-    static <A> A decode(ClientCore core, Query<?, A> query, Value value) {
-        return (A) core.formats.queries().decodeAnswer(query, value.value().orElseThrow());
+    static <A> A decode(AnswerReader reader, Query<?, A> query, Value value) {
+        return (A) reader.answer(query, value.value().orElseThrow());
     }
 
     @Override
@@ -48,7 +49,8 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
     void judge(RemoteAnswer answer) {
         finish();
         if (answer instanceof Value value) {
-            complete(() -> new Outcome.Decided<>(value.index(), decode(core, query, value)));
+            AnswerReader reader = core.contact.reader();
+            complete(() -> new Outcome.Decided<>(value.index(), decode(reader, query, value)));
         } else if (answer instanceof RemoteAnswer.Overloaded full) {
             complete(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
         } else if (answer instanceof Failure failure && failure.cause() == Cause.FAILED) {

@@ -1,6 +1,7 @@
 package io.quorate.client.internal;
 
 import io.quorate.api.Query;
+import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteRequest;
@@ -34,10 +35,11 @@ final class RemoteWatch<A> extends RepeatedCalls.Repeated {
     void judge(RemoteAnswer answer) {
         if (answer instanceof RemoteAnswer.Value value) {
             finish();
+            AnswerReader reader = core.contact.reader();
             Completions.complete(
                     core.setup.callbacks(),
                     future,
-                    () -> RemoteQuery.decode(core, query, value).orElseThrow());
+                    () -> RemoteQuery.decode(reader, query, value).orElseThrow());
         } else if (answer instanceof RemoteAnswer.Failure failure) {
             abandon(failure.reason());
         } else {

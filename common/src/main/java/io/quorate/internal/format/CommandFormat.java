@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.IntUnaryOperator;
 
@@ -260,6 +261,19 @@ public final class CommandFormat {
         return types.containsKey(number) ? types.get(number) : part(number).typeOf(bytes);
     }
 
+    /** Finds the class in the same way; empty if this release has no such command or part. */
+    Optional<Class<?>> find(ByteBuffer bytes) {
+        int number = number(bytes);
+        return parts.containsKey(number) ? parts.get(number).find(bytes) : Optional.ofNullable(types.get(number));
+    }
+
+    /** Returns the format of a command's components; empty if the command has a codec. */
+    Optional<ValueFormat> generated(Class<?> command) {
+        return byType.get(command).codec instanceof Generated generated
+                ? Optional.of(generated.format)
+                : Optional.empty();
+    }
+
     private CommandFormat part(int number) {
         CommandFormat part = parts.get(number);
         if (part == null) {
@@ -308,8 +322,21 @@ public final class CommandFormat {
      * @param bytes the encoded result
      * @return the result; may be null
      * @throws IllegalStateException if the result could not be encoded
+     * @throws MalformedException if another release has stored a result that this release cannot read
      */
     public Object decodeResult(Command<?, ?> command, byte[] bytes) {
+        try {
+            return readResult(command, bytes);
+        } catch (MalformedException e) {
+            throw new MalformedException(
+                    "the command " + Formats.classOf(command).getSimpleName() + " was applied, so do not propose it"
+                            + " again, but this release cannot read its result: " + e.getMessage()
+                            + ". Use the release that has applied it");
+        }
+    }
+
+    /** Decodes a result in the same way, but leaves the advice after a failure to the caller. */
+    Object readResult(Command<?, ?> command, byte[] bytes) {
         if (bytes.length == 0) {
             throw new IllegalStateException("the command was applied, but its result cannot be encoded. Each class in"
                     + " the result of " + command.getClass().getName() + " needs a number in the state machine, and a"

@@ -126,7 +126,8 @@ public final class Shape {
         return elements.values();
     }
 
-    Optional<Element> at(String path) {
+    /** Finds the element with a path. */
+    public Optional<Element> at(String path) {
         return Optional.ofNullable(elements.get(path));
     }
 

@@ -8,8 +8,10 @@ import io.quorate.internal.format.Nulls;
 import io.quorate.internal.format.QueryFormat;
 import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.internal.session.SessionEntry;
+import io.quorate.spi.MalformedException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Checks the commands and queries of remote clients. Each method throws if it refuses one; code of the application may
@@ -40,12 +42,13 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
         if (request.settled() >= request.sequence() || request.sequence() > MOST_SEQUENCE) {
             throw new Refusal("invalid sequence " + request.sequence() + " after " + request.settled());
         }
-        checkRight(commands.typeOf(request.command().duplicate()), rights);
+        checkRight(read(() -> commands.typeOf(request.command().duplicate())), rights);
         if (request.bytes() > mostBytes) {
             throw new Refusal("the command has " + request.bytes() + " bytes; at most " + mostBytes
                     + " are allowed (limits.command-bytes)");
         }
-        Command<?, ?> command = withoutNull(commands.decode(request.command().asReadOnlyBuffer()));
+        Command<?, ?> command =
+                withoutNull(read(() -> commands.decode(request.command().asReadOnlyBuffer())));
         // The bytes may spell out the default of a new component. It needs no new version, but an older replica
         // could not read them.
         byte[] bytes = commands.hasVersionedComponents(command)
@@ -57,8 +60,17 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
 
     /** Decodes a query. */
     Query<?, ?> query(ByteBuffer bytes, Rights rights) {
-        checkRight(queries.typeOf(bytes), rights);
-        return withoutNull(queries.decode(bytes));
+        checkRight(read(() -> queries.typeOf(bytes)), rights);
+        return withoutNull(read(() -> queries.decode(bytes)));
+    }
+
+    private static <T> T read(Supplier<T> decoder) {
+        try {
+            return decoder.get();
+        } catch (MalformedException e) {
+            throw new MalformedException(
+                    e.getMessage() + ". If the client has another release of the application, upgrade the older side");
+        }
     }
 
     private static void checkRight(Class<?> type, Rights rights) {
