@@ -369,7 +369,7 @@ class ProposalsTest {
         rules.refusal = Optional.of("n3 is old");
         lead(leader(N2, 1));
         route();
-        assertThat(newer).isCompletedWithValue(new Outcome.Dropped<>("n3 is old"));
+        assertThat(newer).isCompletedWithValue(Outcome.Dropped.retryable("n3 is old"));
         assertThat(sent).containsExactly("n2:b");
     }
 
