@@ -5,17 +5,18 @@ import io.quorate.api.Client;
 import io.quorate.api.Replica;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.lanes.VirtualProcess;
 import io.quorate.testkit.sim.SimCluster;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.lang.reflect.UndeclaredThrowableException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -24,7 +25,12 @@ final class SimulatedCalls {
     /** The longest time to wait, in virtual milliseconds. Every request of a client ends earlier. */
     static final long PATIENCE = 30_000;
 
+    private static final long TICK_MILLIS = 10;
+
     private final SimCluster cluster;
+    private final List<SimulatedProcess<?>> processes = new CopyOnWriteArrayList<>();
+    /** The time for the timeouts of tasks. It follows the events of the cluster or its clocks, whichever are faster. */
+    private final AtomicLong taskMillis = new AtomicLong();
     /** True while the cluster runs and calls code of the application. */
     private boolean runs;
 
@@ -34,15 +40,66 @@ final class SimulatedCalls {
 
     /** Runs the cluster for some virtual time. */
     void run(long millis) {
-        guarded(() -> {
-            cluster.runFor(millis);
-            return true;
-        });
+        if (processes.isEmpty()) {
+            guarded(() -> {
+                cluster.runFor(millis);
+                return true;
+            });
+        } else {
+            runWithProcesses(() -> false, millis);
+        }
     }
 
     /** Runs the cluster until a condition is true. Returns false if this takes too long. */
     boolean runUntil(BooleanSupplier done, long mostMillis) {
-        return guarded(() -> cluster.runUntil(done, mostMillis));
+        if (processes.isEmpty()) {
+            return guarded(() -> cluster.runUntil(done, mostMillis));
+        }
+        processes.forEach(SimulatedProcess::catchUp);
+        return runWithProcesses(done, mostMillis);
+    }
+
+    private boolean runWithProcesses(BooleanSupplier done, long mostMillis) {
+        long begin = cluster.nowMillis();
+        while (!done.getAsBoolean() && cluster.nowMillis() - begin < mostMillis) {
+            guarded(() -> {
+                cluster.runFor(1);
+                return true;
+            });
+            taskMillis.incrementAndGet();
+            processes.forEach(SimulatedProcess::work);
+        }
+        return done.getAsBoolean();
+    }
+
+    /** True in one of ten milliseconds of the events. */
+    boolean isTick() {
+        return cluster.nowMillis() % TICK_MILLIS == 0;
+    }
+
+    /**
+     * Moves all clocks forward, as far as the processes allow, and runs the cluster.
+     *
+     * @param turnMillis the time for the events. The clocks may always move by as much
+     * @return the time by which the clocks have moved
+     */
+    long leap(long mostMillis, long turnMillis) {
+        long allowed = processes.stream()
+                .mapToLong(SimulatedProcess::mostLeapMillis)
+                .min()
+                .orElse(mostMillis);
+        long millis = Math.min(mostMillis, Math.max(allowed, turnMillis));
+        cluster.time().move(millis);
+        processes.forEach(process -> process.move(millis));
+        taskMillis.addAndGet(Math.max(0, millis - turnMillis));
+        run(turnMillis);
+        return millis;
+    }
+
+    /** Returns a condition for the wait of a task that also becomes true after a timeout. */
+    BooleanSupplier orAfter(BooleanSupplier done, long millis) {
+        long begin = taskMillis.get();
+        return () -> done.getAsBoolean() || taskMillis.get() - begin >= millis;
     }
 
     private boolean guarded(BooleanSupplier work) {
@@ -62,49 +119,87 @@ final class SimulatedCalls {
     /** Runs the cluster until a condition is true. */
     void await(String what, BooleanSupplier done) {
         if (!runUntil(done, PATIENCE)) {
-            throw new IllegalStateException(
-                    "no " + what + " within " + PATIENCE / 1_000 + " seconds of the cluster:" + cluster.statuses());
+            throw missing(what);
         }
     }
 
+    IllegalStateException missing(String what) {
+        return new IllegalStateException(
+                "no " + what + " within " + PATIENCE / 1_000 + " seconds of the cluster:" + statuses());
+    }
+
+    String statuses() {
+        return cluster.statuses();
+    }
+
     /** Runs a task like another thread of the application would. It may wait for answers. */
-    private void execute(Runnable task) {
-        cluster.at(cluster.nowMillis(), () -> {
-            boolean before = runs;
-            runs = false;
-            try {
-                task.run();
-            } finally {
-                runs = before;
-            }
+    void execute(Runnable task) {
+        TaskThread.onTestThread(() -> {
+            cluster.at(cluster.nowMillis(), () -> runUnguarded(task));
+            return true;
         });
+    }
+
+    private void runUnguarded(Runnable task) {
+        boolean before = runs;
+        runs = false;
+        try {
+            task.run();
+        } finally {
+            runs = before;
+        }
     }
 
     /** Returns an object that passes all calls to the present target, and whose futures run the cluster. */
     <T> T through(Class<T> type, Supplier<? extends T> target) {
+        Class<?>[] types = Client.class.isAssignableFrom(type)
+                ? new Class<?>[] {type, VirtualProcess.Source.class}
+                : new Class<?>[] {type};
         return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    Object result = call(target.get(), method, arguments);
-                    // A part is asked for again in each call, so that it stays valid when its node is restarted.
-                    return result instanceof Replica<?>
-                            ? through(Replica.class, () -> part((Replica<?>) target.get(), arguments[0]))
-                            : running(result);
-                }));
+                VirtualProcess.class.getClassLoader(),
+                types,
+                (proxy, method, arguments) -> TaskThread.onTestThread(() -> pass(target, method, arguments))));
+    }
+
+    private Object pass(Supplier<?> target, Method method, Object[] arguments) {
+        if (method.getDeclaringClass() == VirtualProcess.Source.class) {
+            return startProcess(target, (StateMachine<?>) arguments[0]);
+        }
+        Object result = call(target.get(), method, arguments);
+        // A part is asked for again in each call, so that it stays valid when its node is restarted.
+        return result instanceof Replica<?>
+                ? through(Replica.class, () -> part((Replica<?>) target.get(), arguments[0]))
+                : running(result);
+    }
+
+    private <S> VirtualProcess<S> startProcess(Supplier<?> whole, StateMachine<S> part) {
+        SimulatedProcess<S> process =
+                new SimulatedProcess<>(this, processes.size() + 1, () -> ((Client<?>) whole.get()).part(part));
+        processes.add(process);
+        return process;
     }
 
     private static Replica<?> part(Replica<?> whole, Object machine) {
         return whole.part((StateMachine<?>) machine);
     }
 
-    private static Object call(Object target, Method method, Object... arguments) throws Throwable {
+    static Object call(Object target, Method method, Object[] arguments) {
         try {
             return method.invoke(target, arguments);
         } catch (InvocationTargetException e) {
-            throw e.getCause();
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException cause
+                    ? cause
+                    : new UndeclaredThrowableException(e.getCause());
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
         }
     }
 
-    private Object running(Object result) {
+    /** Returns a result in a form whose futures run the cluster. */
+    Object running(Object result) {
         Object running = result;
         if (result instanceof CompletionStage<?> stage) {
             running = following(stage);
@@ -119,7 +214,7 @@ final class SimulatedCalls {
     }
 
     private CompletableFuture<Object> following(CompletionStage<?> stage) {
-        RunningFuture<Object> future = new RunningFuture<>();
+        RunningFuture<Object> future = new RunningFuture<>(this);
         stage.whenComplete((value, failure) -> {
             if (failure == null) {
                 future.complete(running(value));
@@ -131,49 +226,10 @@ final class SimulatedCalls {
             CompletionStage<Object> end = future;
             end.whenComplete((value, failure) -> {
                 if (future.isCancelled()) {
-                    source.cancel(false);
+                    TaskThread.onTestThread(() -> source.cancel(false));
                 }
             });
         }
         return future;
-    }
-
-    /** A future that runs the cluster while the test waits for it. */
-    private final class RunningFuture<T> extends CompletableFuture<T> {
-        @Override
-        public <U> CompletableFuture<U> newIncompleteFuture() {
-            return new RunningFuture<>();
-        }
-
-        @Override
-        public Executor defaultExecutor() {
-            return SimulatedCalls.this::execute;
-        }
-
-        private void await() {
-            if (!isDone()) {
-                SimulatedCalls.this.await("answer", this::isDone);
-            }
-        }
-
-        @Override
-        public T join() {
-            await();
-            return super.join();
-        }
-
-        @Override
-        public T get() throws InterruptedException, ExecutionException {
-            await();
-            return super.get();
-        }
-
-        @Override
-        public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException, TimeoutException {
-            if (!isDone() && !runUntil(this::isDone, unit.toMillis(timeout))) {
-                throw new TimeoutException("no answer within " + timeout + " " + unit + " of the cluster");
-            }
-            return super.get();
-        }
     }
 }

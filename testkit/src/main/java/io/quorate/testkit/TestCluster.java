@@ -36,7 +36,10 @@ import java.util.Optional;
  * <p>With a {@linkplain StateMachine#stored stored state}, each node has a real store in a temporary directory, which is
  * removed when the JVM ends. {@link #stop} closes the store.
  *
- * <p>Use a cluster and its replicas on one thread only. {@code CompletableFuture.allOf} and {@code anyOf} return futures
+ * <p>{@code Coordination.of} accepts the replicas and clients. Its leases are renewed and run out during {@link #advance}.
+ * A task of {@code lead} has a thread that takes turns with the test, and may use replicas and clients.
+ *
+ * <p>Otherwise, use a cluster and its replicas on one thread only. {@code CompletableFuture.allOf} and {@code anyOf} return futures
  * that do not know the cluster: wait for each future instead.
  *
  * @param <S> the type of the state
@@ -164,10 +167,7 @@ public final class TestCluster<S> {
         long left = duration.toMillis();
         long most = left > LONG_MILLIS ? LONG_STEP_MILLIS : SHORT_STEP_MILLIS;
         while (left > 0) {
-            long step = Math.min(left, most);
-            cluster.time().move(step);
-            calls.run(TURN_MILLIS);
-            left -= step;
+            left -= calls.leap(Math.min(left, most), TURN_MILLIS);
         }
         calls.run(SETTLED_MILLIS);
     }

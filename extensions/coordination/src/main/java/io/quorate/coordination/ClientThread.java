@@ -1,5 +1,8 @@
 package io.quorate.coordination;
 
+import io.quorate.api.Client;
+import io.quorate.internal.lanes.CallbackFuture;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 
@@ -19,4 +22,29 @@ interface ClientThread {
 
     /** Blocks the caller until a future is done or the time is over. Keeps the interrupt flag for the caller. */
     void await(Future<?> done, long mostMillis);
+
+    /** Creates the future of a request for a lock, which depends on answers of a client. */
+    default CompletableFuture<Lease> newGrant(Client<?> client, long leaseMillis) {
+        return CallbackFuture.dependingOn(client);
+    }
+
+    /** Creates the future that reports the loss of a lease. */
+    default CompletableFuture<Void> newLoss() {
+        return new CompletableFuture<>();
+    }
+
+    /** Creates the thread for the task of a role. The caller starts it. */
+    default Thread newWorker(Runnable task, String name) {
+        return RealClientThread.daemon(task, name);
+    }
+
+    /** Blocks the caller until a thread of {@link #newWorker} has ended or the time is over. */
+    default void join(Thread worker, long mostMillis) throws InterruptedException {
+        worker.join(mostMillis);
+    }
+
+    /** False if the calendar of this machine says nothing about that of the cluster. */
+    default boolean hasCalendar() {
+        return true;
+    }
 }

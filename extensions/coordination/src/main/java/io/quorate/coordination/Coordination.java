@@ -6,6 +6,7 @@ import io.quorate.api.Client;
 import io.quorate.api.Codec;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.lanes.VirtualProcess;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -129,7 +130,7 @@ public final class Coordination implements AutoCloseable {
      * @throws IllegalArgumentException if the state machine does not include {@link #MACHINE}
      */
     public static Coordination of(Replica<?> replica) {
-        return on(replica.part(CoordinationState.MACHINE));
+        return of((Client<?>) replica);
     }
 
     /**
@@ -141,6 +142,10 @@ public final class Coordination implements AutoCloseable {
      * @throws IllegalArgumentException if the state machine does not include {@link #MACHINE}
      */
     public static Coordination of(Client<?> client) {
+        if (client instanceof VirtualProcess.Source testCluster) {
+            VirtualProcess<CoordinationState> process = testCluster.startProcess(CoordinationState.MACHINE);
+            return new Coordination(process.client(), new TestClusterThread(process), process.identity());
+        }
         return on(client.part(CoordinationState.MACHINE));
     }
 

@@ -113,7 +113,7 @@ public final class Leadership implements AutoCloseable {
 
     /** A callback thread interrupts the task, because an interrupt closes the channel that the task uses, and may block. */
     private void startWorker(Lease granted) {
-        Thread thread = RealClientThread.daemon(() -> work(granted), "quorate-role-" + role);
+        Thread thread = coordination.thread().newWorker(() -> work(granted), "quorate-role-" + role);
         CompletableFuture<Void> interrupt = new CompletableFuture<>();
         Notice notice = new Notice(coordination.thread(), interrupt, () -> {
             if (interrupt.complete(null)) {
@@ -189,7 +189,7 @@ public final class Leadership implements AutoCloseable {
     void close(long mostMillis) {
         stop().ifPresent(thread -> {
             try {
-                thread.join(Math.max(1, mostMillis));
+                coordination.thread().join(thread, Math.max(1, mostMillis));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }

@@ -41,7 +41,7 @@ public final class LeaseLock {
         CompletableFuture<Lease> request = request(lease);
         try {
             return request.get();
-        } catch (InterruptedException e) {
+        } catch (InterruptedException | IllegalStateException e) { // A test cluster ends an endless wait.
             giveUp(request);
             throw e;
         } catch (ExecutionException e) {

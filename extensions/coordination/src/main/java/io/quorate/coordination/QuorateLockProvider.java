@@ -50,7 +50,7 @@ public final class QuorateLockProvider implements ExtensibleLockProvider {
         CalendarLock lock = new CalendarLock(
                 coordination,
                 "shedlock/" + configuration.getName(),
-                () -> ClockProvider.now().toEpochMilli());
+                () -> coordination.thread().hasCalendar() ? ClockProvider.now().toEpochMilli() : 0);
         return call("take", () -> lock.take(configuration.getLockAtMostFor().toMillis()))
                 .map(claim -> new Held(configuration, lock, claim));
     }

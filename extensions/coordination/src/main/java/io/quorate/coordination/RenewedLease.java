@@ -10,7 +10,6 @@ import io.quorate.coordination.CoordinationState.Standing;
 import io.quorate.coordination.CoordinationState.Withdraw;
 import io.quorate.coordination.RecentGrants.Grant;
 import io.quorate.coordination.Tenure.Phase;
-import io.quorate.internal.lanes.CallbackFuture;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +20,9 @@ import java.util.concurrent.CompletionStage;
  * forget candidates without a living process. Fields that are not volatile belong to the client's thread.
  */
 final class RenewedLease implements Lease, Chore {
+    /** A holder renews at least so often, however long its lease is. An operator can then tell that it is alive. */
+    static final long MOST_SILENT_MILLIS = 10_000;
+
     /** Limits the delay if an event is lost. */
     private static final long MOST_IDLE_MILLIS = 1_000;
 
@@ -41,9 +43,9 @@ final class RenewedLease implements Lease, Chore {
 
     private final Tenure tenure;
     private final CompletableFuture<Lease> granted;
-    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private final CompletableFuture<Void> lost;
     /** One stage for all callers, because a task may ask very often during a long lease. They cannot complete it. */
-    private final CompletionStage<Void> loss = lost.minimalCompletionStage();
+    private final CompletionStage<Void> loss;
 
     private final Notice grantNotice;
     private final Notice lossNotice;
@@ -69,7 +71,9 @@ final class RenewedLease implements Lease, Chore {
     RenewedLease(Coordination coordination, String lock, long leaseMillis, boolean waits) {
         ClientThread thread = coordination.thread();
         this.coordination = coordination;
-        this.granted = CallbackFuture.dependingOn(coordination.replica());
+        this.granted = thread.newGrant(coordination.replica(), leaseMillis);
+        this.lost = thread.newLoss();
+        this.loss = lost.minimalCompletionStage();
         this.lock = lock;
         this.request = coordination.newRequest();
         this.leaseMillis = leaseMillis;
@@ -121,6 +125,7 @@ final class RenewedLease implements Lease, Chore {
             attempt = Optional.empty();
         }
         takeOffer(now);
+        limitSilence(now);
         if (owesAnswer()) {
             grantNotice.deliver(now);
         }
@@ -137,6 +142,12 @@ final class RenewedLease implements Lease, Chore {
     @Override
     public boolean isDue(long now) {
         return now - idleUntil >= 0;
+    }
+
+    private void limitSilence(long now) {
+        if (next - now > MOST_SILENT_MILLIS && held()) {
+            next = now + MOST_SILENT_MILLIS;
+        }
     }
 
     private void send(long now) {
