@@ -47,7 +47,7 @@ public final class Clients {
     /**
      * Names the nodes that a client tries first. One is enough, because it tells the addresses of all members.
      *
-     * @param addresses each is {@code host:port}, or several of these with commas between them. A host may have several IP
+     * @param addresses each is {@code host:port}, or several of these with commas or blanks between them. A host may have several IP
      *     addresses
      * @return settings without TLS, and with a deadline of 5 seconds
      * @throws IllegalArgumentException if there is no address, or an invalid one
@@ -55,7 +55,8 @@ public final class Clients {
     public static Clients to(String... addresses) {
         List<String> seeds = Arrays.stream(addresses)
                 .flatMap(text ->
-                        Arrays.stream(Objects.requireNonNull(text, "address").split(",", -1)))
+                        Arrays.stream(Objects.requireNonNull(text, "address").split("[,\\s\\h]", -1)))
+                .filter(address -> !address.isBlank())
                 .map(address -> HostPort.parse(address.strip()).toString())
                 .distinct()
                 .toList();

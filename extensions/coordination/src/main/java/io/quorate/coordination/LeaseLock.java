@@ -19,6 +19,11 @@ import java.util.concurrent.TimeoutException;
  * are enough for the usual settings.
  */
 public final class LeaseLock {
+    /** The least time that the cluster gets to answer a request with a limited wait, in all and after the wait. */
+    private static final long ANSWER_MILLIS = 10_000;
+
+    private static final long LAST_ANSWER_MILLIS = 3_000;
+
     private final Coordination coordination;
     private final String name;
 
@@ -58,8 +63,38 @@ public final class LeaseLock {
      * @throws IllegalStateException as for {@link #acquire}, or if the cluster does not answer for the duration of the lease
      */
     public Optional<Lease> tryAcquire(Duration lease) throws InterruptedException {
-        RenewedLease attempt = coordination.compete(name, lease, false);
-        long millis = TimeUnit.MILLISECONDS.convert(lease);
+        return answer(coordination.compete(name, lease, false), TimeUnit.MILLISECONDS.convert(lease));
+    }
+
+    /**
+     * Queues for the lock for a limited time. Unlike a {@link #request} that times out, this tells a lock that is taken from a
+     * cluster that is slow: at the end of the wait, it asks the cluster once more.
+     *
+     * @param lease as for {@link #acquire}
+     * @param wait the longest wait for other holders; zero or less for none
+     * @return the lease, which the caller closes; empty if the cluster has answered after the wait that the lock is taken
+     * @throws InterruptedException if the thread is interrupted; it then does not keep the lock
+     * @throws IllegalStateException as for {@link #acquire}; with a {@link TimeoutException} as its cause if the cluster has
+     *     answered neither within 10 seconds of the call nor within 3 seconds after the wait
+     */
+    public Optional<Lease> tryAcquire(Duration lease, Duration wait) throws InterruptedException {
+        long millis = Math.max(0, TimeUnit.MILLISECONDS.convert(wait));
+        if (millis == 0) {
+            return answer(coordination.compete(name, lease, false), ANSWER_MILLIS);
+        }
+        RenewedLease attempt = coordination.compete(name, lease, true);
+        try {
+            attempt.granted().get(millis, TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            giveUp(attempt.granted());
+            throw e;
+        } catch (TimeoutException | ExecutionException e) {
+            attempt.endWait();
+        }
+        return answer(attempt, Math.max(ANSWER_MILLIS - millis, LAST_ANSWER_MILLIS));
+    }
+
+    private Optional<Lease> answer(RenewedLease attempt, long millis) throws InterruptedException {
         try {
             return Optional.of(attempt.granted().get(millis, TimeUnit.MILLISECONDS));
         } catch (InterruptedException e) {

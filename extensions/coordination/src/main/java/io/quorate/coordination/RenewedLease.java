@@ -60,12 +60,15 @@ final class RenewedLease implements Lease, Chore {
     private long next;
     /** The time of the next step, unless an event asks for an earlier one. */
     private long idleUntil;
+    /** True if the newest command was sent after {@link #endWait}, so that its answer is final. */
+    private boolean isLastQuestion;
     /** The last offer that has caused an early renewal. */
     private Optional<Grant> handled = Optional.empty();
 
     private volatile Optional<Grant> offer = Optional.empty();
     private volatile Optional<String> refusal = Optional.empty();
     private volatile boolean foundTaken;
+    private volatile boolean isWaitOver;
     private volatile boolean closed;
 
     RenewedLease(Coordination coordination, String lock, long leaseMillis, boolean waits) {
@@ -106,6 +109,12 @@ final class RenewedLease implements Lease, Chore {
         refusal.ifPresentOrElse(
                 reason -> granted.completeExceptionally(new IllegalStateException(reason)),
                 () -> granted.complete(this));
+    }
+
+    /** Asks the cluster at once for the place in the queue, and fails the request if another candidate is ahead. */
+    void endWait() {
+        isWaitOver = true;
+        coordination.chores().wake(this);
     }
 
     private void offer(Grant grant) {
@@ -153,7 +162,7 @@ final class RenewedLease implements Lease, Chore {
     private void send(long now) {
         if (isUnwanted()) {
             leave(now);
-        } else if (attempt.isEmpty() && now - next >= 0 && tenure.isOpen()) {
+        } else if (attempt.isEmpty() && (now - next >= 0 || isWaitOver != isLastQuestion) && tenure.isOpen()) {
             ask(now);
         }
     }
@@ -169,6 +178,7 @@ final class RenewedLease implements Lease, Chore {
 
     private void ask(long now) {
         boolean wasUncertain = isUncertain;
+        isLastQuestion = isWaitOver;
         isUncertain = place.isEmpty();
         next = now + Refusals.RETRY_MILLIS;
         Command<CoordinationState, Optional<Standing>> command = place.isPresent()
@@ -194,14 +204,19 @@ final class RenewedLease implements Lease, Chore {
         if (place.isEmpty()) {
             next = now;
             tenure.lose();
-            if (!waits && tenure.phase() == Phase.WAITING) {
-                foundTaken = true;
-                refuse("the lock is taken");
-            }
+            refuseAsTaken(!waits);
         } else {
             next = last.sent + leaseMillis / 3;
             tenure.extend(last.sent + leaseMillis / 10 * 9);
             take(decided.result().get().number());
+            refuseAsTaken(isLastQuestion && decided.result().get().number() == 0);
+        }
+    }
+
+    private void refuseAsTaken(boolean isFinal) {
+        if (isFinal && tenure.phase() == Phase.WAITING) {
+            foundTaken = true;
+            refuse("the lock is taken");
         }
     }
 

@@ -1,83 +1,88 @@
 package io.quorate.cli;
 
 import io.quorate.coordination.Lease;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 
 /**
  * Runs a command only while a lease is held.
  *
  * @param duration the duration of the lease
- * @param complaints receives messages for the operator. It may block, so it is called only when no process runs
+ * @param complaints receives messages for the operator. It may block, so it is called only when no process runs, or on a
+ *     thread of its own
  */
-record LeasedProcess(Lease lease, Duration duration, Consumer<String> complaints) {
+record LeasedProcess(Lease lease, Duration duration, Signals signals, Consumer<String> complaints) {
     static final int LOST = 76;
-    static final int NOT_STARTED = 127;
 
-    private static final String FENCING_NUMBER = "QUORATE_FENCING_NUMBER";
-    /** The time between SIGTERM and SIGKILL while the lease is still renewed. */
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    /** A process can start another one between the search and SIGKILL. */
+    private static final int KILL_ROUNDS = 10;
 
     /**
      * Runs the command, and closes the lease when it has ended.
      *
      * @return the exit code for {@code lock}
-     * @throws InterruptedException after an interrupt has ended the command
+     * @throws InterruptedException after an interrupt has ended the command, or has come before its start
      */
-    int run(List<String> command) throws InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
-        builder.environment().put(FENCING_NUMBER, Long.toString(lease.number()));
-        if (!lease.held()) {
-            lease.close();
-            complaints.accept("the lock was lost before the command was started. Check the cluster, or raise --lease");
-            return LOST;
-        }
+    int run(JobStarter starter, List<String> command) throws InterruptedException {
+        Process process;
         try {
-            return supervise(builder.start());
-        } catch (IOException e) {
-            lease.close();
-            complaints.accept(e.getMessage() + "; give an executable program and its arguments, or sh -c 'SCRIPT'");
-            return NOT_STARTED;
-        }
-    }
-
-    private int supervise(Process process) throws InterruptedException {
-        CountDownLatch over = new CountDownLatch(1);
-        var unused = CompletableFuture.anyOf(process.onExit(), lease.lost().toCompletableFuture())
-                .thenRun(over::countDown);
-        try {
-            over.await();
+            signals.beginJob();
+            if (!lease.held()) {
+                return end(
+                        LOST, "the lock was lost before the command was started. Check the cluster, or raise --lease");
+            }
+            process = starter.start(command, lease.number());
         } catch (InterruptedException e) {
-            stop(process);
+            lease.close();
             throw e;
+        } catch (JobStarter.Failure e) {
+            return end(e.exitCode, e.getMessage());
         }
-        // If this process has paused, the command may have ended by itself, but after the lease.
-        if (!lease.held()) {
-            stop(process);
-            complaints.accept("the lease could not be renewed in time, so the lock is lost and the command may not have"
-                    + " finished. Check the cluster and the network, or raise --lease");
-            return LOST;
+        ProcessTree tree = new ProcessTree(process.toHandle(), starter.mark());
+        try (GroupWitness witness = new GroupWitness(starter)) {
+            JobWatch watch = new JobWatch(process, tree, signals, witness, this::notice);
+            // If this process has paused, the command may have ended by itself, but after the lease.
+            if (!watch.awaitEnd(lease::held) || !lease.held()) {
+                return endAfterLoss(tree);
+            }
         }
         lease.close();
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
         return process.exitValue();
     }
 
+    private int end(int exitCode, String reason) {
+        lease.close();
+        complaints.accept(reason);
+        return exitCode;
+    }
+
     /** A tenth of the lease remains after its loss. The processes get one half of that, and SIGKILL gets the other. */
-    private void stop(Process process) {
-        ProcessTree tree = new ProcessTree(process.toHandle());
+    private int endAfterLoss(ProcessTree tree) {
         tree.terminate();
-        tree.await(GRACE, lease::held);
-        tree.await(duration.dividedBy(20), () -> !lease.held());
+        tree.await(duration.dividedBy(20), () -> true);
         List<Long> survivors = tree.kill();
-        if (survivors.isEmpty()) {
+        for (int round = 0; round < KILL_ROUNDS && survivors.isEmpty() && !tree.hasEnded(); round++) {
+            tree.await(duration.dividedBy(20L * KILL_ROUNDS), () -> true);
+            survivors = tree.kill();
+        }
+        if (tree.hasEnded()) {
             lease.close();
-        } else {
+        } else if (!survivors.isEmpty()) {
             complaints.accept(
                     "this user may not end the processes " + survivors + ", so they will run without the lock");
         }
+        complaints.accept("the lease could not be renewed in time, so the lock is lost and the command may not have"
+                + " finished. Check the cluster and the network, or raise --lease");
+        return LOST;
+    }
+
+    private void notice(String text) {
+        Thread writer = new Thread(() -> complaints.accept(text), "notice");
+        writer.setDaemon(true);
+        writer.start();
     }
 }

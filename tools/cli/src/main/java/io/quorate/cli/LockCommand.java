@@ -1,7 +1,6 @@
 package io.quorate.cli;
 
 import io.quorate.api.Client;
-import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.client.Clients;
@@ -15,9 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -31,19 +27,21 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs a command while it holds a lock of the cluster.",
             "",
-            "The command finds the fencing number in QUORATE_FENCING_NUMBER. If the lease is lost or this program gets"
-                    + " SIGTERM, the command and its descendants get SIGTERM, and then SIGKILL. After kill -9 of this"
-                    + " program, the command continues, and the lock goes to the next candidate when the lease has ended.",
+            "The command finds the fencing number in QUORATE_FENCING_NUMBER. After a signal, the lock is held until the"
+                    + " command and all its descendants have ended. If the lease is lost or this program gets SIGTERM, they"
+                    + " get SIGTERM, and then SIGKILL. After kill -9 of this program, the command continues, and the lock"
+                    + " goes to the next candidate when the lease has ended.",
             ""
         },
         exitCodeListHeading = "%nExit codes, besides that of the command:%n",
         exitCodeList = {
             "2:the command line or the certificate cannot be used, or the cluster refuses this client",
-            "69:no node answers, or the cluster has no quorum",
+            "69:no node answers, or the cluster has not answered in time",
             "75:the lock is still taken after --wait",
             "76:the lease was lost, and the command was ended",
-            "127:the command cannot be started",
-            "130, 143:ended by Ctrl-C or SIGTERM",
+            "126:the command is not executable",
+            "127:the command was not found",
+            "129, 130, 143:ended by SIGHUP, Ctrl-C or SIGTERM",
         })
 final class LockCommand implements Callable<Integer> {
     private static final int UNAVAILABLE = 69;
@@ -86,16 +84,19 @@ final class LockCommand implements Callable<Integer> {
 
     @Option(
             names = "--lease",
-            paramLabel = "SECONDS",
+            paramLabel = "DURATION",
             defaultValue = "30",
-            description = "The time for which the lock outlasts a silent holder; at least 5. Default: 30.")
-    private int leaseSeconds;
+            converter = TypedDuration.Seconds.class,
+            description = "The time for which the lock outlasts a silent holder, in seconds or with a unit, such as 2m;"
+                    + " at least 5s. Default: 30s.")
+    private Duration duration;
 
     @Option(
             names = "--wait",
-            paramLabel = "SECONDS",
+            paramLabel = "DURATION",
+            converter = TypedDuration.Seconds.class,
             description = "The longest time to wait for another holder; 0 for not at all. Default: no limit.")
-    private Integer waitSeconds;
+    private Duration wait;
 
     @Option(
             names = "--part",
@@ -109,15 +110,23 @@ final class LockCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         check();
-        InterruptOnExit signals = new InterruptOnExit();
-        try (signals;
+        Signals signals = new Signals(Main.ownsProcess(spec.commandLine()));
+        int exitCode = connectAndRun(signals);
+        return signals.ending().map(Signals.Caught::exitCode).orElse(exitCode);
+    }
+
+    private int connectAndRun(Signals signals) {
+        InterruptOnExit exit = new InterruptOnExit();
+        try (exit;
                 Client<?> client = clients().connect(machine());
                 Coordination coordination = Coordination.of(client)) {
-            return run(client, coordination.lock(name));
+            return run(JobStarter.ofThisMachine(), coordination.lock(name), signals);
         } catch (StartException e) {
-            return fail(
-                    e.subject() == StartException.Subject.ADDRESS ? UNAVAILABLE : ExitCode.UNUSABLE,
-                    e.getMessage() + (e.subject() == StartException.Subject.TYPES ? adviceOnPart() : ""));
+            return signals.ending().isPresent()
+                    ? TERMINATED
+                    : fail(
+                            e.subject() == StartException.Subject.ADDRESS ? UNAVAILABLE : ExitCode.UNUSABLE,
+                            e.getMessage() + (e.subject() == StartException.Subject.TYPES ? adviceOnPart() : ""));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return TERMINATED;
@@ -135,16 +144,20 @@ final class LockCommand implements Callable<Integer> {
                         + " locale with its encoding, for instance C.UTF-8");
         UsageException.check(!name.isEmpty(), "the name of the lock is empty");
         UsageException.check(
-                leaseSeconds >= SHORTEST_LEASE_SECONDS,
-                "--lease must be at least " + SHORTEST_LEASE_SECONDS + " seconds, not " + leaseSeconds);
-        UsageException.check(waitSeconds == null || waitSeconds >= 0, "--wait must be 0 or more, not " + waitSeconds);
+                duration.toSeconds() >= SHORTEST_LEASE_SECONDS,
+                "--lease must be at least " + SHORTEST_LEASE_SECONDS + " seconds, not " + TypedDuration.text(duration));
+        UsageException.check(
+                duration.toSeconds() <= Integer.MAX_VALUE, "--lease must be at most " + Integer.MAX_VALUE + " seconds");
+        if (wait != null && wait.isNegative()) {
+            throw new UsageException("--wait must be 0 or more, not " + TypedDuration.text(wait));
+        }
         UsageException.check(part == null || part > 0, "--part must be above 0, not " + part);
     }
 
     private Clients clients() {
         try {
             Clients plain = Clients.to(addresses.toArray(String[]::new)).deadline(DEADLINE);
-            return certificate == null ? plain : plain.tls(certificate);
+            return certificate == null || certificate.toString().isEmpty() ? plain : plain.tls(certificate);
         } catch (IllegalArgumentException e) {
             throw new UsageException("--connect: " + e.getMessage());
         }
@@ -158,41 +171,18 @@ final class LockCommand implements Callable<Integer> {
         return "\nIf the nodes have coordination as part N of an application, give --part N; otherwise leave it out";
     }
 
-    private int run(Client<?> client, LeaseLock lock) throws InterruptedException {
-        Duration duration = Duration.ofSeconds(leaseSeconds);
+    private int run(JobStarter starter, LeaseLock lock, Signals signals) throws InterruptedException {
         Optional<Lease> lease;
         try {
-            lease = acquire(lock, duration);
+            lease = wait == null ? Optional.of(lock.acquire(duration)) : lock.tryAcquire(duration, wait);
         } catch (IllegalStateException e) {
             return e.getCause() instanceof TimeoutException
-                    ? fail(UNAVAILABLE, e.getMessage())
+                    ? fail(UNAVAILABLE, "the command was not started, because " + e.getMessage())
                     : fail(ExitCode.UNUSABLE, e.getMessage() + adviceOnPart());
         }
-        if (lease.isPresent()) {
-            return new LeasedProcess(lease.get(), duration, this::complain).run(command);
-        }
-        Health health = client.health();
-        return health.state() == Health.State.SERVING
-                ? fail(TAKEN, "the lock '" + name + "' is taken, so the command was not started")
-                : fail(UNAVAILABLE, "the cluster does not answer, so the command was not started: " + health.detail());
-    }
-
-    /** Returns nothing if the time is over. Closing the coordination gives up a place in the queue. */
-    private Optional<Lease> acquire(LeaseLock lock, Duration duration) throws InterruptedException {
-        if (waitSeconds == null) {
-            return Optional.of(lock.acquire(duration));
-        } else if (waitSeconds == 0) {
-            return lock.tryAcquire(duration);
-        }
-        CompletableFuture<Lease> request = lock.request(duration).orTimeout(waitSeconds, TimeUnit.SECONDS);
-        try {
-            return Optional.of(request.get());
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof TimeoutException) {
-                return Optional.empty();
-            }
-            throw new IllegalStateException(e.getCause().getMessage(), e);
-        }
+        return lease.isPresent()
+                ? new LeasedProcess(lease.get(), duration, signals, this::complain).run(starter, command)
+                : fail(TAKEN, "the lock '" + name + "' is taken, so the command was not started");
     }
 
     private int fail(int exitCode, String reason) {

@@ -48,7 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "2:the command line, a configuration, a directory or an address cannot be used",
             "3:the replica has halted, or the other members refuse its directory",
             "4 to 7:only admin: see quorate admin --help",
-            "69, 75, 76, 127:only lock, which also passes on the code of its command: see quorate lock --help",
+            "69, 75, 76, 126, 127:only lock, which also passes on the code of its command: see quorate lock --help",
             "130, 143:ended by Ctrl-C or SIGTERM",
         })
 public final class Main extends CommandGroup {
@@ -69,6 +69,7 @@ public final class Main extends CommandGroup {
     private boolean unusedToo;
 
     private final ReplicaBuilder builder;
+    private boolean ownsProcess;
 
     private Main(QuorateBuilder builder) {
         this.builder = builder.internal();
@@ -102,6 +103,11 @@ public final class Main extends CommandGroup {
         return command.getCommand() instanceof Main main ? main.builder : builder(command.getParent());
     }
 
+    /** False if the command runs in the process of an application. */
+    static boolean ownsProcess(CommandLine command) {
+        return command.getCommand() instanceof Main main ? main.ownsProcess : ownsProcess(command.getParent());
+    }
+
     /**
      * Runs a command for operators. See {@link #run}.
      *
@@ -119,7 +125,9 @@ public final class Main extends CommandGroup {
      */
     public static void run(String[] args, Object... more) {
         System.getProperties().putIfAbsent("quorate.log", logLevel(Arrays.asList(args)));
-        System.exit(commandLine(more).execute(args));
+        CommandLine line = commandLine(more);
+        line.<Main>getCommand().ownsProcess = true;
+        System.exit(line.execute(args));
     }
 
     /**

@@ -1,28 +1,76 @@
 package io.quorate.cli;
 
+import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
-/** Ends a process and its descendants. Remembers each one, because an orphan cannot be found through its parent. */
+/**
+ * Finds and ends a process and its descendants. An orphan cannot be found through its parent, so the tree remembers each
+ * process, and also searches for the mark of a {@link JobStarter}.
+ */
 final class ProcessTree {
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     /** The processes that were alive at the last search. Parents come first, so that they start no replacements. */
     private final Set<ProcessHandle> alive = new LinkedHashSet<>();
 
+    private final OptionalLong mark;
+
     ProcessTree(ProcessHandle root) {
+        this(root, OptionalLong.empty());
+    }
+
+    ProcessTree(ProcessHandle root, OptionalLong mark) {
         alive.add(root);
+        this.mark = mark;
+    }
+
+    /** Notes the present descendants before they become orphans. With a mark, this is not needed. */
+    void follow() {
+        if (mark.isEmpty()) {
+            search();
+        }
+    }
+
+    List<ProcessHandle> processes() {
+        search();
+        return List.copyOf(alive);
+    }
+
+    /** Searches twice, because one search misses a process that starts its successor and ends meanwhile. */
+    boolean hasEnded() {
+        return alive.stream().noneMatch(process -> process.isAlive() && !ProcessFacts.isZombie(process))
+                && processes().isEmpty()
+                && processes().isEmpty();
     }
 
     /** Sends SIGTERM to all processes, but not to those that they start afterwards to clean up. */
     void terminate() {
-        search();
-        alive.forEach(ProcessHandle::destroy);
+        terminate(process -> true);
+    }
+
+    void terminate(Predicate<ProcessHandle> chosen) {
+        processes().stream().filter(chosen).forEach(ProcessHandle::destroy);
+    }
+
+    /** Sends a signal that Java cannot send. Does not wait for it. */
+    static void send(String signal, List<ProcessHandle> processes) {
+        List<String> words = new ArrayList<>(List.of("/bin/sh", "-c", "kill -s \"$0\" \"$@\"", signal));
+        processes.forEach(process -> words.add(Long.toString(process.pid())));
+        try {
+            new ProcessBuilder(words).redirectError(Redirect.DISCARD).start();
+        } catch (IOException e) {
+            // The processes go on as they were, and keep the lock.
+        }
     }
 
     /** Waits until all processes have ended, but no longer than a limit, and only while a condition holds. */
@@ -50,5 +98,16 @@ final class ProcessTree {
                 .filter(process -> process.parent().filter(alive::contains).isEmpty())
                 .toList();
         roots.forEach(root -> root.descendants().forEach(alive::add));
+        mark.ifPresent(limit -> ProcessHandle.allProcesses()
+                .filter(process -> !alive.contains(process) && ProcessFacts.hasMark(process, limit))
+                .toList()
+                .forEach(this::addWithDescendants));
+        alive.removeIf(ProcessFacts::isZombie);
+    }
+
+    private void addWithDescendants(ProcessHandle process) {
+        if (!ProcessFacts.isZombie(process) && alive.add(process)) {
+            process.descendants().forEach(alive::add);
+        }
     }
 }

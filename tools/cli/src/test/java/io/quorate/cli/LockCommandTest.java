@@ -32,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real commands under the locks of a node in this process. */
 @Tag("process")
@@ -174,6 +176,47 @@ class LockCommandTest {
     }
 
     @Test
+    void aProgramThatIsNotExecutableHasItsOwnExitCode() throws Exception {
+        start();
+        Path file = Files.writeString(directory.resolve("my=job 1"), "exit 7");
+        assertThat(lock(126, "a --", directory.toString())).contains("not a file");
+        assertThat(lock(127, "a -- no-such-program")).contains("not on the PATH");
+        String advice = lock(126, "a --", file.toString()).replaceFirst("(?s).*; run: ", "");
+        assertThat(new ProcessBuilder("sh", "-c", advice).start().waitFor()).isZero();
+        lock(7, "--lease 1m30s --wait 500ms a --", file.toString());
+    }
+
+    @Test
+    void aWaitEndsWithTheAnswerOfTheCluster() throws Exception {
+        start();
+        lock(0, "--connect", FreePorts.address() + " " + FreePorts.address() + ", ,", "a", "--", "true");
+        lock(0, "--wait 1ms a -- true"); // The wait is over before the cluster can answer.
+        try (Lease held = member.lock("a").acquire(LONG)) {
+            assertThat(member.lock("a").tryAcquire(LONG, Duration.ofMillis(1))).isEmpty();
+            assertThat(member.lock("a").tryAcquire(LONG, Duration.ofMillis(200)))
+                    .isEmpty();
+        }
+        assertThat(member.lock("a").tryAcquire(LONG, LONG)).isPresent(); // No place was left in the queue.
+    }
+
+    @Tag("search")
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1"})
+    void withoutAQuorumTheLockIsNotCalledTaken(String wait) {
+        String other = FreePorts.address();
+        String settings = "clients.allow.anonymous = [coordination], members.n2 = \"" + other + "\"";
+        start(Coordination.MACHINE, settings);
+        try (Replica<?> second = Quorate.start(
+                ConfigFactory.parseString("quorate { cluster = locks, node = n2, protocol = raft, members.n1 = \""
+                        + address + "\", storage-file.directory = "
+                        + ConfigUtil.quoteString(directory.resolve("n2").toString()) + "\n" + settings + "}"),
+                Coordination.MACHINE)) {
+            lock(0, "other -- true");
+        }
+        assertThat(lock(69, "--lease 1h --wait " + wait + " a -- true")).contains("has not answered");
+    }
+
+    @Test
     void anApplicationNeedsTheNumberOfItsPart() {
         start(
                 StateMachine.of(Shop::new).command(1, Order.class).version(2).with(100, Coordination.MACHINE),
@@ -210,6 +253,9 @@ class LockCommandTest {
         assertThat(lock(2, "-- a ls")).contains("NAME -- COMMAND");
         assertThat(lock(2, "--lease 4 a -- ls --json")).startsWith("quorate: --lease must be at least 5");
         assertThat(lock(2, "--wait -1 a -- ls")).contains("--wait must be");
+        assertThat(lock(2, "--lease 4999ms a -- ls")).contains("at least 5 seconds, not 4999ms");
+        assertThat(lock(2, "--lease 1M a -- ls")).contains("'1M' is not a duration", "5m");
+        assertThat(lock(2, "--lease 99999999999999999999 a -- ls")).contains("--lease");
         assertThat(lock(2, "--part 0 a -- ls")).contains("--part must be");
         assertThat(lock(2, "--connect nowhere a -- ls")).contains("not host:port");
         assertThat(lock(2, "a -- ls", Character.toString(0xFFFD))).contains("LC_ALL");
@@ -224,7 +270,10 @@ class LockCommandTest {
         lock.getOutputStream().write("hello\n".getBytes(StandardCharsets.UTF_8));
         lock.getOutputStream().flush();
         assertThat(lock.inputReader(StandardCharsets.UTF_8).readLine()).isEqualTo("hello");
-        List<ProcessHandle> descendants = lock.descendants().toList();
+        List<ProcessHandle> descendants = lock.children()
+                .filter(child -> child.info().commandLine().orElse("").contains("read -r line"))
+                .flatMap(child -> Stream.concat(Stream.of(child), child.descendants()))
+                .toList();
         started.addAll(descendants);
         CompletableFuture<Boolean> overlap = member.lock("a")
                 .request(LONG)
