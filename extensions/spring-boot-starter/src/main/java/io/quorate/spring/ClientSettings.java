@@ -18,6 +18,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.core.env.Environment;
 
 /** Reads and checks the properties {@code quorate.client.*}. */
@@ -32,6 +35,10 @@ final class ClientSettings {
     private static final String DEADLINE = "client.deadline";
     private static final List<String> KEYS = List.of(ADDRESSES, TLS, DEADLINE);
     private static final String MISTYPED_ADDRESSES = "clients.addresses";
+
+    private static final Pattern NUMBER = Pattern.compile("[-+.0-9eE]+");
+    private static final Pattern EMPTY = Pattern.compile("[\\s\\h\"']*");
+    private static final Logger LOG = LoggerFactory.getLogger(ClientSettings.class);
 
     private final Config given;
     private final List<Problem> problems = new ArrayList<>();
@@ -64,10 +71,27 @@ final class ClientSettings {
                 ADDRESSES,
                 () -> Clients.to(settings.config().getStringList(ADDRESSES).toArray(String[]::new)));
         var deadline = value(DEADLINE, () -> settings.time(DEADLINE, Duration.ofMillis(10), Duration.ofHours(1)));
-        var certificate = value(TLS, () -> given.hasPath(TLS) ? settings.directory(TLS) : null);
+        var certificate = value(TLS, () -> hasCertificate() ? settings.directory(TLS) : null);
         throwProblems();
+        warnOfMissingUnit(settings.config().getString(DEADLINE).strip());
         Clients plain = nodes.orElseThrow().deadline(deadline.orElseThrow());
         return certificate.map(plain::tls).orElse(plain);
+    }
+
+    /** An empty directory means no TLS, as on a member. */
+    private boolean hasCertificate() {
+        return given.hasPath(TLS) && !EMPTY.matcher(given.getString(TLS)).matches();
+    }
+
+    private static void warnOfMissingUnit(String deadline) {
+        if (NUMBER.matcher(deadline).matches()) {
+            LOG.warn(
+                    "quorate.{}: {} has no unit, so it means milliseconds; write {}ms, or {}s",
+                    DEADLINE,
+                    deadline,
+                    deadline,
+                    deadline);
+        }
     }
 
     private void checkNames() {

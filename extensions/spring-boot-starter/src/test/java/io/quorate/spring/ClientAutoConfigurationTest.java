@@ -18,6 +18,7 @@ import java.util.List;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -27,6 +28,8 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
@@ -134,6 +137,26 @@ class ClientAutoConfigurationTest extends StarterCase {
                 .run(context -> assertThat(context.getBean(Till.class).client().propose(new Add(1)))
                         .succeedsWithin(Duration.ofSeconds(4))
                         .isInstanceOf(Outcome.Dropped.class));
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void aDeadlineWithoutAUnitGetsAWarningWhoseAdviceWorks(CapturedOutput output) {
+        client().withPropertyValues("quorate.client.deadline=30s")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).doesNotContain("has no unit");
+        client().withPropertyValues("quorate.client.deadline=30")
+                .run(context -> assertThat(context).hasNotFailed());
+        assertThat(output).contains("quorate.client.deadline: 30 has no unit", "write 30ms, or 30s");
+    }
+
+    @Test
+    void anEmptyDirectoryMeansNoTlsAndAListMayEndWithAComma() {
+        withoutSettings()
+                .withPropertyValues(
+                        "quorate.client.addresses=" + address + " " + FreePorts.address() + ",",
+                        "quorate.client.tls.directory=${NO_SUCH_VARIABLE:}")
+                .run(context -> assertThat(context).hasSingleBean(Client.class));
     }
 
     @Test
