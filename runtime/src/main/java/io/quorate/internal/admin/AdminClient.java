@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /**
  * Administers a cluster through any one of its nodes. The client needs only the address of this node. Each call opens a
@@ -50,6 +51,8 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     }
 
     private static final Duration LONGEST_GUESS = Duration.ofSeconds(2);
+    /** An outcome in the refusal of a node before 0.3.0. */
+    private static final Pattern RELEASED_OUTCOME = Pattern.compile("(?:Dropped|Unknown)\\[reason=(.*)]");
 
     /**
      * Returns the node's view of itself and of the other nodes.
@@ -174,7 +177,8 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
             }
             throw e;
         } catch (MalformedException e) {
-            throw new IOException(e.getMessage() + "; they may have changed during the backup, so try again", e);
+            throw TemporaryRefusal.refusal(
+                    e.getMessage() + "; they may have changed during the backup, so try again", true);
         }
     }
 
@@ -281,8 +285,21 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
                 return wanted.cast(answer);
             }
             throw answer instanceof Result.Refused refused
-                    ? new RefusedException(refused.reason())
+                    ? refusal(request, refused)
                     : new IOException("the node sent an unexpected answer: " + answer);
+        }
+
+        /** The health also tells of a node that has no state yet, and of one before 0.3.0, which marks no such refusal. */
+        private RefusedException refusal(AdminRequest request, Result.Refused refused) {
+            boolean needsQuorum = request instanceof AdminRequest.Check
+                    || (request instanceof AdminRequest.Backup backup && !backup.local());
+            boolean needsState =
+                    needsQuorum || request instanceof AdminRequest.Backup || request instanceof AdminRequest.Snapshot;
+            boolean passes = needsState
+                    && (needsQuorum || view.status().configuration().isEmpty())
+                    && TemporaryRefusal.passes(view.status().health().state());
+            return TemporaryRefusal.refusal(
+                    RELEASED_OUTCOME.matcher(refused.reason()).replaceFirst("$1"), refused.retry() || passes);
         }
 
         /** Returns the result of a request; empty if the node's release does not understand it. */

@@ -5,6 +5,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus;
 import io.quorate.internal.apply.VersionSwitch;
 import io.quorate.internal.change.ConfigurationChanges;
 import io.quorate.internal.change.DryRun;
@@ -94,9 +95,19 @@ public final class AdminHandler {
             }
             Change change = changes.ask(asked.request());
             change.onProgress(listener);
-            return change.result();
+            return change.result().thenApply(this::forNowWithoutMembers);
         }
         return check();
+    }
+
+    /** A node that waits for its first members, or to become a member, refuses every change only until then. */
+    private Change.Result forNowWithoutMembers(Change.Result result) {
+        ReplicaStatus now = api.status();
+        return result instanceof Change.Result.Refused refused
+                        && now.configuration().isEmpty()
+                        && TemporaryRefusal.passes(now.health().state())
+                ? new Change.Result.Refused(refused.reason(), true)
+                : result;
     }
 
     private CompletionStage<?> skip(AdminRequest.Skip skip) {
@@ -154,6 +165,9 @@ public final class AdminHandler {
     private CompletionStage<StateCheck> digests(Outcome<Object> outcome) {
         return outcome instanceof Outcome.Decided<Object> decided
                 ? reports.check(decided.index()).thenApply(digests -> new StateCheck(decided.index(), digests))
-                : CompletableFuture.failedFuture(new IllegalStateException("the check failed: " + outcome));
+                : CompletableFuture.failedFuture(TemporaryRefusal.failure(
+                        api.status().health().state(),
+                        outcome,
+                        "the states were not compared: " + TemporaryRefusal.reason(outcome)));
     }
 }

@@ -108,8 +108,7 @@ public final class AdminServer implements Reception {
                     ForeignText.cut(request.toString()));
         }
         replica.apply(request, progress -> report(visitor, progress))
-                .whenComplete((value, failure) ->
-                        end(visitor, failure == null ? value : new Result.Refused(sentence(failure))));
+                .whenComplete((value, failure) -> end(visitor, failure == null ? value : refused(failure)));
     }
 
     private static void report(Visitor visitor, Progress progress) {
@@ -118,10 +117,10 @@ public final class AdminServer implements Reception {
         }
     }
 
-    private static String sentence(Throwable failure) {
+    private static Result refused(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return Guard.reason(cause);
+        return new Result.Refused(Guard.reason(cause), cause instanceof TemporaryRefusal);
     }
 
     private void end(Visitor visitor, Object last) {

@@ -51,8 +51,11 @@ public record BackupSource(
             if (outcome instanceof Outcome.Decided) {
                 return api.snapshot();
             }
-            throw new IllegalStateException(
-                    api.status().node() + " cannot confirm that it has all acknowledged writes: " + outcome
+            throw TemporaryRefusal.failure(
+                    api.status().health().state(),
+                    outcome,
+                    api.status().node() + " cannot confirm that it has all acknowledged writes: "
+                            + TemporaryRefusal.reason(outcome)
                             + ". Ask another node, or copy the last good state of this one with --local");
         });
     }

@@ -10,6 +10,7 @@ import io.quorate.spi.Protocol;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
@@ -28,6 +29,7 @@ import java.util.function.Supplier;
  * @param core returns the protocol core of the current epoch
  * @param tell sends a request to the leader, which may be this replica
  * @param probes connects to an address once, and asks which node listens there; the result arrives on the loop
+ * @param firstMembers the names under {@code members} in the settings of this node
  */
 public record ChangeContext(
         NodeId self,
@@ -37,7 +39,8 @@ public record ChangeContext(
         Supplier<View> view,
         Supplier<Protocol> core,
         BiConsumer<NodeId, OfChange> tell,
-        Function<String, CompletionStage<Hello>> probes) {
+        Function<String, CompletionStage<Hello>> probes,
+        Set<NodeId> firstMembers) {
     /**
      * The state of the cluster, as far as a replica knows it.
      *

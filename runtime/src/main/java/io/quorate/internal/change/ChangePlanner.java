@@ -272,8 +272,8 @@ final class ChangePlanner {
             List<NodeId> there = ids(replica.peerReports().waiting().oneForEachName());
             String reason = "no node named " + node + " waits to join (waiting: " + (there.isEmpty() ? "none" : there)
                     + "); start it with an empty directory, its own name and address, and a running node of this cluster in its members";
-            // The name of a member is no typing error, so its replacement may still be starting.
-            throw namesake.isPresent()
+            // The name of a member, or one in the settings, is no typing error, so the node may still be starting.
+            throw namesake.isPresent() || replica.firstMembers().contains(node)
                     ? ChangeRefusedException.notHeard(reason)
                     : ChangeRefusedException.notStarted(reason);
         }

@@ -60,7 +60,8 @@ public final class ConfigurationChanges {
                 this::view,
                 () -> epoch.get().protocol,
                 this::askLeader,
-                probes);
+                probes,
+                parts.settings().initialCluster().members().keySet());
         this.driver = new ChangeDriver(context);
         this.release = new LeadershipRelease(context, connected);
         this.rollCall = new RollCall(context, connected);

@@ -75,7 +75,7 @@ final class LearnerCatchUp {
         }
         long patience = share.isWhole() ? CHECKED_TICKS : STALLED_TICKS;
         if (now - best.at > patience && share.held() < target) {
-            throw new ChangeRefusedException(
+            throw ChangeRefusedException.busy(
                     learner.id() + " does not catch up: " + missing(share) + ", and made no progress for "
                             + patience * Ticks.MILLIS / 1000 + " s. It stays a learner; check that it runs and can be"
                             + " reached at " + learner.address() + ", and ask again");

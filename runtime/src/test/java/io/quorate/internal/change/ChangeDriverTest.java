@@ -238,6 +238,14 @@ class ChangeDriverTest {
     }
 
     @Test
+    void aNewVoterThatTheSettingsListIsRefusedForNow() {
+        reconfigure(replica.newest.withVoters("n1", "n2", "n3", "listed"));
+        ticks(A_WHILE);
+        assertThat(refusal()).contains("no node named listed waits to join");
+        assertThat(((Result.Refused) result()).retry()).isTrue();
+    }
+
+    @Test
     void aReplacementThatIsStillStartingIsRefusedForNow() {
         reconfigure(replica.newest.withReplaced("n3"));
         ticks(A_WHILE);

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,7 +82,8 @@ final class FakeChangeContext {
                 () -> new ChangeContext.View(epoch, newest, decided, leader),
                 () -> core,
                 this::asked,
-                this::probe);
+                this::probe,
+                Set.of(NodeId.of("listed")));
     }
 
     private void asked(NodeId to, RuntimeMessage request) {

@@ -10,6 +10,7 @@ import io.quorate.internal.admin.AdminClient.LostException;
 import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.admin.NodeReport;
+import io.quorate.internal.admin.TemporaryRefusal;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
 import io.quorate.internal.config.NodeDialer;
@@ -23,6 +24,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -46,22 +48,23 @@ import picocli.CommandLine.ScopeType;
         exitCodeList = {
             "0:done; with --dry-run: the change is possible",
             "1:refused; the change has no effect, but new nodes may have become learners",
-            "2:the command line cannot be used",
+            "2:the command line or a file cannot be used",
             "4:no node answers at the address",
             "5:result unknown: not done in time, or the connection was lost; check the status",
             "6:refused for now; the same request can succeed later",
             "7:status only: the node cannot serve clients now; the line health shows the reason",
         })
 final class AdminCommand extends CommandGroup {
-    private static final int LONGEST_SECONDS = 7 * 24 * 3600;
-    private static final int LEADER_CHECK_SECONDS = 5;
+    private static final Duration LONGEST = Duration.ofDays(7);
+    private static final Duration LEADER_CHECK = Duration.ofSeconds(5);
 
     @Option(
             names = "--connect",
             paramLabel = "HOST:PORT",
             scope = ScopeType.INHERIT,
-            description = "The address at which a node listens for the other nodes. Any node will do. Required.")
-    private String address;
+            description = "The address at which a node listens for the other nodes. Any node will do. Of several"
+                    + " addresses with commas, the first one whose node can serve is used. Required.")
+    private String addresses;
 
     @Option(
             names = "--config",
@@ -82,11 +85,14 @@ final class AdminCommand extends CommandGroup {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
+            paramLabel = "DURATION",
             defaultValue = "600",
+            converter = TypedDuration.Seconds.class,
             scope = ScopeType.INHERIT,
-            description = "The longest time to wait for a slow node and for the result. Default: 600.")
-    private int seconds;
+            description =
+                    "The longest time to wait for a slow node and for the result, in seconds or with a unit, such as 30s."
+                            + " Default: 10m.")
+    private Duration timeout;
 
     @Option(
             names = "--json",
@@ -213,6 +219,7 @@ final class AdminCommand extends CommandGroup {
             @Option(names = "--force", description = "Replaces an existing file.") boolean replaces,
             @Option(names = "--local", description = "Needs no quorum. The file may lack acknowledged writes.")
                     boolean local) {
+        new OutputPlace(Main.builder(line())).checkFile(file);
         UsageException.check(
                 replaces || !Files.exists(file), file + " exists; choose another file, or replace it with --force");
         return act(client -> {
@@ -231,7 +238,7 @@ final class AdminCommand extends CommandGroup {
                         BackupText.values(backup));
             } catch (UncheckedIOException e) {
                 return Answer.failed(
-                        Outcome.REFUSED,
+                        Outcome.UNUSABLE,
                         "cannot write " + file + " (" + FileErrors.explain(e.getCause())
                                 + "); check that its directory exists and has enough space");
             }
@@ -251,12 +258,15 @@ final class AdminCommand extends CommandGroup {
         options.check();
         return act(client -> {
             ReplicaStatus status = client.status().status();
+            if (status.configuration().isEmpty()) {
+                return Answer.failed(
+                        TemporaryRefusal.passes(status.health().state()) ? Outcome.TRY_AGAIN : Outcome.REFUSED,
+                        status.node() + " has no configuration, ask another node: "
+                                + status.health().detail());
+            }
             try {
-                Configuration current = status.configuration()
-                        .orElseThrow(() -> new IllegalArgumentException(status.node()
-                                + " has no configuration, ask another node: "
-                                + status.health().detail()));
-                return change(new ChangeRequest.Reconfigure(options.from(current, address)), client);
+                Configuration next = options.from(status.configuration().get(), client.address());
+                return change(new ChangeRequest.Reconfigure(next), client);
             } catch (IllegalArgumentException e) {
                 return Answer.failed(Outcome.REFUSED, e.getMessage());
             }
@@ -275,27 +285,30 @@ final class AdminCommand extends CommandGroup {
         Result result =
                 client.change(request, progress -> printer().progress(Answer.word(progress.step()), progress.detail()));
         return result instanceof Result.Done && request instanceof ChangeRequest.TransferLeadership transfer
-                ? new NewLeaderCheck(transfer.to(), Duration.ofSeconds(Math.min(seconds, LEADER_CHECK_SECONDS)))
+                ? new NewLeaderCheck(transfer.to(), Collections.min(List.of(timeout, LEADER_CHECK)))
                         .answer(client::status)
                 : Answer.of(result);
     }
 
     private int act(Action action) {
+        List<String> listed = addresses == null ? List.of() : TypedList.items(List.of(addresses));
         UsageException.check(
-                address != null, "Missing required option: '--connect=HOST:PORT', the address of any node");
-        checkAddress("--connect", address);
+                !listed.isEmpty(), "Missing required option: '--connect=HOST:PORT', the address of any node");
+        listed.forEach(address -> checkAddress("--connect", address));
         UsageException.check(
-                seconds >= 1 && seconds <= LONGEST_SECONDS,
-                "--timeout must be 1 to " + LONGEST_SECONDS + " seconds, not " + seconds);
-        return printer().print(answer(action));
+                timeout.toMillis() >= 1 && timeout.compareTo(LONGEST) <= 0,
+                "--timeout must be 1ms to 7d, not " + TypedDuration.text(timeout));
+        return printer().print(answer(action, listed));
     }
 
-    private Answer answer(Action action) {
+    private Answer answer(Action action, List<String> listed) {
+        String address = String.join(", ", listed);
         try {
-            Dialer dialer = new ReportingDialer(dialer(), line().getErr());
-            return action.run(new AdminClient(dialer, address, Duration.ofSeconds(seconds)));
+            Dialer dialer = dialer();
+            address = new AdminTarget(dialer, listed, timeout).choose();
+            return action.run(new AdminClient(new ReportingDialer(dialer, line().getErr()), address, timeout));
         } catch (RefusedException e) {
-            return Answer.failed(Outcome.REFUSED, e.getMessage());
+            return Answer.failed(TemporaryRefusal.isCauseOf(e) ? Outcome.TRY_AGAIN : Outcome.REFUSED, e.getMessage());
         } catch (LostException e) {
             return Answer.failed(Outcome.UNKNOWN, e.getMessage());
         } catch (IOException e) {
@@ -319,7 +332,7 @@ final class AdminCommand extends CommandGroup {
                         .orElseThrow(() -> new UsageException("the transport in " + configuration
                                 + " has no dialer; use the methods of Replica in the process of a node instead"));
         try {
-            return certificate == null ? dialer : dialer.certified(certificate);
+            return certificate == null || certificate.toString().isEmpty() ? dialer : dialer.certified(certificate);
         } catch (IOException e) {
             throw new UsageException("--tls: " + e.getMessage());
         }

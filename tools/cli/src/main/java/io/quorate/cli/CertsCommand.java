@@ -69,20 +69,25 @@ final class CertsCommand implements Callable<Integer> {
             names = "--days",
             paramLabel = "N",
             defaultValue = "365",
-            description = "The number of days for which the certificates are valid. Default: 365.")
-    private int days;
+            converter = TypedDuration.Days.class,
+            description =
+                    "The number of days for which the certificates are valid, or a duration such as 12h. Default: 365.")
+    private Duration validity;
 
     @Option(names = "--json", description = "Prints one JSON object per line.")
     private boolean json;
 
     @Override
     public Integer call() throws IOException {
-        UsageException.check(days >= 1 && days <= MAX_DAYS, "--days must be 1 to " + MAX_DAYS + ", not " + days);
+        UsageException.check(
+                validity.toHours() >= 1 && validity.compareTo(Duration.ofDays(MAX_DAYS)) <= 0,
+                "--days must be 1 to " + MAX_DAYS + ", or at least 1h, not " + TypedDuration.text(validity));
+        new OutputPlace(Main.builder(spec.commandLine())).checkDirectory(directory);
         Map<String, CertifiedName> present = present();
         Map<String, CertifiedName> wanted = wanted(present);
         CertificateAuthority authority = authority(present.isEmpty());
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
-        Instant end = now.plus(Duration.ofDays(days));
+        Instant end = now.plusSeconds(validity.toSeconds());
         StringBuilder text = new StringBuilder();
         List<Map<String, String>> made = new ArrayList<>();
         for (Map.Entry<String, CertifiedName> one : wanted.entrySet()) {
@@ -128,12 +133,14 @@ final class CertsCommand implements Callable<Integer> {
                 directory + " has the certificates of cluster '" + owner + "': use another directory for '" + cluster
                         + "'");
         Map<String, CertifiedName> wanted = new TreeMap<>();
-        for (String name : nodes) {
+        for (String name : TypedList.items(nodes)) {
             CertifiedName node = new CertifiedName(owner, Role.NODE, checked(name));
             wanted.put(name, present.getOrDefault(name, node));
         }
-        administrators.forEach(name -> add(new CertifiedName(owner, Role.ADMIN, checked(name)), wanted, present));
-        clients.forEach(name -> add(new CertifiedName(owner, Role.CLIENT, checked(name)), wanted, present));
+        TypedList.items(administrators)
+                .forEach(name -> add(new CertifiedName(owner, Role.ADMIN, checked(name)), wanted, present));
+        TypedList.items(clients)
+                .forEach(name -> add(new CertifiedName(owner, Role.CLIENT, checked(name)), wanted, present));
         UsageException.check(
                 !wanted.isEmpty() || !present.isEmpty(), "name at least one node, for instance: certs DIR n1 n2 n3");
         return wanted.isEmpty() ? present : wanted;

@@ -93,9 +93,7 @@ final class ReconfigureOptions {
     }
 
     private static String[] names(List<String> given) {
-        return given.stream()
-                .map(String::strip)
-                .filter(name -> !name.isEmpty())
+        return TypedList.items(given).stream()
                 .map(name -> AdminCommand.node(name).text())
                 .toArray(String[]::new);
     }

@@ -5,7 +5,12 @@ import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.recovery.RestoredDirectory;
+import io.quorate.spi.disk.FileErrors;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +34,7 @@ import picocli.CommandLine.Spec;
         exitCodeList = {
             "0:done; with --inspect: the backup is good",
             "1:the backup is damaged, or a disk has failed",
-            "2:the command line, a configuration or a directory cannot be used",
+            "2:the command line, the file, a configuration or a directory cannot be used",
         })
 final class RestoreCommand implements Callable<Integer> {
     @Spec
@@ -55,6 +60,7 @@ final class RestoreCommand implements Callable<Integer> {
         UsageException.check(
                 inspect == configurations.isEmpty(),
                 "name the node to restore with --config FILE, or use --inspect to see what the backup contains");
+        checkFile();
         AnswerPrinter printer = new AnswerPrinter(spec.commandLine(), json);
         try {
             BackupFile backup = BackupFile.read(file);
@@ -73,9 +79,19 @@ final class RestoreCommand implements Callable<Integer> {
                             + members + ". Start them when each one is restored from this backup"
                             + BackupText.noteOnTypes(backup, file),
                     BackupText.values(backup)));
+        } catch (AccessDeniedException | NoSuchFileException | NotDirectoryException e) {
+            return printer.print(Answer.failed(Outcome.UNUSABLE, "cannot use " + FileErrors.explain(e)));
         } catch (IOException e) {
-            return printer.print(Answer.failed(Outcome.REFUSED, e.getMessage()));
+            return printer.print(Answer.failed(Outcome.REFUSED, FileErrors.explain(e)));
         }
+    }
+
+    private void checkFile() {
+        String advice = "; name the file that the command admin backup has written";
+        UsageException.check(!Files.notExists(file), "the backup " + file + " does not exist" + advice);
+        UsageException.check(!Files.isDirectory(file), file + " is a directory, not a file" + advice);
+        UsageException.check(
+                Files.isReadable(file), "the backup " + file + " cannot be read; check its path and its permissions");
     }
 
     private String restore(BackupFile backup, Path configuration, AnswerPrinter printer) throws IOException {

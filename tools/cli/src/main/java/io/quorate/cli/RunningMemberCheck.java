@@ -59,7 +59,7 @@ record RunningMemberCheck(Optional<Dialer> dialer, Duration patience) {
      * True if no connection was made. Silence after that comes from a process that is paused or overloaded. Only the
      * message tells the two timeouts of a socket apart.
      */
-    private static boolean isAbsence(Throwable failure) {
+    static boolean isAbsence(Throwable failure) {
         return failure instanceof ConnectException
                 || failure instanceof NoRouteToHostException
                 || failure instanceof UnknownHostException

@@ -142,7 +142,7 @@ class DisasterTest {
             nodes.write("n3");
             nodes.stop("n1");
             nodes.stop("n2");
-            assertThat(ends(ExitCode.FAILED, "admin", "--connect", nodes.address("n3"), "backup", file)
+            assertThat(ends(ExitCode.TRY_AGAIN, "admin", "--connect", nodes.address("n3"), "backup", file)
                             .err())
                     .contains("--local");
             assertThat(file).doesNotExist();

@@ -1,0 +1,160 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.testkit.FreePorts;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Types commands as operators do, checks that the exit code tells the kind of trouble, and follows the advice. */
+class TypedInputTest {
+    @TempDir
+    private Path directory;
+
+    private static String run(int exitCode, Object... args) {
+        StringWriter text = new StringWriter();
+        PrintWriter writer = new PrintWriter(text, true);
+        String[] words = Stream.of(args).map(Object::toString).toArray(String[]::new);
+        assertThat(Main.commandLine().setOut(writer).setErr(writer).execute(words))
+                .as("%s", text)
+                .isEqualTo(exitCode);
+        assertThat(text.toString()).doesNotContain("[reason=", "Exception");
+        return text.toString();
+    }
+
+    private AdminNodes cluster() throws IOException {
+        AdminNodes nodes = new AdminNodes(directory, "raft");
+        Stream.of("n1", "n2", "n3").forEach(nodes::start);
+        nodes.write("n1");
+        return nodes;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "30, PT30S",
+        "+30, PT30S",
+        "030, PT30S",
+        "0.5, PT0.5S",
+        "30s, PT30S",
+        "500ms, PT0.5S",
+        "5m, PT5M",
+        "1h30m, PT1H30M",
+        "'2 Hours', PT2H",
+        "1d, PT24H",
+        "PT10S, PT10S"
+    })
+    void aDurationHasAUnitOrMeansSeconds(String typed, Duration meant) {
+        assertThat(new TypedDuration.Seconds().convert(typed)).isEqualTo(meant);
+        assertThat(new TypedDuration.Seconds().convert(TypedDuration.text(meant)))
+                .isEqualTo(meant);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "s", "soon", "1M", "1,5s", "30x"})
+    void anythingElseIsNoDuration(String typed) {
+        assertThatThrownBy(() -> new TypedDuration.Seconds().convert(typed)).hasMessageContaining("not a duration");
+    }
+
+    @Test
+    void certificatesTakeUnitsAndLists() {
+        assertThat(new TypedDuration.Days().convert("90")).isEqualTo(Duration.ofDays(90));
+        Path certs = directory.resolve("certs");
+        run(0, "certs", certs, "n1,n2", "--admin", "anna, ben,", "--days", "12h", "--cluster", "c");
+        assertThat(Stream.of("n1", "n2", "anna", "ben").map(certs::resolve)).allMatch(Files::isDirectory);
+        assertThat(run(2, "certs", certs, "--days", "1m")).contains("at least 1h");
+    }
+
+    @Test
+    void aMissingBackupIsNoDamagedOne() throws IOException {
+        Path file = directory.resolve("monday");
+        assertThat(run(2, "restore", file, "--inspect")).contains(file + " does not exist");
+        assertThat(run(2, "restore", directory, "--inspect", "--json")).contains("is a directory", "unusable");
+        assertThat(run(1, "restore", Files.writeString(file, "quorate backup\n"), "--inspect"))
+                .contains("is damaged");
+    }
+
+    @Test
+    @Tag("slow")
+    void aBackupIsRefusedWhereItCannotOrMustNotLie() throws IOException {
+        try (AdminNodes nodes = cluster()) {
+            String all = FreePorts.address() + ", " + nodes.address("n2") + " " + nodes.address("n3") + ",";
+            assertThat(run(0, "admin", "--connect", all, "--timeout", "1m", "members"))
+                    .contains("n3");
+            Path own = directory.resolve("n1");
+            assertThat(run(2, "admin", "--connect", all, "backup", own.resolve("monday")))
+                    .contains("is the directory of a node");
+            assertThat(run(2, "certs", own.resolve("certs"), "n1", "--cluster", "c"))
+                    .contains("is the directory of a node");
+            nodes.stop("n1");
+            nodes.start("n1");
+            nodes.write("n2");
+
+            Path later = directory.resolve("backups/monday");
+            assertThat(run(2, "admin", "--connect", all, "backup", later)).contains("create it");
+            Files.createDirectory(later.getParent());
+            String advised = run(2, "admin", "--connect", all, "backup", later.getParent())
+                    .replaceFirst("(?s).*for instance ([^\r\n]*).*", "$1");
+            run(0, "admin", "--connect", all, "backup", advised);
+            assertThat(run(2, "admin", "--connect", all, "backup", advised)).contains("--force");
+            run(0, "admin", "--connect", all, "backup", advised, "--force");
+            run(0, "restore", advised, "--inspect");
+        }
+        run(4, "admin", "--connect", FreePorts.address() + "," + FreePorts.address(), "status");
+        run(2, "admin", "--connect", " , ", "status");
+    }
+
+    @Test
+    @Tag("slow")
+    void aClusterThatIsStillFormingIsPassingTrouble() throws IOException {
+        try (AdminNodes nodes = new AdminNodes(directory, "raft")) {
+            nodes.start("n1");
+            run(6, "admin", "--connect", nodes.address("n1"), "reconfigure", "--voters", "n1 n2");
+            run(6, "admin", "--connect", nodes.address("n1"), "transfer", "n2");
+            run(6, "admin", "--connect", nodes.address("n1"), "snapshot");
+        }
+    }
+
+    @Test
+    @Tag("search")
+    void aMissingQuorumIsPassingTrouble() throws IOException {
+        try (AdminNodes nodes = cluster()) {
+            String address = nodes.address("n1");
+            Path file = directory.resolve("monday");
+            nodes.stop("n2");
+            nodes.stop("n3");
+            assertThat(run(6, "admin", "--connect", address, "backup", file)).contains("--local");
+            run(6, "admin", "--connect", address, "check");
+            run(0, "admin", "--connect", address, "backup", file, "--local");
+            nodes.start("n2");
+            nodes.start("n3");
+            nodes.write("n1");
+            run(0, "admin", "--connect", address, "backup", file, "--force");
+        }
+    }
+
+    @Test
+    @Tag("search")
+    void aSilentAddressDoesNotHideTheNextOne() throws IOException {
+        try (AdminNodes nodes = cluster();
+                ServerSocket silent = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            String paused = "127.0.0.1:" + silent.getLocalPort();
+            assertThat(run(0, "admin", "--connect", paused + "," + nodes.address("n1"), "status"))
+                    .startsWith("n1 of");
+            run(4, "admin", "--connect", paused + "," + FreePorts.address(), "--timeout", "2s", "status");
+        }
+    }
+}
