@@ -63,7 +63,6 @@ public final class ClientServer implements Reception {
      * Creates a server without clients.
      *
      * @param findLineage returns the fingerprint of the cluster, or 0 while it is not known; called on the loop
-     * @throws IllegalArgumentException if the settings name a right that the application does not have
      */
     public ClientServer(
             ReplicaSettings replica,

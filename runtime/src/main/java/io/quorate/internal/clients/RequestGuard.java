@@ -75,7 +75,7 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
 
     private static void checkRight(Class<?> type, Rights rights) {
         if (!rights.allows(type)) {
-            throw new Refusal(rights.refusal("use " + type.getSimpleName()));
+            throw new Refusal(rights.refusal(type));
         }
     }
 

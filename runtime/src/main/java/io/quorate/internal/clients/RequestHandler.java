@@ -102,7 +102,7 @@ public final class RequestHandler {
         } else if (ticket.rights().mayWrite()) {
             relay(ticket, new SessionProposal(SessionEntry.opening(settings.sessions()), 1));
         } else {
-            throw new Refusal(ticket.rights().refusal("propose any command"));
+            throw new Refusal(ticket.rights().refusalToWrite());
         }
     }
 
@@ -252,7 +252,7 @@ public final class RequestHandler {
 
     private void pull(Ticket ticket, RemoteRequest.Pull pull) {
         if (!ticket.rights().maySubscribe()) {
-            throw new Refusal(ticket.rights().refusal("subscribe"));
+            throw new Refusal(ticket.rights().refusalToSubscribe());
         }
         if (pull.withResults() && applier.results().isEmpty()) {
             throw new Refusal(settings.node() + " keeps no results: add .keepingResults() to its state machine");

@@ -6,6 +6,7 @@ import io.quorate.api.Subscriber;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.support.Nearest;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -13,6 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The names under which a configuration grants rights. For a state {@code Bank} with the part {@code CoordinationState}:
@@ -22,7 +25,10 @@ import java.util.TreeMap;
  *   <li>{@code bank} and {@code coordination} are all commands and queries of that state. A stored state has the
  *       name {@code database}.
  *   <li>{@code subscribe} shows all applied commands.
+ *   <li>{@code com.example.Bank.Transfer}, the full name of a class, tells two with one simple name apart.
  * </ul>
+ *
+ * <p>Several releases share one file, so any other name is no error.
  */
 public final class RightNames {
     private static final String SUBSCRIBE = "subscribe";
@@ -30,9 +36,15 @@ public final class RightNames {
     /** All meanings of each name. A meaning is a set of classes, in which {@link Subscriber} stands for subscribing. */
     private final Map<String, List<Set<Class<?>>>> meanings = new TreeMap<>();
 
+    private final Map<Class<?>, Names> names = new HashMap<>();
+
+    /** The short name of a class, and that of its state. Each may have other meanings, too. */
+    private record Names(String own, String state) {}
+
     /** Finds the names of an application. */
     public RightNames(StateMachine<?> machine) {
         define(SUBSCRIBE, Set.of(Subscriber.class));
+        names.put(Subscriber.class, new Names(SUBSCRIBE, SUBSCRIBE));
         define(machine, nameOf(machine), "");
     }
 
@@ -41,7 +53,9 @@ public final class RightNames {
         for (StateMachine.Type one : machine.types()) {
             if (one.isCommand() || one.isQuery()) {
                 all.add(one.type());
-                define(prefix + one.type().getSimpleName(), Set.of(one.type()));
+                String own = prefix + one.type().getSimpleName();
+                define(own, Set.of(one.type()));
+                names.put(one.type(), new Names(own, name));
             }
         }
         define(name, all);
@@ -63,46 +77,74 @@ public final class RightNames {
         return name.isEmpty() ? "state" : name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
     }
 
-    /** Returns all names that can be granted. */
+    /** Returns one name for each right. */
     public List<String> all() {
-        return meanings.keySet().stream()
-                .filter(name -> problem(name).isEmpty())
+        return Stream.concat(
+                        meanings.keySet().stream().filter(this::isUnique),
+                        names.keySet().stream().map(this::rightOf))
+                .distinct()
+                .sorted()
                 .toList();
     }
 
-    /** Returns the reason why a name cannot be granted, as text for the operator; empty if it can. */
+    /** Returns the reason why a name grants nothing, as text for the operator; empty if it grants something. */
     public Optional<String> problem(String name) {
-        List<Set<Class<?>>> found = meanings.getOrDefault(name, List.of());
-        if (found.size() > 1) {
+        if (meaning(name).isPresent()) {
+            return Optional.empty();
+        } else if (meanings.containsKey(name)) {
             return Optional.of(
-                    "'" + name + "' names several things of the application: give their classes different names");
+                    "'" + name + "' names several things of the application, so it grants nothing; choose from: "
+                            + advised(meanings.get(name).stream().flatMap(Set::stream)));
         }
-        return found.isEmpty()
-                ? Optional.of("'" + ForeignText.cut(name) + "' is no command, query or part of the application; "
-                        + Nearest.to(name, meanings.keySet())
-                                .map(meant -> "did you mean '" + meant + "'?")
-                                .orElse("there are: " + String.join(", ", meanings.keySet())))
-                : Optional.empty();
+        List<String> known = all();
+        return Optional.of("'" + ForeignText.cut(name) + "' is no command, query or part of this release, so it grants"
+                + " nothing. That is right if it is meant for another release; otherwise, "
+                + Nearest.to(name, known)
+                        .map(meant -> "did you mean '" + meant + "'?")
+                        .orElse("there are: " + String.join(", ", known)));
     }
 
-    /**
-     * Returns the rights with these names.
-     *
-     * @throws IllegalArgumentException if a name has a {@link #problem}
-     */
-    Rights grant(String client, List<String> names) {
+    private Optional<Set<Class<?>>> meaning(String name) {
+        List<Set<Class<?>>> found = meanings.getOrDefault(name, List.of());
+        return found.size() == 1
+                ? Optional.of(found.get(0))
+                : names.keySet().stream()
+                        .filter(type -> fullName(type).equals(name))
+                        .findFirst()
+                        .map(type -> Set.of(type));
+    }
+
+    private static String fullName(Class<?> type) {
+        return type.getName().replace('$', '.');
+    }
+
+    private boolean isUnique(String name) {
+        return meanings.get(name).size() == 1;
+    }
+
+    /** Returns the name that grants exactly one class. */
+    private String rightOf(Class<?> type) {
+        return isUnique(names.get(type).own) ? names.get(type).own : fullName(type);
+    }
+
+    private String advised(Stream<Class<?>> types) {
+        return types.map(this::rightOf).map(RightNames::written).sorted().collect(Collectors.joining(", "));
+    }
+
+    /** Returns a name as a file must spell it. */
+    private static String written(String name) {
+        return name.contains("$") ? '"' + name + '"' : name;
+    }
+
+    /** Returns the rights with these names. A name with a {@link #problem} grants nothing. */
+    Rights grant(String client, List<String> granted) {
         Set<Class<?>> types = new HashSet<>();
-        for (String name : names) {
-            problem(name).ifPresent(text -> {
-                throw new IllegalArgumentException(text);
-            });
-            types.addAll(meanings.get(name).get(0));
-        }
-        return new Rights(client, types);
+        granted.forEach(name -> meaning(name).ifPresent(types::addAll));
+        return new Rights(client, types, this);
     }
 
     /** What the clients with one name may do. */
-    record Rights(String client, Set<Class<?>> types) {
+    record Rights(String client, Set<Class<?>> types, RightNames known) {
         boolean allows(Class<?> request) {
             return types.contains(request);
         }
@@ -115,10 +157,31 @@ public final class RightNames {
             return types.stream().anyMatch(Command.class::isAssignableFrom);
         }
 
-        /** Returns the text for a request that these rights do not allow. */
-        String refusal(String right) {
-            return "the client " + client + " lacks the right to " + right + "; add it to quorate.clients.allow."
-                    + client + " on all nodes";
+        /** Returns the text for a command or a query that these rights do not allow. */
+        String refusal(Class<?> request) {
+            String state = known.names.get(request).state;
+            return refusal(
+                    "use " + request.getSimpleName(),
+                    written(known.rightOf(request))
+                            + (known.isUnique(state)
+                                    ? ", or " + written(state) + " for all requests to that state,"
+                                    : ""));
+        }
+
+        /** Returns the text for a subscription that these rights do not allow. */
+        String refusalToSubscribe() {
+            return refusal(SUBSCRIBE, known.rightOf(Subscriber.class));
+        }
+
+        /** Returns the text for a client that opens a session, but may propose nothing. */
+        String refusalToWrite() {
+            return refusal("propose any command", "its commands") + "; there are: "
+                    + known.advised(known.names.keySet().stream().filter(Command.class::isAssignableFrom));
+        }
+
+        private String refusal(String action, String right) {
+            return "the client " + client + " lacks the right to " + action + "; add " + right
+                    + " to quorate.clients.allow." + client + " on all nodes, and restart them one by one";
         }
     }
 }

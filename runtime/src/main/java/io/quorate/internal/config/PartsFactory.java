@@ -100,14 +100,15 @@ final class PartsFactory {
                 Release.PRESENT.version(),
                 machine.version());
         Draft draft = check();
-        replica.checkRights(draft.settings.clients(), machine);
         replica.checkState(machine);
         problems.throwIfAny(plugins.leftOut());
-        doubts.forEach(doubt -> LOG.warn(
-                "{}: {}{}",
-                doubt.key(),
-                doubt.text(),
-                doubt.where().map(place -> " (" + place + ")").orElse("")));
+        List<Problem> idleRights = replica.idleRights(draft.settings.clients(), machine);
+        Stream.concat(doubts.stream(), idleRights.stream())
+                .forEach(doubt -> LOG.warn(
+                        "{}: {}{}",
+                        doubt.key(),
+                        doubt.text(),
+                        doubt.where().map(place -> " (" + place + ")").orElse("")));
         choice.unused().forEach(note -> LOG.warn("{}", note));
         plugins.leftOut().forEach(note -> LOG.warn("a module is left out: {}", note));
         Optional<LogStorage> storage = draft.storage.make();

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import io.quorate.api.NodeId;
+import io.quorate.api.Problem;
 import io.quorate.api.Quorums;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
@@ -22,6 +23,7 @@ import io.quorate.spi.plugin.Settings;
 import io.quorate.spi.support.Ticks;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -261,14 +263,16 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
                 allowed, settings.count("clients.max", 1, 1_000_000), config.getBoolean("clients.insecure"));
     }
 
-    /** Checks that the application has the rights that the settings grant. */
-    void checkRights(ClientSettings clients, StateMachine<?> machine) {
+    /** Finds the names that grant nothing. They must not stop the start, because another release may know them. */
+    List<Problem> idleRights(ClientSettings clients, StateMachine<?> machine) {
+        List<Problem> idle = new ArrayList<>();
         if (!clients.allowed().isEmpty()) {
             RightNames names = new RightNames(machine);
             new TreeMap<>(clients.allowed())
-                    .forEach((client, rights) -> rights.forEach(
-                            right -> names.problem(right).ifPresent(text -> problem(allowedKey(client), text))));
+                    .forEach((client, rights) -> rights.forEach(right -> names.problem(right)
+                            .ifPresent(text -> idle.add(problems.problem(key(allowedKey(client)), text)))));
         }
+        return idle;
     }
 
     /** The file storage refuses a directory with unknown files, so the node would start only once. */

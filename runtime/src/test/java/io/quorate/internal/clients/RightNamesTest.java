@@ -8,6 +8,8 @@ import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.Texts;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RightNamesTest {
@@ -45,5 +47,34 @@ class RightNamesTest {
         RightNames twice = new RightNames(SHOP.with(100, StateMachine.of(ShopState::new)));
         assertThat(twice.problem("shop").orElseThrow()).contains("names several things");
         assertThat(twice.problem("Stock")).isEmpty();
+        assertThat(twice.grant("c", List.of("shop")).types()).isEmpty();
+    }
+
+    @Test
+    void theNameOfAnotherReleaseGrantsNothing() {
+        assertThat(names.grant("c", List.of("Refund", "database", "texts.Drop", "", "Stock"))
+                        .types())
+                .containsExactly(Stock.class);
+        assertThat(names.problem("Stocks").orElseThrow()).contains("grants nothing", "did you mean 'Stock'?");
+    }
+
+    @Test
+    void classesWithOneSimpleNameHaveTheirFullNames() {
+        record Stock() implements Query<ShopState, Long> {
+            @Override
+            public Long ask(ShopState shop) {
+                return 1L;
+            }
+        }
+        RightNames twice = new RightNames(SHOP.query(3, Stock.class));
+        String[] offered = twice.problem("Stock")
+                .orElseThrow()
+                .replaceFirst(".*choose from: ", "")
+                .split(", ", -1);
+        assertThat(Stream.of(offered)
+                        .map(name -> twice.grant("c", List.of(name)).types()))
+                .containsExactly(Set.of(Stock.class), Set.of(RightNamesTest.Stock.class));
+        assertThat(twice.all()).contains(offered).doesNotContain("Stock");
+        assertThat(names.grant("c", List.of(offered)).types()).containsExactly(RightNamesTest.Stock.class);
     }
 }

@@ -9,7 +9,6 @@ import com.typesafe.config.ConfigUtil;
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Command;
-import io.quorate.api.ConfigurationException;
 import io.quorate.api.Consistency;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
@@ -68,13 +67,6 @@ class RemoteClientTest {
                     Subject.REFUSED,
                     "quorate.clients.allow.anonymous");
         }
-    }
-
-    @Test
-    void anUnknownRightStopsTheStart() {
-        assertThatThrownBy(() -> single("clients.allow.worker = [Deposits]"))
-                .isInstanceOf(ConfigurationException.class)
-                .hasMessageContainingAll("quorate.clients.allow.worker", "did you mean 'Deposit'?");
     }
 
     @Test
