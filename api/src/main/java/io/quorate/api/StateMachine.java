@@ -507,6 +507,15 @@ public final class StateMachine<S> {
     }
 
     /**
+     * Returns the supplier of {@link #empty}. The check of types follows its code, to notice a changed initial value.
+     *
+     * @return the object that {@link #of} got; one that throws if the state is stored
+     */
+    public Supplier<S> supplier() {
+        return home.empty;
+    }
+
+    /**
      * Returns the opener of the store.
      *
      * @return empty if the state is in memory

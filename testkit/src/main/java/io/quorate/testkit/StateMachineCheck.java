@@ -204,7 +204,8 @@ public final class StateMachineCheck<S> {
      * @param machine describes the application
      * @param file for instance {@code Path.of("src/test/resources/types.txt")}
      * @throws AssertionError names each wrong edit and the way to do it right. Also thrown once after the check has
-     *     created the file, or has added an edit to it that may be a mistake, such as a rename
+     *     created the file, or has added an edit to it that may be a mistake, such as a rename or an addition
+     *     without a new version
      * @throws java.io.UncheckedIOException if the file cannot be read or written
      */
     public static void types(StateMachine<?> machine, Path file) {

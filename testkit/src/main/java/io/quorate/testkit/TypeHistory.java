@@ -55,7 +55,7 @@ final class TypeHistory {
             return;
         }
         Files.writeString(path, text);
-        List<String> doubts = ShapeDoubts.of(stored, release);
+        List<String> doubts = ShapeDoubts.ofSuccessor(stored, release);
         if (!doubts.isEmpty()) {
             throw new AssertionError("These edits are allowed, but only you can tell if they are right:\n- "
                     + String.join("\n- ", doubts) + "\nIf they are, commit " + path + ", and run the test again. If"

@@ -89,6 +89,7 @@ final class ShapeBuilder {
             machine.failsAloneFrom().ifPresent(version -> all.add(rule("failing_alone", "", version)));
         }
         state.ifPresent(fields -> describe(path + ".", fields, all));
+        state.ifPresent(fields -> all.add(InitialValues.ofCode(fields, path)));
         parts.forEach((number, part) -> {
             int since =
                     machine.parts().get(number).versions().values().iterator().next();
@@ -170,7 +171,7 @@ final class ShapeBuilder {
                     slot.field().getName(),
                     machine.version(),
                     slot.isGroup() ? group(slot) : name(slot.type().type())));
-            all.add(InitialValues.of(slot, fields, path));
+            all.addAll(InitialValues.of(slot, fields, path));
         }
         fields.retired()
                 .forEach(name -> all.add(new Element(

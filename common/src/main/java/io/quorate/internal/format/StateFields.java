@@ -198,6 +198,11 @@ final class StateFields {
         return canFreeze;
     }
 
+    /** Returns the code that gives the fields their initial values. */
+    InitialCode code() {
+        return InitialCode.of(machine.supplier().getClass(), empty.getClass());
+    }
+
     Formats formats() {
         return formats;
     }

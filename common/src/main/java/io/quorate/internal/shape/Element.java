@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param path the numbers of the parts, and then the number of a class or the state, and then the position or the name
  * @param name the name in the source code; for an initial value, where it comes from
  * @param since the version that has added it; for a field, the first version that was seen with it; for the state, the newest
- *     version
+ *     version; for an initial value, {@link #ONCE_CHANGEABLE} or 1
  * @param type its type, or the way in which a class or the state is written
  */
 public record Element(Kind kind, String path, String name, int since, String type) {
@@ -40,6 +40,15 @@ public record Element(Kind kind, String path, String name, int since, String typ
     /** The end of the path of an initial value. */
     public static final String INITIAL = ".initial";
 
+    /** Follows the path of an initial value, for the checksum of its items in their order. */
+    public static final String ORDER = "-order";
+
+    /** Follows the path of the state, for the checksum of all code that creates an empty one. */
+    public static final String CODE = "-code";
+
+    /** Marks a constant that commands could change in an earlier release, so that snapshots may contain it. */
+    private static final int ONCE_CHANGEABLE = 2;
+
     /** The name of an initial value that differs in each state. */
     public static final String VARYING = "varying";
 
@@ -62,8 +71,9 @@ public record Element(Kind kind, String path, String name, int since, String typ
         FIELD,
         /**
          * The checksum of a field's value in an empty state. Snapshots leave out a field that still has it. Its name is
-         * usually the checksum of the class file: while that is the same, another value comes from a clock or a setting, and
-         * must not keep an unchanged release from starting.
+         * usually the checksum of the class file: while that and {@link #CODE} are the same, another value comes from a clock
+         * or a setting, and must not keep an unchanged release from starting. {@link #ORDER} and {@link #CODE} have this kind,
+         * too, because release 0.2.0 keeps such lines without comparing them.
          */
         INITIAL,
         PART
@@ -116,7 +126,8 @@ public record Element(Kind kind, String path, String name, int since, String typ
     String subject() {
         return switch (kind) {
             case RESULT, COMPONENT, CONSTANT -> path.substring(0, Math.max(0, path.lastIndexOf('.')));
-            case CLASS, STATE, FIELD, INITIAL, PART -> path;
+            case INITIAL -> isOrder() ? path.substring(0, path.length() - ORDER.length()) : path;
+            case CLASS, STATE, FIELD, PART -> path;
         };
     }
 
@@ -142,7 +153,7 @@ public record Element(Kind kind, String path, String name, int since, String typ
 
     /** Returns the path of the field to which an initial value belongs. */
     String field() {
-        return path.substring(0, Math.max(0, path.length() - INITIAL.length()));
+        return path.substring(0, Math.max(0, subject().length() - INITIAL.length()));
     }
 
     /** True if this element has a name in the source code that can differ from its place. */
@@ -153,18 +164,30 @@ public record Element(Kind kind, String path, String name, int since, String typ
                 || (kind == Kind.FIELD && !name.equals(NO_FIELD));
     }
 
-    /** True if the code of a release has changed an initial value. */
-    boolean hasEditedValue(Element earlier) {
-        return hasOtherValue(earlier) && (!name.equals(earlier.name) || name.equals(ANY_CODE));
+    /** True if an initial value differs, and commands can change it in one of the two releases. */
+    boolean hasOtherValue(Element earlier) {
+        return !type.equals(earlier.type)
+                && !name.equals(VARYING)
+                && !earlier.name.equals(VARYING)
+                && !(name.equals(CONSTANT) && earlier.name.equals(CONSTANT));
     }
 
-    /** True if an initial value that commands can change differs, although the code is the same. */
-    boolean hasOtherValueFromOutside(Element earlier) {
-        return hasOtherValue(earlier) && !hasEditedValue(earlier) && !name.equals(CONSTANT);
+    /** True if the class file of an initial value differs, or is unknown. */
+    boolean hasOtherSource(Element earlier) {
+        return !name.equals(earlier.name) || name.equals(ANY_CODE);
     }
 
-    private boolean hasOtherValue(Element earlier) {
-        return !type.equals(earlier.type) && !name.equals(VARYING) && !earlier.name.equals(VARYING);
+    /** True for the initial value of a field that no command of any release could change. */
+    boolean wasAlwaysConstant() {
+        return name.equals(CONSTANT) && since != ONCE_CHANGEABLE;
+    }
+
+    boolean isOrder() {
+        return kind == Kind.INITIAL && path.endsWith(ORDER);
+    }
+
+    boolean isCode() {
+        return kind == Kind.INITIAL && path.endsWith(CODE);
     }
 
     /** Returns this element as every compiler would give it. */
@@ -188,7 +211,8 @@ public record Element(Kind kind, String path, String name, int since, String typ
     /** Combines this element with an earlier one at the same path, so that it describes the data of both. */
     Element after(Element earlier) {
         if (kind == Kind.INITIAL) {
-            return this;
+            boolean wasChangeable = name.equals(CONSTANT) && !earlier.wasAlwaysConstant();
+            return wasChangeable ? new Element(kind, path, name, ONCE_CHANGEABLE, type) : this;
         }
         boolean isEarlierWider = isRetired() || (!earlier.isRetired() && !TypeText.reads(type, earlier.type));
         int version = kind == Kind.FIELD ? Math.min(since, earlier.since) : since;

@@ -153,6 +153,28 @@ public final class Shape {
                 .isPresent();
     }
 
+    /** True if the code that gives a field an initial value differs from that in an earlier shape, as far as both tell. */
+    boolean hasOtherCode(Element initial, Shape earlier) {
+        String path = initial.machine() + Element.STATE + Element.CODE;
+        Optional<Element> before = earlier.at(path);
+        return earlier.at(initial.path()).filter(initial::hasOtherSource).isPresent()
+                || (before.isPresent() && at(path).isPresent() && !at(path).equals(before));
+    }
+
+    /** True if the last release had a class. A release lists its classes before its state, and {@link #with} appends others. */
+    boolean hadLast(Element type) {
+        return elements().stream()
+                .takeWhile(one -> !one.path().equals(type.machine() + Element.STATE))
+                .anyMatch(type::equals);
+    }
+
+    /** True for a field that no snapshot contains, because no command could change it. */
+    boolean isConstant(Element field) {
+        return at(field.path() + Element.INITIAL)
+                .filter(Element::wasAlwaysConstant)
+                .isPresent();
+    }
+
     /**
      * Returns the code of an edit, which leads from a stored element to the form that a subject has in this release. That of
      * an initial value stands for all its values, because these may differ in each process.
@@ -172,7 +194,11 @@ public final class Shape {
 
     /** Returns this shape as every compiler would give it. Then each change of an initial value counts as an edit. */
     public Shape withoutCode() {
-        return new Shape(elements().stream().map(Element::withoutCode).toList(), accepted, releases, hasStore);
+        List<Element> all = elements().stream()
+                .filter(one -> !one.isCode())
+                .map(Element::withoutCode)
+                .toList();
+        return new Shape(all, accepted, releases, hasStore);
     }
 
     /** Leaves out the initial values, so that it is the same in all processes of a release. */

@@ -4,6 +4,7 @@ import io.quorate.internal.shape.Element.Kind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Finds the edits of a release that are allowed, but may be mistakes. */
 public final class ShapeDoubts {
@@ -11,24 +12,43 @@ public final class ShapeDoubts {
 
     /** Describes them for a release that fits a directory. Edits of the code are reported only at its first start there. */
     public static List<String> of(Shape stored, Shape release) {
+        return of(stored, release, missing -> true);
+    }
+
+    /** Describes them for a release that follows all earlier ones, so that a missing class is reported only once. */
+    public static List<String> ofSuccessor(Shape stored, Shape release) {
+        return of(stored, release, stored::hadLast);
+    }
+
+    private static List<String> of(Shape stored, Shape release, Predicate<Element> reportsMissing) {
         List<String> doubts = new ArrayList<>();
         for (Element now : release.elements()) {
-            if (now.kind() == Kind.INITIAL
-                    && stored.at(now.path())
-                            .filter(now::hasOtherValueFromOutside)
-                            .isPresent()) {
+            if (now.kind() == Kind.INITIAL && comesFromOutside(now, stored, release)) {
                 doubts.add(
                         now.title() + " has another initial value than at the last start. Replicas differ if commands"
                                 + " read it; otherwise make it transient");
             }
         }
         if (!stored.hasRun(release)) {
-            stored.elements().forEach(before -> changed(before, release).ifPresent(doubts::add));
+            stored.elements().stream()
+                    .filter(before -> release.at(before.path()).isPresent() || reportsMissing.test(before))
+                    .forEach(before -> changed(before, release).ifPresent(doubts::add));
             release.elements().stream()
                     .filter(now -> stored.at(now.path()).isEmpty())
                     .forEach(now -> added(now, stored, release).ifPresent(doubts::add));
         }
         return doubts;
+    }
+
+    /** The order of a set or a map is left out, because it may come from a collection without one. */
+    private static boolean comesFromOutside(Element now, Shape stored, Shape release) {
+        boolean isOfList = release.at(now.field())
+                .filter(field -> TypeText.isSequence(field.type()))
+                .isPresent();
+        boolean hasSameItems = stored.at(now.subject()).equals(release.at(now.subject()));
+        return stored.at(now.path()).filter(now::hasOtherValue).isPresent()
+                && !release.hasOtherCode(now, stored)
+                && (!now.isOrder() || (isOfList && hasSameItems));
     }
 
     private static Optional<String> changed(Element before, Shape release) {
@@ -43,20 +63,46 @@ public final class ShapeDoubts {
         return now.filter(
                         one -> one.isNamed() && before.isNamed() && !one.name().equals(before.name()))
                 .map(one -> title(one, release) + ": " + one.noun() + " " + one.name() + " reads the data of "
-                        + before.name() + ", which is right only for a rename");
+                        + before.name() + ", which is right only for a rename")
+                .or(() -> ShapeEdits.lostVersion(before, release).map(edit -> before.title() + ": " + edit))
+                .or(() -> now.filter(one -> declaresVersion(one) && one.since() != before.since())
+                        .map(one -> subject(one, release) + " has moved from version " + before.since() + " to "
+                                + one.since() + ", so releases disagree about when commands may use it"));
+    }
+
+    private static boolean declaresVersion(Element one) {
+        return one.kind() == Kind.PART || (one.isNamed() && one.kind() != Kind.FIELD);
     }
 
     private static Optional<String> added(Element now, Shape stored, Shape release) {
-        if (now.kind() == Kind.FIELD && now.isNamed() && stored.hasVersionOf(now)) {
+        if (!stored.hasVersionOf(now)) {
+            return Optional.empty();
+        } else if (now.kind() == Kind.FIELD && now.isNamed() && !release.isConstant(now)) {
             return Optional.of(
                     now.title() + " is new without a new version. Older snapshots lack it, so replicas differ if"
                             + " an existing command changes it; a derived field must be transient");
         }
-        boolean isMember = now.kind() == Kind.COMPONENT || now.kind() == Kind.CONSTANT;
-        return isMember && now.since() == 1 && stored.at(now.subject()).isPresent()
-                ? Optional.of(title(now, release) + ": the new " + now.noun() + " " + now.name()
-                        + " has no @Since, so nodes with the previous release may be degraded when a command uses it")
-                : Optional.empty();
+        return mistake(now, stored)
+                .map(mistake -> subject(now, release) + " " + mistake + ", so nodes with the previous release may be"
+                        + " degraded when a command uses it. Unless version " + now.since() + " is still unreleased, "
+                        + (now.path().equals(now.subject())
+                                ? "add it after .version(NEXT)"
+                                : "mark it with @Since(NEXT)"));
+    }
+
+    /** Describes an addition to a known version. The members of a new class need no version of their own. */
+    private static Optional<String> mistake(Element now, Shape stored) {
+        if (!declaresVersion(now)) {
+            return Optional.empty();
+        } else if (now.path().equals(now.subject())) {
+            return Optional.of("is new without a new version");
+        }
+        return stored.at(now.subject())
+                .map(owner -> now.since() == 1 ? "has no @Since" : "is new, but has the @Since of a known version");
+    }
+
+    private static String subject(Element one, Shape release) {
+        return title(one, release) + (one.path().equals(one.subject()) ? "" : ": " + one.noun() + " " + one.name());
     }
 
     private static String title(Element one, Shape release) {

@@ -61,7 +61,7 @@ public final class ShapeEdits {
     public static ShapeEdits ofMember(Shape theirs, Shape release) {
         ShapeEdits edits = new ShapeEdits(theirs, release);
         List<String> withNewFields = release.elements().stream()
-                .filter(now -> now.kind() == Kind.FIELD && !now.isRetired())
+                .filter(now -> now.kind() == Kind.FIELD && !now.isRetired() && !release.isConstant(now))
                 .filter(now -> theirs.at(now.path()).isEmpty())
                 .map(Element::machine)
                 .toList();
@@ -76,7 +76,19 @@ public final class ShapeEdits {
     public static ShapeEdits ofSuccessor(Shape stored, Shape release) {
         ShapeEdits edits = new ShapeEdits(stored, release);
         edits.findLosses(before -> true);
+        for (Element before : stored.elements()) {
+            lostVersion(before, release).ifPresent(edit -> edits.add(before, before.subject(), edit));
+        }
         return edits;
+    }
+
+    /** Describes a state whose version a release lacks. A directory allows that, because it may be a rollback. */
+    static Optional<String> lostVersion(Element before, Shape release) {
+        return release.at(before.path())
+                .filter(now -> now.kind() == Kind.STATE && now.since() < before.since())
+                .map(now -> "its version has fallen from " + before.since() + " to " + now.since() + ", so a node is"
+                        + " degraded in a cluster that has switched: unless this is a rollback, restore .version("
+                        + before.since() + ")");
     }
 
     // Conflicts
@@ -143,7 +155,7 @@ public final class ShapeEdits {
 
     private void compare(Element before, Element now) {
         if (now.kind() == Kind.INITIAL) {
-            if (now.hasEditedValue(before) && !isSettled(now.field())) {
+            if (now.hasOtherValue(before) && release.hasOtherCode(now, stored) && !isSettled(now.field())) {
                 add(before, now.subject(), retyped(before, now));
             }
         } else if (!before.isRetired() && !now.isRetired()) {
@@ -172,8 +184,12 @@ public final class ShapeEdits {
             case RESULT -> "its result" + change + "restore it, and add a new command with a new number";
             case FIELD -> "its type" + change + "restore it, and add a field with a new name";
             case INITIAL ->
-                "its initial value has changed, and snapshots leave out a field that has this value: restore it, and let"
-                        + " a new command set the new one. A value that differs between processes must be transient";
+                now.isOrder()
+                        ? "the order of its initial items has changed, and the log begins with them: restore it, and let a"
+                                + " new command change it. Items from Set.of or Map.of have no fixed order"
+                        : "its initial value has changed, and snapshots leave out a field that has this value: restore it,"
+                                + " and let a new command set the new one. A value that differs between processes must be"
+                                + " transient";
             case CLASS, PART -> "its encoding" + change + "restore it, and add a new class with a new number";
             case STATE ->
                 "the format of snapshots" + change + (now.type().equals(Element.STORE) ? CONVERT : "restore it");
@@ -211,7 +227,7 @@ public final class ShapeEdits {
                                 before.noun() + " " + name + " was removed, but stored data may contain it: keep it");
             case FIELD ->
                 release.at(before.machine() + Element.STATE)
-                        .filter(state -> state.type().equals("fields"))
+                        .filter(state -> state.type().equals("fields") && !stored.isConstant(before))
                         .map(state -> "it is missing, but snapshots may contain it. If it was renamed, mark it with"
                                 + " @StoredAs(\"" + name + "\"). If it was removed, mark its class with @Retired(\""
                                 + name

@@ -26,6 +26,11 @@ final class TypeText {
                 && IntStream.range(0, own.length).allMatch(i -> readsWord(meaning(own[i]), meaning(other[i])));
     }
 
+    /** True for a list, a queue or a stack. */
+    static boolean isSequence(String type) {
+        return List.of("#list", "#stack").contains(meaning(WORDS.split(type, 2)[0]));
+    }
+
     private static String meaning(String word) {
         return word.substring(Math.max(0, word.indexOf('#')));
     }

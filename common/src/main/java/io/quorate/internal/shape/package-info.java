@@ -22,6 +22,10 @@
  * state state state v2 fields
  * field state.fees fees v2 long
  * initial state.fees.initial 70e1c9a4 v1 527d5351
+ * field state.desks desks v1 ArrayDeque#list&lt;String&gt;
+ * initial state.desks.initial 70e1c9a4 v1 0c1f22b7
+ * initial state.desks.initial-order 70e1c9a4 v1 e4a90d13
+ * initial state-code 1b6f03e8 v1 -
  * part 100 part v1 part
  * class 100/1 Acquire v1 record
  * accepted 9f3a01c2

@@ -89,6 +89,22 @@ class AnswerReaderTest {
     }
 
     @Test
+    void aConstructorThatReplacesADefaultGivesAnOlderCommandTheNewVersion() {
+        record Clear(@Since(2) String by) implements Returning<Void> {
+            Clear {
+                by = by == null ? "nobody" : by;
+            }
+        }
+        CommandFormat node = RequestFormats.of(
+                        StateMachine.of(Object::new).command(2, Clear.class).version(2))
+                .commands();
+        byte[] older = {2, 1};
+        Command<?, ?> command = node.decode(ByteBuffer.wrap(older));
+        assertThat(node.version(command)).isEqualTo(2);
+        assertThat(node.encode(command)).isNotEqualTo(older);
+    }
+
+    @Test
     void aClientThatExpectsNoResultIgnoresOne() {
         byte[] count = NEWER.commands().encodeResult(new Next.Clear(), 300L);
         assertThat(reader.result(new Clear(), 5, count)).isNull();

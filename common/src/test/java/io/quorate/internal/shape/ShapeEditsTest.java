@@ -120,7 +120,9 @@ class ShapeEditsTest {
             LIABILITY,
             EXPENSE
         }
-        Shape before = shape(ShapeEditsTest.Account.class, ShapeEditsTest.Kind.class);
+        Shape before = shape(StateMachine.of(Holder::new)
+                .value(1, ShapeEditsTest.Account.class)
+                .value(2, ShapeEditsTest.Kind.class));
         allowed(before, shape(Account.class, Kind.class));
         assertThat(ShapeDoubts.of(before, shape(Account.class, Kind.class)))
                 .singleElement()
@@ -336,6 +338,69 @@ class ShapeEditsTest {
         conflicts(state(Fees::new), state(Higher::new), "field fees of the state: its initial value has changed");
         conflicts(state(Fees::new), state(Fixed::new), "its initial value has changed");
         allowed(state(() -> new Labelled("n1")), state(() -> new Labelled("n2")));
+    }
+
+    static final class Limited {
+        long limit;
+
+        Limited(long limit) {
+            this.limit = limit;
+        }
+    }
+
+    @Test
+    void anInitialValueFromAnotherClassStays() {
+        class First implements Supplier<Limited> {
+            @Override
+            public Limited get() {
+                return new Limited(100);
+            }
+        }
+        class Second implements Supplier<Limited> {
+            @Override
+            public Limited get() {
+                return new Limited(250);
+            }
+        }
+        conflicts(state(new First()), state(new Second()), "field limit of the state: its initial value has changed");
+    }
+
+    @Test
+    void theOrderOfInitialItemsStaysUnlessItIsAccepted() {
+        class Desks {
+            final List<String> all = new ArrayList<>(List.of("north", "south"));
+        }
+        class Queued {
+            final ArrayDeque<String> all = new ArrayDeque<>(List.of("north", "south"));
+        }
+        class Turned {
+            final List<String> all = new ArrayList<>(List.of("south", "north"));
+        }
+        Shape before = state(Desks::new);
+        allowed(before, state(Queued::new));
+        conflicts(before, state(Turned::new), "field all of the state: the order of its initial items has changed");
+        directory(before, accepting(before, StateMachine.of(Turned::new)), state(Turned::new));
+    }
+
+    @Test
+    void aConstantFieldMayGoUnlessCommandsCouldOnceChangeIt() {
+        class Fixed {
+            final long fees = 0;
+        }
+        class Other {
+            long taxes;
+        }
+        class Filled {
+            final long[] fees = {0};
+        }
+        allowed(state(Fixed::new), state(Object::new));
+        allowed(state(Fixed::new), state(Other::new));
+        assertThat(ShapeEdits.ofMember(state(Other::new), state(Fixed::new)).isEmpty())
+                .isTrue();
+        assertThat(ShapeDoubts.of(state(Object::new), state(Fixed::new))).isEmpty();
+        refused(directory(state(Filled::new)), state(Object::new), "it is missing");
+        refused(directory(state(Fees::new), state(Fixed::new), state(Fixed::new)), state(Object::new), "it is missing");
+        refused(directory(state(Fixed::new), state(Fees::new)), state(Object::new), "it is missing");
     }
 
     /** Clocks, settings and the order of {@code Set.of} differ between the processes of one release. */

@@ -7,6 +7,7 @@ import io.quorate.api.Client;
 import io.quorate.api.Outcome;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
+import io.quorate.api.StateMachine;
 import io.quorate.system.client.EditedRelease.Source;
 import io.quorate.testkit.TestCluster;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -205,7 +207,31 @@ class OtherReleaseTest {
             tests.add(DynamicTest.dynamicTest(edit.name + ": older client", () -> meet(before, after, after.seen())));
             tests.add(DynamicTest.dynamicTest(edit.name + ": newer client", () -> meet(after, before, taken)));
         }
+        tests.add(DynamicTest.dynamicTest(
+                "a running client follows a rolling upgrade", () -> upgrade(releases.get(0), releases.get(1))));
         return tests;
+    }
+
+    private static void upgrade(EditedRelease before, EditedRelease after) {
+        TestCluster<Object> cluster = TestCluster.of(3, before.machine());
+        Client<Object> client = cluster.client();
+        for (String node : List.of("n1", "n2", "n3")) {
+            cluster.restart(node, after.machine());
+            assertThat(client.query(before.ask()).join().orThrow())
+                    .hasToString(before.seen().orElseThrow());
+        }
+    }
+
+    @Test
+    void aRequestThatTheNodesLackIsDropped() {
+        Client<Bank> client = TestCluster.of(1, StateMachine.of(Bank::new).command(1, Bank.Deposit.class))
+                .client(Bank.MACHINE);
+        assertThat(List.<Outcome<?>>of(
+                        client.propose(new Bank.Clear()).join(),
+                        client.query(new Bank.Balance("a")).join()))
+                .allMatch(outcome -> outcome instanceof Outcome.Dropped<?> dropped
+                        && dropped.reason().contains("upgrade the older side"));
+        assertThat(client.propose(new Bank.Deposit("a", 1)).join().orThrow()).isEqualTo(1);
     }
 
     /** {@code taken} is the worker's value as the nodes read it in a request; empty if they refuse it. */
@@ -230,6 +256,8 @@ class OtherReleaseTest {
                 client.session(token).propose(worker.give()).thenApply(Session.Answer::orThrow),
                 worker,
                 "Give was applied at index");
+        assertThat(cluster.client().session(token).propose(nodes.give()).join().orThrow())
+                .isNotNull();
         assertThat(client.query(worker.count()).join().orThrow()).isEqualTo(applied + 2);
     }
 

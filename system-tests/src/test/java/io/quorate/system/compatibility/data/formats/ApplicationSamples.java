@@ -57,7 +57,13 @@ final class ApplicationSamples {
 
     /** A build that described the same types in other words would refuse the directories of all earlier builds. */
     private static List<Sample<?>> shapes() {
-        return List.of(shape("generated/shape", SampleState.MACHINE), shape("everyday/shape", EverydayState.MACHINE));
+        class Desks {
+            final List<String> desks = new ArrayList<>(List.of("north", "south"));
+        }
+        return List.of(
+                shape("generated/shape", SampleState.MACHINE),
+                shape("everyday/shape", EverydayState.MACHINE),
+                shape("generated/shape-with-order", StateMachine.of(Desks::new)));
     }
 
     static Sample<Shape> shape(String name, StateMachine<?> machine) {

@@ -1,0 +1,134 @@
+package io.quorate.internal.format;
+
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The methods of a compiled class, and the members that each of them may use. It decodes no instructions, so an operand that
+ * looks like a call adds a member too many.
+ */
+final class ClassFile {
+    private static final int TEXT = 1;
+    private static final int LONG = 5;
+    private static final int DOUBLE = 6;
+    private static final int FIELD = 9;
+    private static final int INTERFACE_METHOD = 11;
+    private static final int HANDLE = 15;
+    private static final int DYNAMIC_CALL = 18;
+
+    private static final int GET_STATIC = 0xB2;
+    private static final int INVOKE_DYNAMIC = 0xBA;
+
+    /** A field or a method of a class, whose name has slashes. */
+    record Member(String owner, String name) {}
+
+    /** An entry of the constant pool. The numbers are positions of other entries. */
+    private record Constant(int tag, int first, int second, String text) {}
+
+    private static final Constant NONE = new Constant(0, 0, 0, "");
+
+    private final List<Constant> pool = new ArrayList<>(List.of(NONE));
+    private final List<String> supertypes = new ArrayList<>();
+    private final List<Member> handles = new ArrayList<>();
+    private final Map<String, List<Member>> uses = new HashMap<>();
+
+    /**
+     * Reads a class file.
+     *
+     * @throws IOException if it has an unknown format
+     */
+    ClassFile(byte[] bytes) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+        in.skipNBytes(8);
+        for (int count = in.readUnsignedShort(); pool.size() < count; ) {
+            Constant next = constant(in);
+            pool.addAll(next.tag == LONG || next.tag == DOUBLE ? List.of(next, NONE) : List.of(next));
+        }
+        pool.stream().filter(one -> one.tag == HANDLE).forEach(one -> handles.add(member(at(one.second))));
+        in.skipNBytes(4);
+        supertypes.add(className(in.readUnsignedShort()));
+        for (int left = in.readUnsignedShort(); left > 0; left--) {
+            supertypes.add(className(in.readUnsignedShort()));
+        }
+        readMembers(in); // The fields.
+        readMembers(in);
+    }
+
+    private static Constant constant(DataInputStream in) throws IOException {
+        int tag = in.readUnsignedByte();
+        return switch (tag) {
+            case TEXT -> new Constant(tag, 0, 0, in.readUTF());
+            case LONG, DOUBLE -> new Constant(tag, in.readInt(), in.readInt(), "");
+            case HANDLE -> new Constant(tag, in.readUnsignedByte(), in.readUnsignedShort(), "");
+            case 7, 8, 16, 19, 20 -> new Constant(tag, in.readUnsignedShort(), 0, "");
+            case 3, 4, FIELD, 10, INTERFACE_METHOD, 12, 17, DYNAMIC_CALL ->
+                new Constant(tag, in.readUnsignedShort(), in.readUnsignedShort(), "");
+            default -> throw new IOException("a constant of the unknown kind " + tag);
+        };
+    }
+
+    private Constant at(int position) {
+        return position < pool.size() ? pool.get(position) : NONE;
+    }
+
+    private String className(int position) {
+        return at(at(position).first).text;
+    }
+
+    private Member member(Constant reference) {
+        return new Member(className(reference.first), at(at(reference.second).first).text);
+    }
+
+    private void readMembers(DataInputStream in) throws IOException {
+        for (int members = in.readUnsignedShort(); members > 0; members--) {
+            in.skipNBytes(2);
+            String name = at(in.readUnsignedShort()).text;
+            in.skipNBytes(2);
+            for (int attributes = in.readUnsignedShort(); attributes > 0; attributes--) {
+                boolean isCode = at(in.readUnsignedShort()).text.equals("Code");
+                int length = in.readInt();
+                if (isCode) {
+                    in.skipNBytes(4);
+                    byte[] code = in.readNBytes(in.readInt());
+                    scan(code, uses.computeIfAbsent(name, first -> new ArrayList<>()));
+                    length -= 8 + code.length;
+                }
+                in.skipNBytes(length);
+            }
+        }
+    }
+
+    private void scan(byte[] code, List<Member> used) {
+        for (int i = 0; i + 2 < code.length; i++) {
+            int operation = code[i] & 0xFF;
+            Constant operand = at((code[i + 1] & 0xFF) << 8 | (code[i + 2] & 0xFF));
+            if (operation == INVOKE_DYNAMIC && operand.tag == DYNAMIC_CALL) {
+                used.addAll(handles);
+            } else if (operation >= GET_STATIC
+                    && operation < INVOKE_DYNAMIC
+                    && operand.tag >= FIELD
+                    && operand.tag <= INTERFACE_METHOD) {
+                used.add(member(operand));
+            }
+        }
+    }
+
+    List<String> supertypes() {
+        return supertypes;
+    }
+
+    /** Returns the targets of all lambdas and method references in the class. */
+    List<Member> handles() {
+        return handles;
+    }
+
+    /** Returns the members that the methods with each name may use. */
+    Map<String, List<Member>> uses() {
+        return uses;
+    }
+}
