@@ -1,6 +1,6 @@
 package io.quorate.client.internal;
 
-import io.quorate.internal.messages.AnswerReader;
+import io.quorate.internal.messages.AnswerJoiner;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteLimits;
@@ -26,7 +26,7 @@ public final class NodeLink {
 
     private final String address;
     private final Duration patience;
-    private final AnswerReader reader = new AnswerReader();
+    private final AnswerJoiner reader = new AnswerJoiner();
     /** Keeps its memory, so that it does not grow again for each frame. */
     private final WireOutput out = new WireOutput(RemoteLimits.FRAME_BYTES);
 

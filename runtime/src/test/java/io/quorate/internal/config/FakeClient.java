@@ -1,6 +1,6 @@
 package io.quorate.internal.config;
 
-import io.quorate.internal.messages.AnswerReader;
+import io.quorate.internal.messages.AnswerJoiner;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteLimits;
@@ -23,7 +23,7 @@ final class FakeClient implements Reception.Visitor {
     private final Reception node;
     private final Optional<String> name;
     private final boolean isLocal;
-    private final AnswerReader reader = new AnswerReader();
+    private final AnswerJoiner reader = new AnswerJoiner();
     private final Map<Long, CompletableFuture<RemoteAnswer>> answers = new ConcurrentHashMap<>();
 
     FakeClient(Reception node, Optional<String> name, boolean isLocal) {

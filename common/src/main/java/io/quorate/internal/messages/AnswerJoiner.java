@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Joins the frames of a node to its answers. */
-public final class AnswerReader {
+public final class AnswerJoiner {
     private final ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
     private final WireInput in = new WireInput(new byte[0]);
 
