@@ -6,6 +6,7 @@ import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
 import io.quorate.spi.tls.PemFiles;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +80,17 @@ final class CertsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        try {
+            return issue();
+        } catch (FileSystemException e) {
+            throw e;
+        } catch (IOException e) {
+            throw new UsageException("cannot use " + directory + ": " + e.getMessage()
+                    + "; repair or remove this part of it, or choose another directory");
+        }
+    }
+
+    private int issue() throws IOException {
         UsageException.check(
                 validity.toHours() >= 1 && validity.compareTo(Duration.ofDays(MAX_DAYS)) <= 0,
                 "--days must be 1 to " + MAX_DAYS + ", or at least 1h, not " + TypedDuration.text(validity));

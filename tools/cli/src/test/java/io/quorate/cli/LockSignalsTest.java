@@ -279,8 +279,39 @@ class LockSignalsTest {
     }
 
     @Test
+    @Tag("search")
+    void theAdvisedLocalePassesAnArgumentOn() throws Exception {
+        List<String> words = new ArrayList<>(List.of("sh", "-c", "exec \"$@\" \"$(printf '\\303\\244')\"", "-"));
+        words.addAll(lockWith("1h"));
+        ProcessBuilder builder = builder(words, "echo");
+        builder.environment().put("LC_ALL", "C");
+        assertThat(builder.start().waitFor()).isEqualTo(ExitCode.UNUSABLE);
+        builder.environment().put("LC_ALL", read("err").replaceFirst("(?s).*for instance (\\S+).*", "$1"));
+        assertThat(builder.start().waitFor()).isZero();
+        assertThat(Files.readAllBytes(directory.resolve("out"))).containsExactly(0xC3, 0xA4, '\n');
+    }
+
+    @Test
     void theJobGetsTheEnvironmentOfTheCaller() throws Exception {
-        ProcessBuilder builder = builder(lockWith("1h"), "cat", "/proc/self/environ");
+        assertEnvironmentArrives(lockWith("1h"));
+    }
+
+    @Test
+    @Tag("search")
+    void theLauncherOfTheSourcesPassesTheEnvironmentOnToo() throws Exception {
+        Files.writeString(
+                directory.resolve("quorate"),
+                Files.readString(Path.of("../../quorate"))
+                        .replace("io.quorate.examples.cli.AllCommands", Main.class.getName()));
+        Files.createFile(directory.resolve("pom.xml"));
+        Files.createFile(Files.createDirectory(directory.resolve(".mvn")).resolve("maven.config"));
+        Path target = Files.createDirectories(directory.resolve("examples/target"));
+        Files.writeString(target.resolve("quorate.classpath"), "built");
+        assertEnvironmentArrives(List.of("bash", "quorate", "lock", "--connect", address, "a", "--"));
+    }
+
+    private void assertEnvironmentArrives(List<String> launcher) throws Exception {
+        ProcessBuilder builder = builder(launcher, "cat", "/proc/self/environ");
         for (String name :
                 "version home file java tuning target a.b BASH_FUNC_f%% IFS OPTIND OLDPWD _".split(" ", -1)) {
             builder.environment().put(name, name.equals("OPTIND") ? "7" : "() { two\nlines = ; }");

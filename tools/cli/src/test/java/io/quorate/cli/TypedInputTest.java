@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,12 +71,16 @@ class TypedInputTest {
     }
 
     @Test
-    void certificatesTakeUnitsAndLists() {
+    void certificatesTakeUnitsAndLists() throws IOException {
         assertThat(new TypedDuration.Days().convert("90")).isEqualTo(Duration.ofDays(90));
         Path certs = directory.resolve("certs");
         run(0, "certs", certs, "n1,n2", "--admin", "anna, ben,", "--days", "12h", "--cluster", "c");
         assertThat(Stream.of("n1", "n2", "anna", "ben").map(certs::resolve)).allMatch(Files::isDirectory);
         assertThat(run(2, "certs", certs, "--days", "1m")).contains("at least 1h");
+        Files.delete(certs.resolve("n2/ca.pem"));
+        assertThat(run(2, "certs", certs)).contains("ca.pem is missing", "remove this part");
+        Files.move(certs.resolve("n2"), directory.resolve("removed"));
+        run(0, "certs", certs, "n2");
     }
 
     @Test
@@ -125,6 +130,34 @@ class TypedInputTest {
             run(6, "admin", "--connect", nodes.address("n1"), "reconfigure", "--voters", "n1 n2");
             run(6, "admin", "--connect", nodes.address("n1"), "transfer", "n2");
             run(6, "admin", "--connect", nodes.address("n1"), "snapshot");
+        }
+    }
+
+    @Tag("search")
+    @ParameterizedTest
+    @ValueSource(strings = {"add-learner n3", "reconfigure --learners n3"})
+    void theAdvisedCommandMakesAVoterALearner(String attempt) throws IOException {
+        try (AdminNodes nodes = cluster()) {
+            String refusal = run(1, (Object[]) ("admin --connect " + nodes.address("n1") + " " + attempt).split(" "));
+            String advised = refusal.replaceFirst("(?s).*?quorate (admin [^;\r\n]*).*", "$1");
+            assertThat(run(0, (Object[]) advised.split(" "))).contains("voters [n1, n2], learners [n3]");
+        }
+    }
+
+    @Test
+    @Tag("search")
+    void theCommandThatARecoveryAdvisesWorksOnceTheNodesHaveStarted() throws IOException {
+        try (AdminNodes nodes = cluster()) {
+            Stream.of("n1", "n2", "n3").forEach(nodes::stop);
+            String[] advised = run(0, "recover", "--config", nodes.file("n1"), "--yes")
+                    .replaceFirst("(?s).*quorate (admin [^\r\n]*).*", "$1")
+                    .split(" ");
+            nodes.start("n1");
+            nodes.write("n1");
+            run(6, (Object[]) advised);
+            nodes.startEmpty("n2");
+            nodes.startEmpty("n3");
+            Awaitility.await().atMost(AdminNodes.PATIENCE).untilAsserted(() -> run(0, (Object[]) advised));
         }
     }
 
