@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * <p>All methods block, and throw {@link IllegalStateException} if the cluster does not answer.
  */
 final class CalendarLock {
-    /** Marks the lower half of an identity as a date. In other requests, it is a positive counter. */
+    /** Marks the lower half of an identity as a date. In other requests, it is positive. */
     private static final long DATED = Long.MIN_VALUE;
 
     /** A place of this node, with the lease that it was given. */

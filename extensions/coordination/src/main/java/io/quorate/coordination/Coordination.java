@@ -6,9 +6,10 @@ import io.quorate.api.Client;
 import io.quorate.api.Codec;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
+import io.quorate.coordination.internal.LockTable;
+import io.quorate.coordination.internal.RequestIds;
 import io.quorate.internal.lanes.VirtualProcess;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -16,7 +17,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Locks, leadership for a task, counters and maps for the nodes of a service. They need no other server: the nodes of the
@@ -40,27 +40,33 @@ public final class Coordination implements AutoCloseable {
     private final ClientThread thread;
     private final Chores chores;
     private final Grants grants;
-    /** Tells the requests of this object from those of others, together with a counter. */
-    private final long client;
-
-    private final AtomicLong requests = new AtomicLong();
+    private final RequestIds requests;
     private final Set<Leadership> roles = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
+    static {
+        LockTable.implementWith(ClientLockTable::new);
+    }
+
+    /** Creates a coordination for a test, which gives each client a number. */
     Coordination(Client<CoordinationState> replica, ClientThread thread, long client) {
+        this(replica, thread, RequestIds.repeatable(client));
+    }
+
+    private Coordination(Client<CoordinationState> replica, ClientThread thread, RequestIds requests) {
         this.replica = replica;
         this.thread = thread;
         this.chores = new Chores(thread);
         this.grants = replica instanceof Replica<CoordinationState> member
                 ? new GrantWatch(member, chores)
                 : new RemoteGrants(replica);
-        this.client = client;
+        this.requests = requests;
         chores.add(grants);
         chores.start();
     }
 
     private static Coordination on(Client<CoordinationState> replica) {
-        return new Coordination(replica, new RealClientThread(), new SecureRandom().nextLong());
+        return new Coordination(replica, new RealClientThread(), RequestIds.ofThisProcess());
     }
 
     private static void requireRuntime() {
@@ -222,7 +228,7 @@ public final class Coordination implements AutoCloseable {
 
     /** Returns an identity that no other request in the cluster has. */
     UUID newRequest() {
-        return new UUID(client, requests.incrementAndGet());
+        return requests.next();
     }
 
     Client<CoordinationState> replica() {

@@ -33,6 +33,7 @@ final class CoordinationState {
             .query(9, Granted.class)
             .query(10, Holder.class)
             .query(11, HasPlace.class)
+            .query(12, HeldLocks.class)
             .value(20, Place.class)
             .value(21, Candidate.class)
             .value(22, Standing.class)
@@ -162,6 +163,7 @@ final class CoordinationState {
 
         @Override
         public Long apply(CoordinationState state, Context context) {
+            state.recent.applying(context); // Lets an operator learn the fencing numbers after a restart.
             state.find(lock, request).ifPresent(place -> state.leave(place, context));
             return context.date().toEpochMilli();
         }
@@ -290,11 +292,21 @@ final class CoordinationState {
 
     /** Returns the first place of a lock. */
     Optional<Place> first(String lock) {
-        return Optional.ofNullable(candidates.ceilingKey(new Place(lock, 0))).filter(place -> place.lock.equals(lock));
+        return firstFrom(lock).filter(place -> place.lock.equals(lock));
+    }
+
+    /** Returns the first place of a lock, or else that of the next held lock in the order of the names. */
+    Optional<Place> firstFrom(String lock) {
+        return Optional.ofNullable(candidates.ceilingKey(new Place(lock, 0)));
+    }
+
+    /** Returns the holder and the waiters of a lock. */
+    Map<Place, Candidate> queue(String lock) {
+        return candidates.subMap(new Place(lock, 0), new Place(lock, Long.MAX_VALUE));
     }
 
     private Optional<Place> find(String lock, UUID request) {
-        return candidates.subMap(new Place(lock, 0), new Place(lock, Long.MAX_VALUE)).entrySet().stream()
+        return queue(lock).entrySet().stream()
                 .filter(one -> one.getValue().request.equals(request))
                 .map(Map.Entry::getKey)
                 .findFirst();

@@ -10,6 +10,7 @@ import io.quorate.coordination.CoordinationState.Standing;
 import io.quorate.coordination.CoordinationState.Withdraw;
 import io.quorate.coordination.RecentGrants.Grant;
 import io.quorate.coordination.Tenure.Phase;
+import io.quorate.coordination.internal.RequestIds;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -20,9 +21,6 @@ import java.util.concurrent.CompletionStage;
  * forget candidates without a living process. Fields that are not volatile belong to the client's thread.
  */
 final class RenewedLease implements Lease, Chore {
-    /** A holder renews at least so often, however long its lease is. An operator can then tell that it is alive. */
-    static final long MOST_SILENT_MILLIS = 10_000;
-
     /** Limits the delay if an event is lost. */
     private static final long MOST_IDLE_MILLIS = 1_000;
 
@@ -154,8 +152,8 @@ final class RenewedLease implements Lease, Chore {
     }
 
     private void limitSilence(long now) {
-        if (next - now > MOST_SILENT_MILLIS && held()) {
-            next = now + MOST_SILENT_MILLIS;
+        if (next - now > RequestIds.MOST_SILENT_MILLIS && held()) {
+            next = now + RequestIds.MOST_SILENT_MILLIS;
         }
     }
 

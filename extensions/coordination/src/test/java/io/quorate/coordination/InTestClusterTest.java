@@ -8,6 +8,7 @@ import io.quorate.api.Codec;
 import io.quorate.api.Outcome;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
+import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -181,8 +182,8 @@ class InTestClusterTest {
         assertThat(one.lock(task)).isPresent();
     }
 
-    /** Lets a node compete with a task that uses the cluster, and then waits for a latch. */
-    private Leadership lead(String node, CountDownLatch end) {
+    /** Lets a node compete with a task that uses the cluster, and then waits for its interrupt. */
+    private Leadership lead(String node) {
         Coordination coordination = on(node);
         return coordination.lead("billing", lease -> {
             try (Lease inner = coordination.lock(node).acquire(LEASE)) {
@@ -192,7 +193,7 @@ class InTestClusterTest {
                         .orThrow();
                 events.add(node + " starts "
                         + coordination.counter("starts").add(1).join().orThrow());
-                end.await();
+                new CountDownLatch(1).await();
             } catch (InterruptedException e) {
                 events.add(node + " is interrupted");
             }
@@ -201,10 +202,10 @@ class InTestClusterTest {
 
     @Test
     void aTaskIsInterruptedBeforeTheNextOneStarts() {
-        Leadership first = lead("n1", new CountDownLatch(1));
+        Leadership first = lead("n1");
         cluster.advance(MOMENT);
         assertThat(events).containsExactly("n1 starts 1");
-        Leadership second = lead("n2", new CountDownLatch(1));
+        Leadership second = lead("n2");
 
         cluster.isolate("n1");
         cluster.advance(Duration.ofSeconds(12));
@@ -219,16 +220,20 @@ class InTestClusterTest {
     }
 
     @Test
-    void aTaskThatTheTestEndsGivesTheRoleUpInTheNextAdvance() {
-        for (int round = 1; round <= 20; round++) {
-            CountDownLatch end = new CountDownLatch(1);
-            try (Leadership role = lead("n1", end)) {
-                cluster.advance(MOMENT);
-                assertThat(role.current()).isPresent();
-                end.countDown();
-                cluster.advance(Duration.ZERO);
-                assertThat(role.current()).isEmpty();
-            }
+    void theClusterWaitsForATaskThatTheTestHasWoken() {
+        CountDownLatch end = new CountDownLatch(1);
+        try (Leadership role = on("n1").lead("billing", lease -> {
+            end.await();
+            events.add("digits: " + BigInteger.TEN.pow(100_000).toString().length()); // Takes real time.
+        })) {
+            cluster.advance(MOMENT);
+            assertThat(role.current()).isPresent();
+
+            end.countDown();
+            cluster.leader();
+
+            assertThat(events).containsExactly("digits: 100001");
+            assertThat(role.current()).isEmpty();
         }
     }
 

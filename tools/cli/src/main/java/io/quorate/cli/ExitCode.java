@@ -11,11 +11,11 @@ public final class ExitCode {
     /** The replica has halted. */
     public static final int HALTED = 3;
 
-    /** Only admin: no node answers at the address. */
+    /** Only admin and locks: no node answers at the address. */
     public static final int UNREACHABLE = 4;
-    /** Only admin: the result of a change is still unknown. */
+    /** Only admin and locks: the result of a change is still unknown. */
     public static final int UNKNOWN = 5;
-    /** Only admin: the request was refused, but can succeed later. */
+    /** Only admin and locks: the request was refused, but can succeed later. */
     public static final int TRY_AGAIN = 6;
 
     /** Only admin: the node answers, but cannot serve clients now. */

@@ -2,13 +2,10 @@ package io.quorate.cli;
 
 import io.quorate.api.Client;
 import io.quorate.api.StartException;
-import io.quorate.api.StateMachine;
-import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.coordination.LeaseLock;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -51,7 +49,6 @@ final class LockCommand implements Callable<Integer> {
     /** A tenth of it must be enough to end the command. */
     private static final int SHORTEST_LEASE_SECONDS = 5;
 
-    private static final Duration DEADLINE = Duration.ofSeconds(10);
     /** Java puts this character in place of bytes that the charset of the locale lacks. */
     private static final char UNDECODABLE = 0xFFFD;
 
@@ -67,20 +64,8 @@ final class LockCommand implements Callable<Integer> {
             description = "The program and its arguments. No shell reads them.")
     private List<String> command = new ArrayList<>();
 
-    @Option(
-            names = "--connect",
-            required = true,
-            paramLabel = "HOST:PORT",
-            split = ",",
-            description = "The addresses of nodes. One that answers is enough.")
-    private List<String> addresses;
-
-    @Option(
-            names = "--tls",
-            paramLabel = "DIR",
-            defaultValue = "${env:QUORATE_TLS}",
-            description = "The directory with the certificate of a client. Default: the variable QUORATE_TLS.")
-    private Path certificate;
+    @Mixin
+    private final LockConnection connection = new LockConnection();
 
     @Option(
             names = "--lease",
@@ -98,15 +83,6 @@ final class LockCommand implements Callable<Integer> {
             description = "The longest time to wait for another holder; 0 for not at all. Default: no limit.")
     private Duration wait;
 
-    @Option(
-            names = "--part",
-            paramLabel = "N",
-            description = "For nodes of an application: the number under which it includes Coordination.MACHINE.")
-    private Integer part;
-
-    /** Stands for the state of an application, of which this client uses only one part. */
-    private static final class Host {}
-
     @Override
     public Integer call() {
         check();
@@ -118,7 +94,7 @@ final class LockCommand implements Callable<Integer> {
     private int connectAndRun(Signals signals) {
         InterruptOnExit exit = new InterruptOnExit();
         try (exit;
-                Client<?> client = clients().connect(machine());
+                Client<?> client = connection.connect();
                 Coordination coordination = Coordination.of(client)) {
             return run(JobStarter.ofThisMachine(), coordination.lock(name), signals);
         } catch (StartException e) {
@@ -126,7 +102,7 @@ final class LockCommand implements Callable<Integer> {
                     ? TERMINATED
                     : fail(
                             e.subject() == StartException.Subject.ADDRESS ? UNAVAILABLE : ExitCode.UNUSABLE,
-                            e.getMessage() + (e.subject() == StartException.Subject.TYPES ? adviceOnPart() : ""));
+                            LockConnection.explain(e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return TERMINATED;
@@ -151,24 +127,6 @@ final class LockCommand implements Callable<Integer> {
         if (wait != null && wait.isNegative()) {
             throw new UsageException("--wait must be 0 or more, not " + TypedDuration.text(wait));
         }
-        UsageException.check(part == null || part > 0, "--part must be above 0, not " + part);
-    }
-
-    private Clients clients() {
-        try {
-            Clients plain = Clients.to(addresses.toArray(String[]::new)).deadline(DEADLINE);
-            return certificate == null || certificate.toString().isEmpty() ? plain : plain.tls(certificate);
-        } catch (IllegalArgumentException e) {
-            throw new UsageException("--connect: " + e.getMessage());
-        }
-    }
-
-    private StateMachine<?> machine() {
-        return part == null ? Coordination.MACHINE : StateMachine.of(Host::new).with(part, Coordination.MACHINE);
-    }
-
-    private String adviceOnPart() {
-        return "\nIf the nodes have coordination as part N of an application, give --part N; otherwise leave it out";
     }
 
     private int run(JobStarter starter, LeaseLock lock, Signals signals) throws InterruptedException {
@@ -178,7 +136,7 @@ final class LockCommand implements Callable<Integer> {
         } catch (IllegalStateException e) {
             return e.getCause() instanceof TimeoutException
                     ? fail(UNAVAILABLE, "the command was not started, because " + e.getMessage())
-                    : fail(ExitCode.UNUSABLE, e.getMessage() + adviceOnPart());
+                    : fail(ExitCode.UNUSABLE, e.getMessage() + LockConnection.ADVICE_ON_PART);
         }
         return lease.isPresent()
                 ? new LeasedProcess(lease.get(), duration, signals, this::complain).run(starter, command)

@@ -34,6 +34,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             CertsCommand.class,
             ConfigCommand.class,
             LockCommand.class,
+            LocksCommand.class,
             LogCommand.class,
             ModulesCommand.class,
             RecoverCommand.class,
@@ -47,7 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "1:a check failed, or the program has a bug",
             "2:the command line, a configuration, a directory or an address cannot be used",
             "3:the replica has halted, or the other members refuse its directory",
-            "4 to 7:only admin: see quorate admin --help",
+            "4 to 7:only admin and locks: see their --help",
             "69, 75, 76, 126, 127:only lock, which also passes on the code of its command: see quorate lock --help",
             "130, 143:ended by Ctrl-C or SIGTERM",
         })

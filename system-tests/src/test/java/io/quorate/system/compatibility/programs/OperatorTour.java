@@ -2,8 +2,12 @@ package io.quorate.system.compatibility.programs;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Replica;
+import io.quorate.coordination.Coordination;
+import io.quorate.coordination.QuorateLockProvider;
 import io.quorate.examples.kv.KvStore;
 import io.quorate.system.compatibility.programs.CommandRuns.Run;
 import io.quorate.testkit.FreePorts;
@@ -11,6 +15,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,6 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 
 /**
  * Uses every command of an operator on a small cluster with TLS, from its certificates to its recovery, and lists what
@@ -44,6 +51,7 @@ final class OperatorTour implements AutoCloseable {
             tour.stop();
             tour.inspect();
             tour.recover();
+            tour.locks();
             tour.items.addAll(tour.runs.items());
             return tour.items;
         }
@@ -120,6 +128,43 @@ final class OperatorTour implements AutoCloseable {
         runs.once("log inspect (no inspector)", "--config", other);
         runs.once("log verify (no inspector)", "--config", other);
         runs.once("restore (damaged)", Files.writeString(backup, "damage"), "--inspect");
+    }
+
+    private void locks() {
+        String address = FreePorts.address();
+        runs.once("locks (wrong option)", "--connect", address, "--force");
+        Config settings = ConfigFactory.parseMap(Map.of(
+                "cluster",
+                "locks",
+                "node",
+                "n1",
+                "protocol",
+                "raft",
+                "members.n1",
+                address,
+                "storage-file.directory",
+                directory.resolve("locks").toString(),
+                "clients.allow.anonymous",
+                List.of("coordination")));
+        try (Coordination node = Coordination.start(settings.atKey("quorate"))) {
+            long number = node.lock("a").request(Duration.ofSeconds(10)).join().number();
+            runs.until("locks", Run::succeeded, "--connect", address);
+            runs.until("locks (free)", Run::succeeded, "--connect", address, "--end=lock/b", "--number=1");
+            runs.until(
+                    "locks (other holder)",
+                    Run::answered,
+                    "--connect",
+                    address,
+                    "--end=lock/a",
+                    "--number=" + (number + 1));
+            new QuorateLockProvider(node)
+                    .lock(new LockConfiguration(Instant.EPOCH, "task", Duration.ofHours(1), Duration.ZERO));
+            Run listed = runs.until("locks", Run::succeeded, "--connect", address, "--prefix=shedlock/");
+            JsonObject task = listed.result().getAsJsonArray("locks").get(0).getAsJsonObject();
+            String which = "--number=" + task.get("number").getAsString();
+            runs.until("locks (needs force)", Run::answered, "--connect", address, "--end=shedlock/task", which);
+            runs.until("locks (forced)", Run::answered, "--connect", address, "--end=shedlock/task", which, "--force");
+        }
     }
 
     private void admin(String title, Predicate<Run> reached, Object... arguments) {

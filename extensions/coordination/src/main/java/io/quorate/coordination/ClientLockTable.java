@@ -1,0 +1,46 @@
+package io.quorate.coordination;
+
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.coordination.CoordinationState.Withdraw;
+import io.quorate.coordination.internal.HeldLock;
+import io.quorate.coordination.internal.LockTable;
+import java.util.List;
+import java.util.UUID;
+
+/** Sends the requests of operators to the cluster. */
+final class ClientLockTable extends LockTable {
+    private static final String OLD_NODE =
+            ". Nodes before release 0.3.0 cannot list locks: if this is one, upgrade it, or connect to an upgraded node";
+
+    private final Client<CoordinationState> client;
+
+    ClientLockTable(Client<?> client) {
+        this.client = client.part(CoordinationState.MACHINE);
+    }
+
+    @Override
+    protected List<HeldLock> page(String from, int skipped, int most) {
+        return HeldLocks.read(
+                decided(client.query(new HeldLocks(from, skipped, most)).join(), OLD_NODE));
+    }
+
+    @Override
+    protected void withdraw(String name, UUID request) {
+        decided(client.propose(new Withdraw(name, request)).join(), "");
+    }
+
+    /** Only a node that serves can refuse a request for good. */
+    private <R> R decided(Outcome<R> outcome, String adviceOnRefusal) {
+        if (outcome instanceof Outcome.Decided<R> decided) {
+            return decided.result();
+        } else if (outcome instanceof Outcome.Dropped<R> dropped) {
+            boolean isRefused = !dropped.isRetryable() && client.health().state() == Health.State.SERVING;
+            throw new Failure(dropped.reason() + (isRefused ? adviceOnRefusal : ""), isRefused);
+        }
+        throw new Failure(
+                outcome instanceof Outcome.Unknown<R> unknown ? unknown.reason() : "the node is busy, or does not lead",
+                false);
+    }
+}
