@@ -1,6 +1,7 @@
 package io.quorate.api;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -73,14 +74,14 @@ public interface Client<S> extends AutoCloseable {
      *
      * @param query a query that the {@link StateMachine} contains; empty if there is no answer yet
      * @param <A> the type of the answer
-     * @return the answer. The future fails if the query throws or is refused, if this client is closed, or if too many
-     *     watches wait: 64 on a remote client, including its subscriptions
+     * @return the answer. The future fails if the query throws or is refused, if this client is closed, if the cluster has lost
+     *     history that a remote client has seen, or if too many watches wait: 64 on a remote client, including its subscriptions
      * @throws IllegalArgumentException if the state machine does not contain the query, or if it cannot be encoded
      */
     <A> CompletableFuture<A> watch(Query<S, Optional<A>> query);
 
     /**
-     * Delivers the applied commands, each once and in order. See {@link Replica#subscribe}. The log does not wait for a
+     * Delivers the applied commands, each once and in order. See {@link Replica#subscribe(long, Subscriber)}. The log does not wait for a
      * remote subscriber, and a command that this client cannot decode also causes {@link Subscriber#behind}.
      *
      * @param after the index of the last command that the subscriber has, or of its query; 0 for all commands
@@ -101,6 +102,32 @@ public interface Client<S> extends AutoCloseable {
     Subscription subscribeWithResults(long after, ResultSubscriber subscriber);
 
     /**
+     * Delivers only some commands, otherwise like {@link #subscribe(long, Subscriber)}. A remote client then also skips the
+     * commands of newer releases, and leaves out new components of the named ones.
+     *
+     * @param after the index of the last command that the subscriber has, or of its query
+     * @param wanted the classes of the commands, or their supertypes
+     * @param subscriber receives the commands
+     * @return the subscription
+     * @throws IllegalArgumentException if no class is named
+     */
+    default Subscription subscribe(long after, Set<? extends Class<?>> wanted, Subscriber subscriber) {
+        return subscribe(after, new ChosenCommands(wanted, subscriber));
+    }
+
+    /**
+     * Delivers only some commands with their results, otherwise like {@link #subscribe(long, Set, Subscriber)}.
+     *
+     * @param after the index of the last command that the subscriber has, or of its query
+     * @param wanted the classes of the commands, or their supertypes
+     * @param subscriber receives the commands and results
+     * @return the subscription
+     */
+    default Subscription subscribeWithResults(long after, Set<? extends Class<?>> wanted, ResultSubscriber subscriber) {
+        return subscribeWithResults(after, new ChosenCommands(wanted, subscriber));
+    }
+
+    /**
      * Returns a view of this client for a state machine that shares its log.
      *
      * @param part an object that was passed to {@link StateMachine#with}, or the state machine of this client itself
@@ -116,6 +143,16 @@ public interface Client<S> extends AutoCloseable {
      * @return the health, with the reason if there is a problem
      */
     ReplicaStatus.Health health();
+
+    /**
+     * Tells if this client can still recover by itself. Use it for liveness probes.
+     *
+     * @return false if it is closed or has halted, or if a remote client finds only a cluster that it must not use
+     */
+    default boolean isAlive() {
+        ReplicaStatus.Health.State state = health().state();
+        return state != ReplicaStatus.Health.State.HALTED && state != ReplicaStatus.Health.State.CLOSED;
+    }
 
     /** Ends the threads and the connections, and completes all open futures. Idempotent. */
     @Override

@@ -4,7 +4,7 @@ package io.quorate.api;
  * Receives the applied commands together with their results. See {@link Client#subscribeWithResults}. It is called like a
  * {@link Subscriber}, on a thread that does nothing else.
  */
-public interface ResultSubscriber {
+public interface ResultSubscriber extends SubscriptionEnd {
     /**
      * Handles one command, as {@link Subscriber#applied} does.
      *
@@ -19,5 +19,6 @@ public interface ResultSubscriber {
      *
      * @param index the index that the state must reach at least
      */
+    @Override
     void behind(long index);
 }

@@ -7,7 +7,7 @@ package io.quorate.api;
  * <p>The replica calls it on a thread that does nothing else. So it may block, and may use the replica. The next call
  * comes after the last one has returned.
  */
-public interface Subscriber {
+public interface Subscriber extends SubscriptionEnd {
     /**
      * Handles one command. Store the index together with the effect of the command. After a restart, subscribe after
      * this index.
@@ -26,5 +26,6 @@ public interface Subscriber {
      * @param index the index that the state must reach at least. Until then, a new subscription ends in the same way
      * @throws RuntimeException lets the replica repeat the call after a second
      */
+    @Override
     void behind(long index);
 }

@@ -8,8 +8,8 @@ interface CallSource {
     /** Advances time by one tick. */
     void tick();
 
-    /** Notes that the cluster was recovered or restored, so that its indexes and sessions have other meanings. */
-    void lineageChanged();
+    /** Notes that the cluster has lost history, so that its indexes and sessions have other meanings. No call is under way. */
+    void historyLost(String reason);
 
     /** Ends all calls, and refuses new ones. */
     void end(String reason);

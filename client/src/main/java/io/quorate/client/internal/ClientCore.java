@@ -8,7 +8,9 @@ import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.Retries;
 import io.quorate.spi.MalformedException;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Randomness;
 import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
@@ -17,6 +19,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
@@ -24,10 +28,13 @@ import java.util.concurrent.Executor;
  * other methods, and all parts of the core, need its lock.
  */
 public final class ClientCore {
+    private static final GuardedLogger LOG = new GuardedLogger(ClientCore.class);
     /** The memory for commands and queries without an outcome. */
     static final long PENDING_BYTES = 64L << 20;
     /** The pause before a request is repeated on the same node. */
     static final int RETRY_TICKS = Ticks.ofMillis(100);
+    /** The time for which a closed client waits until the cluster has its sessions back. */
+    private static final int FAREWELL_TICKS = Ticks.ofMillis(1_000);
     /** The approximate memory of a request, in addition to its command or query. */
     private static final int OVERHEAD = 256;
 
@@ -46,12 +53,16 @@ public final class ClientCore {
     final RequestFormats formats;
     final Setup setup;
     final NodeContact contact;
-    /** The calls with a prompt answer that need no order. */
+    final ClusterHistory history = new ClusterHistory(this::historyLost);
+    /** The openings of sessions. They have their own turns, so that no flood of queries delays a renewal. */
+    final RepeatedCalls openings = new RepeatedCalls(this);
+    /** The queries. */
     final RepeatedCalls questions = new RepeatedCalls(this);
     /** The watches and subscriptions. */
     final RepeatedCalls waits = new RepeatedCalls(this);
 
-    final ImplicitSession commands;
+    final ImplicitSession commands = new ImplicitSession(this);
+    final RenewalSession renewals = new RenewalSession(this);
 
     private final ClientNetwork network;
     /** The sources with open calls. */
@@ -61,21 +72,18 @@ public final class ClientCore {
 
     private long now;
     private long pendingBytes;
-    /** The highest index that this client has seen. No answer may come from an older state. */
-    private long seen;
-
-    private int lineages;
     private boolean isWoken;
     private Optional<String> closed = Optional.empty();
+    private long farewellDue;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     /** Creates a core that does nothing until {@link #start}. */
     public ClientCore(RequestFormats formats, Setup setup, ClientNetwork network) {
         this.formats = formats;
         this.setup = setup;
         this.network = network;
-        this.contact = new NodeContact(this, network, new NodeChoice(setup.seeds, setup.random), formats.shape());
-        this.commands = new ImplicitSession(this);
-        active.addAll(List.of(commands, questions, waits));
+        this.contact = new NodeContact(this, network, formats.shape());
+        active.addAll(List.of(commands, renewals, openings, questions, waits));
     }
 
     // Inputs
@@ -87,11 +95,12 @@ public final class ClientCore {
 
     /** Advances time by one tick. */
     public synchronized void tick() {
+        now++;
         if (closed.isEmpty()) {
-            now++;
             contact.tick();
             List.copyOf(active).forEach(CallSource::tick);
         }
+        endIfDue();
     }
 
     /** Notes that a connection is open. */
@@ -99,6 +108,11 @@ public final class ClientCore {
         if (contact.uses(link)) {
             contact.opened();
         }
+    }
+
+    /** Notes if a node has admitted the connection of {@link ClientNetwork#knock}. */
+    public synchronized void knocked(NodeLink link, boolean isAdmitted) {
+        contact.homecoming.knocked(link, isAdmitted);
     }
 
     /** Notes that a connection has ended, or cannot be opened. */
@@ -111,7 +125,7 @@ public final class ClientCore {
     /** Notes that the node has answered, but refuses this client. */
     public synchronized void refused(NodeLink link, String reason) {
         if (contact.uses(link)) {
-            contact.refused(StartException.Subject.REFUSED, "refuses this client: " + reason);
+            contact.refused(StartException.Subject.REFUSED, "refuses this client: " + Retries.ofNode(reason));
         }
     }
 
@@ -134,6 +148,7 @@ public final class ClientCore {
         if (contact.serving() != null && !ready.isEmpty()) {
             wake();
         }
+        endIfDue();
     }
 
     private void answered(NodeLink link, RemoteAnswer answer) {
@@ -146,13 +161,16 @@ public final class ClientCore {
             return;
         }
         if (answer instanceof RemoteAnswer.Value value) {
-            seen = Math.max(seen, value.index());
+            history.saw(value.index(), link.era);
         } else if (answer instanceof RemoteAnswer.Commands applied) {
-            seen = Math.max(seen, applied.last());
+            history.saw(applied.last(), link.era);
+        } else if (answer instanceof RemoteAnswer.Lent lent) {
+            history.saw(lent.index(), link.era);
         }
+        contact.progressed();
         call.answered(answer);
         if (answer instanceof Failure failure && failure.cause() == Cause.NOT_LEADER) {
-            contact.leave("cannot serve clients: " + failure.reason());
+            contact.leaveAfterAnswer("cannot serve clients: " + failure.reason());
         }
     }
 
@@ -174,6 +192,11 @@ public final class ClientCore {
         if (link == null) {
             return null;
         }
+        RemoteCall renewal = link.hasRoomForWork() && ready.contains(renewals) ? renewals.next() : null;
+        return renewal != null ? renewal : nextInTurn(link);
+    }
+
+    private RemoteCall nextInTurn(NodeLink link) {
         for (Iterator<CallSource> sources = ready.iterator(); sources.hasNext(); ) {
             CallSource source = sources.next();
             if (source.equals(waits) ? link.hasRoomForWait() : link.hasRoomForWork()) {
@@ -191,20 +214,41 @@ public final class ClientCore {
         return null;
     }
 
-    /** Ends all calls and the connection. */
-    public synchronized void close() {
+    /**
+     * Ends all calls at once, and the connection when the node has the sessions back. Inputs must continue until then.
+     *
+     * @return completes with the end of the connection, under the lock and within a second
+     */
+    public synchronized CompletionStage<Void> close() {
         if (closed.isEmpty()) {
             closed = Optional.of("the client was closed");
-            contact.close();
+            farewellDue = now + FAREWELL_TICKS;
+            contact.stopDialling();
             List.copyOf(active).forEach(source -> source.end(closed.get()));
+            commands.giveBack();
+            renewals.giveBack();
+            endIfDue();
         }
+        return ended;
+    }
+
+    private void endIfDue() {
+        boolean isBusy = commands.isGivingBack() || renewals.isGivingBack();
+        if (closed.isPresent() && (!isBusy || contact.serving() == null || now >= farewellDue)) {
+            contact.hangUp();
+            ended.complete(null);
+        }
+    }
+
+    synchronized boolean isAlive() {
+        return closed.isEmpty() && !contact.obstacles.isStranded();
     }
 
     synchronized Health health() {
         if (closed.isPresent()) {
             return new Health(Health.State.CLOSED, "closed");
         }
-        return contact.serving() != null
+        return contact.isServed()
                 ? new Health(Health.State.SERVING, waits.risk())
                 : new Health(Health.State.NO_QUORUM, contact.describe());
     }
@@ -213,10 +257,6 @@ public final class ClientCore {
 
     long now() {
         return now;
-    }
-
-    long seen() {
-        return seen;
     }
 
     int deadlineTicks() {
@@ -234,7 +274,11 @@ public final class ClientCore {
 
     /** Reserves the memory for a request. Returns false if there is none left. */
     boolean reserve(int bytes) {
-        boolean fits = pendingBytes + bytes + OVERHEAD <= PENDING_BYTES;
+        return reserve(bytes, PENDING_BYTES);
+    }
+
+    boolean reserve(int bytes, long limit) {
+        boolean fits = pendingBytes + bytes + OVERHEAD <= limit;
         pendingBytes += fits ? bytes + OVERHEAD : 0;
         return fits;
     }
@@ -276,14 +320,8 @@ public final class ClientCore {
         isWoken = false;
     }
 
-    /** Returns the number of times that the cluster was recovered or restored under this client. */
-    int lineages() {
-        return lineages;
-    }
-
-    void lineageChanged() {
-        seen = 0;
-        lineages++;
-        List.copyOf(active).forEach(CallSource::lineageChanged);
+    private void historyLost(String reason) {
+        LOG.warn("{}. Recent writes may be missing; leases, sessions, watches and subscriptions end", reason);
+        List.copyOf(active).forEach(source -> source.historyLost(reason));
     }
 }

@@ -8,6 +8,9 @@ public interface ClientNetwork {
     /** Begins to connect. {@link ClientCore#opened} or {@link ClientCore#failed} follows within the link's patience. */
     void dial(NodeLink link);
 
+    /** Opens a second connection, and ends it at once. {@link ClientCore#knocked} follows. */
+    void knock(NodeLink link);
+
     /** Asks for calls of {@link ClientCore#poll}: one soon, and more while the link {@linkplain NodeLink#hasMore has more}. */
     void wake(NodeLink link);
 

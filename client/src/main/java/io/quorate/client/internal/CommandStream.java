@@ -76,6 +76,7 @@ abstract class CommandStream implements CallSource {
         @Override
         public void answered(RemoteAnswer answer) {
             isUnderWay = false;
+            heard();
             if (answer instanceof Value value) {
                 reader = core.contact.reader();
                 adapt(value.value().map(ByteBuffer::remaining).orElse(0));
@@ -184,6 +185,9 @@ abstract class CommandStream implements CallSource {
             core.ready(this);
         }
     }
+
+    /** Called for each answer. */
+    void heard() {}
 
     /** Called when no command is under way any more. */
     void quiet() {

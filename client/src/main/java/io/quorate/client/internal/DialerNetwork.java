@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -76,10 +77,34 @@ public final class DialerNetwork implements ClientNetwork {
         line.hangUp();
     }
 
+    @Override
+    public void knock(NodeLink link) {
+        try {
+            lanes.subscribers().execute(() -> core.knocked(link, admits(link)));
+        } catch (OutOfMemoryError e) { // The system allows no more threads.
+            lanes.writer().execute(() -> core.knocked(link, false));
+        }
+    }
+
+    private boolean admits(NodeLink link) {
+        try {
+            open(link).close();
+            return true;
+        } catch (IOException | RuntimeException e) {
+            return false;
+        }
+    }
+
+    /** A dialer need not be thread-safe. */
+    private synchronized Conversation open(NodeLink link) throws IOException {
+        return dialer.dial(link.address(), link.patience());
+    }
+
     private void close() {
         if (isClosed.compareAndSet(false, true)) {
-            core.close();
-            CountDownLatch completed = new CountDownLatch(1);
+            CountDownLatch completed = new CountDownLatch(2);
+            CompletionStage<Void> hungUp = core.close();
+            hungUp.thenRun(completed::countDown);
             lanes.callbacks().execute(completed::countDown);
             lanes.callbacks().callerWaits(true);
             try {
@@ -89,7 +114,7 @@ public final class DialerNetwork implements ClientNetwork {
                 Thread.currentThread().interrupt();
             } finally {
                 lanes.callbacks().callerWaits(false);
-                lanes.end();
+                hungUp.thenRun(lanes::end);
             }
         }
     }
@@ -111,7 +136,7 @@ public final class DialerNetwork implements ClientNetwork {
         void connect() {
             try {
                 if (!isOver) {
-                    conversation = dialer.dial(link.address(), link.patience());
+                    conversation = open(link);
                     isDuplex = conversation.isDuplex();
                     core.opened(link);
                     lanes.reader().execute(this::exchange);

@@ -11,23 +11,29 @@ import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Overloaded;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.Retries;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * The session behind {@code Client.propose}. It is opened for the first command, and again if the cluster has forgotten it.
- * Each command ends at its deadline.
+ * The session behind {@code Client.propose}. It is borrowed for the first command, opened anew if the cluster has forgotten
+ * it, and given back when the client is closed. Each command ends at its deadline.
  */
-final class ImplicitSession extends CommandStream {
+class ImplicitSession extends CommandStream {
     private boolean isOpening;
     /** True if the session is of no use any more. A new one follows when all its requests are answered. */
     private boolean isSpent;
+    /** False after a session has failed, because the other spare ones are older. */
+    private boolean mayBorrow = true;
+
+    private Optional<SessionReturn> farewell = Optional.empty();
 
     ImplicitSession(ClientCore core) {
         super(core, 0, 1);
     }
 
-    <R> CompletableFuture<Outcome<R>> propose(Command<?, R> command, byte[] bytes) {
+    /** Adds a command. If it {@code isBound}, it ends with the present history of the cluster. */
+    <R> CompletableFuture<Outcome<R>> propose(Command<?, R> command, byte[] bytes, boolean isBound) {
         Callbacks callbacks = command instanceof UrgentCommand ? Callbacks.DIRECT : core.setup.callbacks();
         if (core.closed().isPresent()) {
             return CompletableFuture.completedFuture(
@@ -35,27 +41,36 @@ final class ImplicitSession extends CommandStream {
         } else if (callbacks.isFull()) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING));
-        } else if (!core.reserve(bytes.length)) {
+        } else if (!core.reserve(bytes.length, memory())) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(core.pendingBytes(), ClientCore.PENDING_BYTES));
         }
-        Proposal<R> proposal = new Proposal<>(command, bytes, callbacks);
+        Proposal<R> proposal = new Proposal<>(command, bytes, callbacks, isBound);
         add(proposal);
         openIfNeeded();
         return proposal.future;
     }
 
+    /** Returns the limit on the memory for all requests, up to which this session takes commands. */
+    long memory() {
+        return ClientCore.PENDING_BYTES;
+    }
+
+    boolean isOpening() {
+        return isOpening;
+    }
+
     private void openIfNeeded() {
         if (session == 0 && !isOpening && first() != null) {
             isOpening = true;
-            core.questions.add(new SessionOpening(core, this::opened, this::notOpened));
+            core.openings.add(new SessionOpening(core, mayBorrow, this::opened, this::notOpened));
         }
     }
 
-    private void opened(long number) {
+    private void opened(long number, long next) {
         isOpening = false;
         session = number;
-        nextSequence = 1;
+        nextSequence = next;
         open().forEach(entry -> entry.sequence = nextSequence++);
         repeat(0);
         core.ready(this);
@@ -68,12 +83,29 @@ final class ImplicitSession extends CommandStream {
 
     @Override
     public RemoteCall next() {
+        if (farewell.isPresent()) {
+            return farewell.get().isSent() ? null : farewell.get();
+        }
         return session == 0 || isSpent ? null : super.next();
+    }
+
+    /** Lets the cluster release the results, and lend the session to another client. All commands must have ended. */
+    void giveBack() {
+        NodeLink link = core.contact.serving();
+        if (session != 0 && !isSpent && link != null && link.isNewer()) {
+            farewell = Optional.of(new SessionReturn(session, nextSequence - 1));
+            core.ready(this);
+        }
+    }
+
+    boolean isGivingBack() {
+        return farewell.isPresent() && !farewell.get().isOver();
     }
 
     @Override
     void quiet() {
         if (isSpent) {
+            mayBorrow = false;
             replace("the cluster has forgotten the session of this client (sessions.max, sessions.max-bytes)");
         }
         super.quiet();
@@ -88,8 +120,11 @@ final class ImplicitSession extends CommandStream {
     }
 
     @Override
-    public void lineageChanged() {
-        replace("the cluster was recovered or restored");
+    public void historyLost(String reason) {
+        open().stream()
+                .filter(entry -> entry instanceof Proposal<?> proposal && proposal.isBound)
+                .forEach(entry -> abandon(entry, reason));
+        replace(reason);
     }
 
     @Override
@@ -109,10 +144,12 @@ final class ImplicitSession extends CommandStream {
     private final class Proposal<R> extends Entry<R> {
         final CompletableFuture<Outcome<R>> future;
         final long deadline = core.now() + core.deadlineTicks();
+        final boolean isBound;
         private final Callbacks callbacks;
 
-        Proposal(Command<?, R> command, byte[] bytes, Callbacks callbacks) {
+        Proposal(Command<?, R> command, byte[] bytes, Callbacks callbacks, boolean isBound) {
             super(command, bytes);
+            this.isBound = isBound;
             this.callbacks = callbacks;
             this.future = new CallbackFuture<>(callbacks);
         }

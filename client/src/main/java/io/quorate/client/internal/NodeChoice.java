@@ -15,6 +15,7 @@ final class NodeChoice {
     private static final int MOST_PAUSE_TICKS = Ticks.ofMillis(1_000);
     private static final Duration FIRST_PATIENCE = Duration.ofSeconds(2);
     private static final int MOST_DOUBLINGS = 5;
+    private static final int FEWEST_ROUNDS = 3;
 
     private final List<String> seeds;
     private final Randomness random;
@@ -50,6 +51,22 @@ final class NodeChoice {
         }
         last = round.remove(0);
         return last;
+    }
+
+    /** Lets an address come next. */
+    void prefer(String address) {
+        round.clear();
+        round.add(address);
+    }
+
+    /** True if the client knows of more than one node. */
+    boolean hasSeveral() {
+        return members.size() > 1;
+    }
+
+    /** True if all known nodes were tried several times, because one address may lead to several nodes. */
+    boolean isExhausted() {
+        return isRoundOver() && rounds >= FEWEST_ROUNDS;
     }
 
     /** True if all known nodes were tried in vain. */

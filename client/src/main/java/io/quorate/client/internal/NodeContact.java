@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
+import io.quorate.client.internal.ClusterHistory.Claim;
 import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Service;
@@ -9,6 +10,7 @@ import io.quorate.internal.messages.RemoteAnswer.Standing;
 import io.quorate.internal.messages.RemoteAnswer.Welcome;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.Retries;
 import io.quorate.internal.shape.Shape;
 import io.quorate.internal.shape.ShapeEdits;
 import io.quorate.spi.logging.ForeignText;
@@ -32,6 +34,9 @@ final class NodeContact {
     /** Completes when the first node has admitted the client. Fails when all have refused it, or at the deadline. */
     final CompletableFuture<Void> admission = new CompletableFuture<>();
 
+    final Obstacles obstacles = new Obstacles();
+    final Homecoming homecoming;
+
     private final ClientCore core;
     private final ClientNetwork network;
     private final NodeChoice choice;
@@ -44,6 +49,10 @@ final class NodeContact {
     private boolean isWelcome;
     /** True since the node has said that it cannot serve. */
     private boolean isDoubted;
+    /** True if the node has the history that the client has seen, or cannot be asked. */
+    private boolean isResumed;
+    /** The number of the request that asks for this; 0 if none is under way. */
+    private long resumeId;
 
     private Service service = Service.NONE;
     /** The time of the next dial, or that at which the client leaves a node that does not serve. */
@@ -54,20 +63,20 @@ final class NodeContact {
     private long lastSent;
     /** The time by which the node must have sent something; 0 if it owes nothing. */
     private long answerDue;
+    /** The last time at which the node had no open work, or has answered some. */
+    private long lastProgress;
 
     private Optional<Welcome> welcome = Optional.empty();
     /** Null before the first admission. */
     private AnswerReader reader;
 
-    private long lineage;
-    private String problem = "no node has answered yet";
-    private Optional<StartException> refusal = Optional.empty();
     private boolean isClosed;
 
-    NodeContact(ClientCore core, ClientNetwork network, NodeChoice choice, Shape types) {
+    NodeContact(ClientCore core, ClientNetwork network, Shape types) {
         this.core = core;
         this.network = network;
-        this.choice = choice;
+        this.choice = new NodeChoice(core.setup.seeds(), core.setup.random());
+        this.homecoming = new Homecoming(network, core.setup.seeds(), core.setup.random());
         this.types = types;
     }
 
@@ -78,7 +87,12 @@ final class NodeContact {
 
     /** Returns the link to a node that takes requests; null if there is none. */
     NodeLink serving() {
-        return service == Service.SERVES ? link : null;
+        return service == Service.SERVES && isResumed ? link : null;
+    }
+
+    /** True if the node says that it serves. Requests may still wait until it has confirmed the history. */
+    boolean isServed() {
+        return service == Service.SERVES;
     }
 
     /** Returns the link on which frames can be sent; null if there is none. */
@@ -96,27 +110,33 @@ final class NodeContact {
         return reader;
     }
 
-    /** Describes the present node, or the reason why there is none. A refusal says more than an absent node. */
+    /** Describes the present node, or the reason why there is none. */
     String describe() {
-        return serving() != null
-                ? "the client uses " + link.address()
-                : refusal.map(Throwable::getMessage).orElse(problem);
+        return serving() != null ? "the client uses " + link.address() : obstacles.describe();
     }
 
     void tick() {
         long now = core.now();
         if (now == core.deadlineTicks()) {
-            admission.completeExceptionally(refusal.orElseGet(() -> new StartException(
-                    Subject.ADDRESS,
-                    "no node has admitted the client within " + core.deadline() + ": " + problem
-                            + ". Check the address, that the node runs, and that both or neither use TLS")));
+            admission.completeExceptionally(obstacles
+                    .refusal()
+                    .orElseGet(() -> new StartException(
+                            Subject.ADDRESS,
+                            "no node has admitted the client within " + core.deadline() + ": " + obstacles.describe()
+                                    + ". Check the address, that the node runs, and that both or neither use TLS")));
         }
         if (link == null) {
             dialIfDue();
         } else if (answerDue > 0 && now >= answerDue) {
             leave("does not answer");
+        } else if (serving() == null && isWelcome && now >= due) {
+            drop();
+            dialIfDue();
         } else if (isWelcome) {
-            watch(now);
+            pingIfQuiet(now);
+            if (serving() != null) {
+                watch(now);
+            }
         }
     }
 
@@ -127,16 +147,28 @@ final class NodeContact {
         }
     }
 
+    private void pingIfQuiet(long now) {
+        boolean isQuiet = now - lastSent >= 2L * PING_TICKS || (link.isBusy() && now - lastHeard >= PING_TICKS);
+        if (isQuiet && answerDue == 0) {
+            ask(new RemoteRequest.Ping(link.nextId()), ANSWER_TICKS);
+        }
+    }
+
     private void watch(long now) {
-        if (service == Service.SERVES && now - servesSince == PROVEN_TICKS) {
+        if (now - servesSince == PROVEN_TICKS) {
             choice.served();
         }
-        boolean isQuiet = now - lastSent >= 2L * PING_TICKS || (link.isBusy() && now - lastHeard >= PING_TICKS);
-        if (service != Service.SERVES && now >= due) {
+        lastProgress = link.hasOpenWork() ? lastProgress : now;
+        Optional<String> home = homecoming.tick(link);
+        if (home.isPresent()) {
+            LOG.debug("the client returns to {}", home.get());
+            choice.prefer(home.get());
+            obstacles.answered(home.get(), "is dialled, because it is one of the client's own addresses");
             drop();
+            due = now;
             dialIfDue();
-        } else if (isQuiet && answerDue == 0) {
-            ask(new RemoteRequest.Ping(link.nextId()), ANSWER_TICKS);
+        } else if (now - lastProgress > core.deadlineTicks() + ELECTION_TICKS) {
+            leaveIfSeveral("has answered no request within " + core.deadline());
         }
     }
 
@@ -150,6 +182,7 @@ final class NodeContact {
     void opened() {
         isOpen = true;
         int checksum = RemoteCodec.checksum(types.sharedText());
+        link.tell(RemoteRequest.Cancel.NEWER_CLIENT);
         ask(new RemoteRequest.Greet(link.nextId(), checksum), link.patience().toMillis() / Ticks.MILLIS);
     }
 
@@ -162,75 +195,127 @@ final class NodeContact {
         answerDue = isWelcome ? 0 : answerDue;
     }
 
+    /** Notes that the node has answered a call. */
+    void progressed() {
+        lastProgress = core.now();
+    }
+
     /** Handles an answer that belongs to no call. */
     void answered(RemoteAnswer answer) {
-        if (answer instanceof Welcome admitted) {
+        if (answer instanceof RemoteAnswer.Ancestry ancestry) {
+            link.restoredFrom = Optional.of(ancestry.restoredFrom());
+        } else if (answer instanceof Welcome admitted) {
             welcomed(admitted);
         } else if (!isWelcome) {
-            leave("is overloaded");
+            leaveAfterAnswer("is overloaded");
         } else if (answer instanceof Standing standing) {
             stands(standing);
+        } else if (resumeId != 0 && answer.id() == resumeId) {
+            resumed(answer);
+        } else if (answer instanceof RemoteAnswer.InEra news) {
+            link.era = news.era();
         }
     }
 
     private void welcomed(Welcome admitted) {
-        Optional<String> known = welcome.map(Welcome::cluster).filter(name -> !name.equals(admitted.cluster()));
-        Optional<String> conflict = conflict(admitted.types());
-        if (known.isPresent()) {
-            leave("belongs to cluster " + ForeignText.cut(admitted.cluster()) + ", not to " + known.get());
-        } else if (conflict.isPresent()) {
+        Claim claim = claim(admitted, 0);
+        if (leavesForeign(claim)) {
+            return;
+        }
+        Shape ofNode = admitted.types().isEmpty() ? types : Shape.parse(admitted.types());
+        Optional<String> conflict = admitted.types().isEmpty() ? Optional.empty() : conflict(ofNode);
+        if (conflict.isPresent()) {
             refused(
                     Subject.TYPES,
                     "of cluster " + ForeignText.cut(admitted.cluster()) + " has other types than this client. Check the"
                             + " address, and use the state machine of the nodes, with the same numbers for its parts."
                             + " The first differences: " + conflict.get());
-        } else {
-            isWelcome = true;
-            isDoubted = false;
-            answerDue = 0;
-            due = core.now() + ANSWER_TICKS;
-            welcome = Optional.of(admitted);
-            reader = new AnswerReader(core.formats, admitted.types().isEmpty() ? types : Shape.parse(admitted.types()));
-            refusal = Optional.empty();
-            admission.complete(null);
+            return;
         }
+        core.history.meet(claim);
+        isWelcome = true;
+        isDoubted = false;
+        answerDue = 0;
+        due = core.now() + ANSWER_TICKS;
+        welcome = Optional.of(admitted);
+        reader = new AnswerReader(core.formats, ofNode);
+        admission.complete(null);
     }
 
-    private Optional<String> conflict(String ofNode) {
-        return Optional.of(ofNode)
-                .filter(text -> !text.isEmpty())
-                .map(text -> ShapeEdits.conflicts(Shape.parse(text), types))
+    private Optional<String> conflict(Shape ofNode) {
+        return Optional.of(ShapeEdits.conflicts(ofNode, types))
                 .filter(edits -> !edits.isEmpty() && !edits.areAcceptedByWriter())
                 .map(edits -> ForeignText.cut(edits.line()));
     }
 
+    private Claim claim(Welcome admitted, long lineage) {
+        return new Claim(admitted.cluster(), link.restoredFrom.orElse(""), lineage);
+    }
+
+    private boolean leavesForeign(Claim claim) {
+        Optional<String> objection = core.history.objection(claim, choice.isSeed(link.address()));
+        objection.ifPresent(reason -> {
+            obstacles.foreign(link.address(), reason);
+            moveOn();
+        });
+        return objection.isPresent();
+    }
+
     private void stands(Standing standing) {
-        boolean isOther = lineage != 0 && standing.lineage() != 0 && standing.lineage() != lineage;
-        // The address of a member may mean another machine here, with another cluster of the same name.
-        if (isOther && !choice.isSeed(link.address())) {
-            leave("belongs to another cluster of the same name, or to one that was recovered");
+        Claim claim = claim(welcome.orElseThrow(), standing.lineage());
+        if (leavesForeign(claim)) {
             return;
         }
-        if (!standing.members().isEmpty()) {
-            choice.members(standing.members());
-        }
+        obstacles.admitted();
+        core.history.meet(claim);
         if (standing.service() != Service.SERVES) {
             cannotServe(standing);
         } else if (service != Service.SERVES) {
-            lineage = standing.lineage();
-            serves(isOther);
+            core.history.follow(claim);
+            service = Service.SERVES;
+            isDoubted = false;
+            resume();
+        }
+        if (standing.lineage() != 0
+                && core.history.isSame(claim)
+                && !standing.members().isEmpty()) {
+            choice.members(standing.members());
         }
     }
 
-    private void serves(boolean isOtherLineage) {
-        LOG.debug("the client uses {}", link.address());
-        service = Service.SERVES;
-        isDoubted = false;
-        servesSince = core.now();
-        if (isOtherLineage) {
-            LOG.warn("the cluster at {} was recovered or restored, so recent writes may be lost", link.address());
-            core.lineageChanged();
+    /** Asks once on each connection, because directories can change only while their node is down. */
+    private void resume() {
+        if (isResumed || !link.isNewer() || core.history.seen() == 0) {
+            serves();
+            return;
         }
+        due = core.now() + ELECTION_TICKS;
+        obstacles.answered(link.address(), "has not confirmed yet that it has the entries that the client has seen");
+        if (resumeId == 0) {
+            resumeId = link.nextId();
+            ask(core.history.resume(resumeId), ANSWER_TICKS);
+        }
+    }
+
+    private void resumed(RemoteAnswer answer) {
+        resumeId = 0;
+        if (answer instanceof RemoteAnswer.Behind) {
+            core.history.isMissing();
+        } else if (!(answer instanceof RemoteAnswer.InEra)) {
+            String reason = answer instanceof RemoteAnswer.Failure failure ? failure.reason() : "it is overloaded";
+            leaveAfterAnswer("cannot serve clients: " + reason);
+            return;
+        }
+        serves();
+    }
+
+    private void serves() {
+        LOG.debug("the client uses {}", link.address());
+        isResumed = true;
+        servesSince = core.now();
+        lastProgress = servesSince;
+        obstacles.served();
+        homecoming.restart();
     }
 
     /** The client waits on this connection between two rounds, so that it is served as soon as the node can. */
@@ -240,28 +325,46 @@ final class NodeContact {
             due = core.now() + (standing.service() == Service.AWAITS_LEADER ? ELECTION_TICKS : 2L * choice.pause());
         }
         service = standing.service();
-        problem = link.address() + " cannot serve clients: " + standing.detail();
+        obstacles.answered(link.address(), "cannot serve clients: " + standing.detail());
     }
 
-    /** Leaves a node that will not serve this client until an operator acts. */
+    // Each of the following reasons follows the address of the node in a sentence.
+
+    /** Leaves a node that does not admit this client. */
     void refused(Subject subject, String reason) {
-        StartException failure = new StartException(subject, link.address() + " " + reason);
-        if (refusal.isEmpty()) {
-            LOG.warn("{}", failure.getMessage());
-        }
-        refusal = Optional.of(failure);
-        leave(reason);
+        obstacles.refused(link.address(), subject, reason);
+        moveOn();
     }
 
-    /** Leaves the present node, for a reason that follows its address in a sentence. */
+    /** Leaves a node that has failed or is silent. */
     void leave(String reason) {
-        problem = link.address() + " " + reason;
-        if (service == Service.SERVES) {
-            LOG.info("the client looks for another node, because {}", problem);
+        obstacles.silent(link.address(), reason);
+        moveOn();
+    }
+
+    /** Leaves a node because of what it has said. */
+    void leaveAfterAnswer(String reason) {
+        obstacles.answered(link.address(), reason);
+        moveOn();
+    }
+
+    /** Leaves a node that is slow. If it is the only one, a new connection would only repeat its work. */
+    void leaveIfSeveral(String reason) {
+        if (choice.hasSeveral()) {
+            leaveAfterAnswer(reason);
+        }
+    }
+
+    private void moveOn() {
+        if (serving() != null) {
+            LOG.info("the client looks for another node, because {}", obstacles.describe());
         }
         drop();
-        if (choice.isRoundOver()) {
-            refusal.ifPresent(admission::completeExceptionally);
+        if (choice.isExhausted()) {
+            obstacles
+                    .refusal()
+                    .filter(refusal -> !Retries.isMarked(refusal.getMessage()))
+                    .ifPresent(admission::completeExceptionally);
         }
         due = core.now() + choice.pause();
         dialIfDue();
@@ -272,6 +375,8 @@ final class NodeContact {
         link = null;
         isOpen = false;
         isWelcome = false;
+        isResumed = false;
+        resumeId = 0;
         service = Service.NONE;
         answerDue = 0;
         core.disconnected();
@@ -279,8 +384,12 @@ final class NodeContact {
         left.end();
     }
 
-    void close() {
+    /** Dials no further node. */
+    void stopDialling() {
         isClosed = true;
+    }
+
+    void hangUp() {
         if (link != null) {
             drop();
         }

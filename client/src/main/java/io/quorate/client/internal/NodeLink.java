@@ -1,6 +1,7 @@
 package io.quorate.client.internal;
 
 import io.quorate.internal.messages.AnswerJoiner;
+import io.quorate.internal.messages.Era;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteLimits;
@@ -33,6 +34,11 @@ public final class NodeLink {
     private final Map<Long, Sent> sent = new LinkedHashMap<>();
     /** The requests that have their numbers, and are in no frame yet. */
     private final Deque<RemoteRequest> outgoing = new ArrayDeque<>();
+
+    /** Present if the node runs 0.3.0 or later; see {@link RemoteAnswer.Ancestry}. */
+    Optional<String> restoredFrom = Optional.empty();
+    /** The newest era that the node has named. An earlier release names none. */
+    Era era = Era.UNKNOWN;
 
     private long lastId = RemoteAnswer.UNASKED;
     private int open;
@@ -76,6 +82,16 @@ public final class NodeLink {
 
     boolean hasRoomForWait() {
         return waiting < RemoteLimits.WAITING_REQUESTS;
+    }
+
+    /** True if the node reads the requests of 0.3.0. */
+    boolean isNewer() {
+        return restoredFrom.isPresent();
+    }
+
+    /** True if a call other than a watch or a subscription waits for its answer. */
+    boolean hasOpenWork() {
+        return open > 0;
     }
 
     /** True if a call waits for its answer. */

@@ -17,10 +17,13 @@ import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Renewal;
+import io.quorate.internal.lanes.SeenHistory;
 import io.quorate.internal.messages.RemoteLimits;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -30,7 +33,7 @@ import java.util.concurrent.ExecutionException;
  *
  * @param <S> the type of the state
  */
-public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
+public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source, SeenHistory.Source<S> {
     static final String TOO_LARGE = "the request is too large: a remote client may send at most "
             + RemoteLimits.CONTENT_BYTES + " bytes, whatever limits.command-bytes is; divide it";
     private static final String TOO_MANY = RemoteLimits.WAITING_REQUESTS
@@ -92,6 +95,10 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
 
     @Override
     public <R> CompletableFuture<Outcome<R>> propose(Command<S, R> command) {
+        return propose(command, Optional.empty());
+    }
+
+    private <R> CompletableFuture<Outcome<R>> propose(Command<S, R> command, Optional<SeenHistory<S>> within) {
         byte[] bytes;
         try {
             bytes = encode(core.formats, command);
@@ -99,8 +106,28 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
             return CompletableFuture.completedFuture(new Outcome.Dropped<>(TOO_LARGE));
         }
         synchronized (core) {
-            return core.commands.propose(command, bytes);
+            if (within.isPresent() && within.get().isLost()) {
+                return CompletableFuture.completedFuture(new Outcome.Dropped<>("the cluster has lost history"));
+            }
+            ImplicitSession session = command instanceof Renewal ? core.renewals : core.commands;
+            return session.propose(command, bytes, within.isPresent());
         }
+    }
+
+    @Override
+    public SeenHistory<S> history() {
+        int losses = core.history.losses();
+        return new SeenHistory<>() {
+            @Override
+            public <R> CompletableFuture<Outcome<R>> propose(Command<S, R> command) {
+                return RemoteClient.this.propose(command, Optional.of(this));
+            }
+
+            @Override
+            public boolean isLost() {
+                return core.history.losses() != losses;
+            }
+        };
     }
 
     @Override
@@ -108,14 +135,15 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
         CompletableFuture<Session<S>> future = new CallbackFuture<>(callbacks());
         SessionOpening opening = new SessionOpening(
                 core,
-                number -> {
-                    String cluster = core.contact.welcome().orElseThrow().cluster();
-                    Session<S> session = new RemoteSession<>(core, new SessionToken(cluster, number, 1));
+                false,
+                (number, next) -> {
+                    String cluster = core.history.name().orElseThrow();
+                    Session<S> session = new RemoteSession<>(core, new SessionToken(cluster, number, next));
                     Completions.complete(callbacks(), future, () -> session);
                 },
                 reason -> Completions.fail(callbacks(), future, "cannot open a session: " + reason));
         synchronized (core) {
-            core.questions.add(opening);
+            core.openings.add(opening);
         }
         afterEnd(future, opening::finish);
         return future;
@@ -200,29 +228,28 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
 
     @Override
     public Subscription subscribe(long after, Subscriber subscriber) {
-        Objects.requireNonNull(subscriber, "subscriber");
-        return subscribe(after, false, new ResultSubscriber() {
-            @Override
-            public void applied(long index, Command<?, ?> command, Object result) {
-                subscriber.applied(index, command);
-            }
+        return subscribe(after, new RemoteSubscriber(Optional.empty(), false, subscriber));
+    }
 
-            @Override
-            public void behind(long index) {
-                subscriber.behind(index);
-            }
-        });
+    @Override
+    public Subscription subscribe(long after, Set<? extends Class<?>> wanted, Subscriber subscriber) {
+        return subscribe(after, new RemoteSubscriber(Optional.of(Set.copyOf(wanted)), false, subscriber));
     }
 
     @Override
     public Subscription subscribeWithResults(long after, ResultSubscriber subscriber) {
-        if (!keepsResults) {
-            throw new IllegalStateException("the nodes keep no results: add .keepingResults() to the state machine");
-        }
-        return subscribe(after, true, Objects.requireNonNull(subscriber, "subscriber"));
+        return subscribe(after, new RemoteSubscriber(Optional.empty(), true, subscriber));
     }
 
-    private Subscription subscribe(long after, boolean withResults, ResultSubscriber subscriber) {
+    @Override
+    public Subscription subscribeWithResults(long after, Set<? extends Class<?>> wanted, ResultSubscriber subscriber) {
+        return subscribe(after, new RemoteSubscriber(Optional.of(Set.copyOf(wanted)), true, subscriber));
+    }
+
+    private Subscription subscribe(long after, RemoteSubscriber subscriber) {
+        if (subscriber.withResults() && !keepsResults) {
+            throw new IllegalStateException("the nodes keep no results: add .keepingResults() to the state machine");
+        }
         if (after < 0) {
             throw new IllegalArgumentException("commands after index " + after);
         }
@@ -236,8 +263,11 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
             } else if (core.waits.size() >= RemoteLimits.WAITING_REQUESTS) {
                 throw new IllegalStateException(TOO_MANY);
             }
-            RemoteSubscription subscription = new RemoteSubscription(core, after, withResults, subscriber);
+            RemoteSubscription subscription = new RemoteSubscription(core, after, subscriber);
             core.waits.add(subscription);
+            if (core.history.isDoubtful(after)) {
+                subscription.historyLost("the cluster has lost history, and index " + after + " may belong to it");
+            }
             return subscription;
         }
     }
@@ -254,6 +284,11 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source {
     @Override
     public Health health() {
         return core.health();
+    }
+
+    @Override
+    public boolean isAlive() {
+        return core.isAlive();
     }
 
     @Override

@@ -9,6 +9,8 @@ import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.Retries;
+import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -20,11 +22,17 @@ import java.util.function.Supplier;
  * @param <A> the type of the answer
  */
 final class RemoteQuery<A> extends RepeatedCalls.Timed {
+    /** A query may be the cause if its node is left after this time. */
+    private static final int SUSPECT_TICKS = Ticks.ofMillis(1_000);
+
     final CompletableFuture<Outcome<A>> future;
     private final Query<?, A> query;
     private final ByteBuffer bytes;
     /** Empty for a linearizable query. */
     private final OptionalLong atLeast;
+
+    private long sentAt;
+    private boolean isSuspect;
 
     RemoteQuery(ClientCore core, Query<?, A> query, byte[] bytes, OptionalLong atLeast) {
         super(core);
@@ -42,7 +50,8 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
 
     @Override
     RemoteRequest build(long id) {
-        return new RemoteRequest.Ask(id, Math.max(core.seen(), atLeast.orElse(0)), atLeast.isEmpty(), bytes);
+        sentAt = core.now();
+        return new RemoteRequest.Ask(id, Math.max(core.history.seen(), atLeast.orElse(0)), atLeast.isEmpty(), bytes);
     }
 
     @Override
@@ -57,6 +66,18 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
             Completions.fail(core.setup.callbacks(), future, failure.reason());
         } else {
             giveUp(answer instanceof Failure failure ? failure.reason() : "the node has sent a wrong answer");
+        }
+    }
+
+    @Override
+    void interrupted() {
+        boolean wasSlow = core.now() - sentAt >= SUSPECT_TICKS;
+        if (wasSlow && isSuspect) {
+            abandon(Retries.mark("two nodes have had the query for more than a second without an answer, so it is not"
+                    + " repeated on a third one; if it is slow, ask for smaller parts"));
+        } else {
+            isSuspect |= wasSlow;
+            repeat(0);
         }
     }
 

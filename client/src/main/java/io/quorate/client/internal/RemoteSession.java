@@ -10,7 +10,6 @@ import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
-import io.quorate.internal.messages.RemoteAnswer.Welcome;
 import io.quorate.internal.messages.SessionAnswers;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,25 +26,26 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
     private static final long ANY = 0;
 
     private final String cluster;
-    private final int lineages;
+    private final int losses;
     /** The first sequence without an answer. It advances when the application gets an answer. */
     private final AtomicLong unanswered;
 
     private Optional<String> closed = Optional.empty();
+    /** True if the session has ended without an answer about its next commands, which another process may have applied. */
+    private boolean isCutOff;
 
     /** Continues a session. The caller holds the lock of the core. */
     RemoteSession(ClientCore core, SessionToken token) {
         super(core, token.session(), token.next());
         this.cluster = token.cluster();
-        this.lineages = core.lineages();
+        this.losses = core.history.losses();
         this.unanswered = new AtomicLong(token.next());
     }
 
     /** Returns the reason why the token is of no use here. In another cluster, its number may mean another session. */
     Optional<String> foreign() {
-        return core.contact
-                .welcome()
-                .map(Welcome::cluster)
+        return core.history
+                .name()
                 .filter(name -> !name.equals(cluster))
                 .map(name -> "session " + session + " belongs to cluster " + cluster + ", but this client uses cluster "
                         + name + ": use it there, or open a new session here");
@@ -72,10 +72,16 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
             return CompletableFuture.completedFuture(new Answer.Refused<>(RemoteClient.TOO_LARGE));
         }
         synchronized (core) {
+            if (losses != core.history.losses()) {
+                historyLost("the cluster has lost history");
+            }
+            core.closed().ifPresent(this::end);
+            if (isCutOff) {
+                return CompletableFuture.completedFuture(new Answer.Unanswered<>(closed.orElseThrow()));
+            }
             Optional<String> refusal = refusal(sequence, bytes.length);
             if (refusal.isPresent()) {
-                return CompletableFuture.completedFuture(
-                        new Answer.Refused<>("the command was not proposed: " + refusal.get()));
+                return CompletableFuture.completedFuture(SessionAnswers.notProposed(refusal.get()));
             }
             Asked<R> asked = new Asked<>(command, bytes);
             core.activate(this, true);
@@ -86,13 +92,10 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
 
     /** Reserves the memory for a command, or returns the reason why it is refused. */
     private Optional<String> refusal(long sequence, int bytes) {
-        if (lineages != core.lineages()) {
-            lineageChanged();
-        }
-        if (closed.isPresent() || core.closed().isPresent()) {
-            return closed.or(core::closed);
+        if (closed.isPresent()) {
+            return closed;
         } else if (sequence != ANY && sequence != nextSequence) {
-            return Optional.of("the next command is number " + nextSequence);
+            return Optional.of(SessionAnswers.notNext(nextSequence));
         } else if (core.setup.callbacks().isFull()) {
             return Optional.of(Callbacks.FULL);
         }
@@ -110,7 +113,8 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
     @Override
     public void close() {
         synchronized (core) {
-            end("the session was closed");
+            closed = closed.or(() -> Optional.of(SessionAnswers.CLOSED));
+            end(SessionAnswers.CLOSED);
         }
     }
 
@@ -127,12 +131,13 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
     }
 
     @Override
-    public void lineageChanged() {
-        end("the cluster was recovered or restored");
+    public void historyLost(String reason) {
+        end(reason);
     }
 
     @Override
     public void end(String reason) {
+        isCutOff |= closed.isEmpty();
         closed = closed.or(() -> Optional.of(reason));
         super.end(reason);
     }

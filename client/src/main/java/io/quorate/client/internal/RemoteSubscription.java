@@ -1,50 +1,60 @@
 package io.quorate.client.internal;
 
-import io.quorate.api.Command;
-import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Subscription;
-import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.format.AnswerReader;
+import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.messages.BehindReasons;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Applied;
-import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
+import java.util.Optional;
 
 /** Pulls applied commands, one block after the other. It asks for the next block when the subscriber has taken the last. */
 final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscription {
     private static final GuardedLogger LOG = new GuardedLogger(RemoteSubscription.class);
     private static final int PAUSE_TICKS = Ticks.ofMillis(1_000);
 
-    private final ResultSubscriber subscriber;
-    private final boolean withResults;
+    private final RemoteSubscriber subscriber;
     /** The last index that the subscriber does not need any more. Its thread changes it during a delivery. */
     private volatile long after;
 
     private volatile boolean isClosed;
-    /** True if the indexes of the subscriber belong to a history that the cluster has lost. */
-    private boolean isOutdated;
+    /** Present if the indexes of the subscriber belong to a history that the cluster has lost. */
+    private Optional<String> loss = Optional.empty();
+    /** True while a thread calls the subscriber. */
+    private boolean isDelivering;
     /** Describes the last refusal; empty after a final answer of another kind. */
     private String refusal = "";
     /** The link that brought the refusal. Another one may hold the request without an answer, having accepted it. */
     private NodeLink refusedOn;
 
-    RemoteSubscription(ClientCore core, long after, boolean withResults, ResultSubscriber subscriber) {
+    RemoteSubscription(ClientCore core, long after, RemoteSubscriber subscriber) {
         super(core);
         this.after = after;
-        this.withResults = withResults;
         this.subscriber = subscriber;
     }
 
-    /** An outdated subscription asks for something that has a prompt answer, so that it ends on the usual path. */
     @Override
     RemoteRequest build(long id) {
-        return new RemoteRequest.Pull(id, isOutdated ? 0 : after, withResults);
+        return new RemoteRequest.Pull(id, after, subscriber.withResults());
     }
 
     @Override
-    void lineageChanged() {
-        isOutdated = true;
+    void historyLost(String reason) {
+        loss = Optional.of(reason);
+        refusal = "";
+        if (!isDelivering) {
+            hold();
+            repeat(0);
+        }
+    }
+
+    /** After a loss, only the last call of the subscriber is left. */
+    @Override
+    void due() {
+        loss.ifPresentOrElse(reason -> run(() -> endBehind(0, reason)), super::due);
     }
 
     @Override
@@ -56,12 +66,11 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
     void judge(RemoteAnswer answer) {
         String before = refusal;
         refusal = "";
-        if (isOutdated) {
-            run(() -> endBehind(0));
-        } else if (answer instanceof RemoteAnswer.Commands block) {
-            run(() -> deliver(block));
+        if (answer instanceof RemoteAnswer.Commands block) {
+            AnswerReader reader = core.contact.reader();
+            run(() -> deliver(block, reader));
         } else if (answer instanceof RemoteAnswer.Behind behind) {
-            run(() -> endBehind(behind.index()));
+            run(() -> endBehind(behind.index(), BehindReasons.EITHER));
         } else if (answer instanceof RemoteAnswer.Failure failure) {
             refusal = "a subscription waits, because " + failure.reason();
             refusedOn = core.contact.open();
@@ -79,9 +88,11 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
             core.setup.subscribers().execute(() -> {
                 int pause = succeeds(calls) ? 0 : PAUSE_TICKS;
                 synchronized (core) {
+                    isDelivering = false;
                     repeat(pause);
                 }
             });
+            isDelivering = true;
         } catch (OutOfMemoryError e) { // The system allows no more threads.
             repeat(PAUSE_TICKS);
         }
@@ -97,37 +108,34 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
         }
     }
 
-    private void deliver(RemoteAnswer.Commands block) {
+    private void deliver(RemoteAnswer.Commands block, AnswerReader reader) {
         for (Applied one : block.commands()) {
             if (isClosed) {
                 return;
             }
-            deliver(one);
+            deliver(one, reader);
             after = one.index();
         }
         after = block.last();
     }
 
-    private void deliver(Applied one) {
-        CommandFormat format = core.formats.commands();
-        Command<?, ?> command;
-        Object result;
+    private void deliver(Applied one, AnswerReader reader) {
+        Optional<RemoteSubscriber.Event> event;
         try {
-            command = format.decode(one.command().asReadOnlyBuffer());
-            result = one.result()
-                    .map(bytes -> format.decodeResult(command, RemoteCodec.array(bytes)))
-                    .orElse(null);
+            event = subscriber.decode(one, core.formats.commands(), reader);
         } catch (RuntimeException e) {
-            LOG.warn("a subscription ends at index {}, because this client is too old for its command", one.index(), e);
-            endBehind(one.index());
+            String reason = "this client cannot read the command at index " + one.index() + " or its result: "
+                    + Guard.reason(e) + ". Upgrade the client, or name the commands that the subscriber wants";
+            LOG.warn("a subscription ends, because {}", reason);
+            endBehind(one.index(), reason);
             return;
         }
-        subscriber.applied(one.index(), command, result);
+        event.ifPresent(known -> subscriber.deliver(one.index(), known));
     }
 
-    private void endBehind(long index) {
+    private void endBehind(long index, String reason) {
         if (!isClosed) {
-            subscriber.behind(index);
+            subscriber.calls().behind(index, reason);
             close();
         }
     }

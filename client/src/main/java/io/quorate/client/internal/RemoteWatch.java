@@ -28,7 +28,7 @@ final class RemoteWatch<A> extends RepeatedCalls.Repeated {
 
     @Override
     RemoteRequest build(long id) {
-        return new RemoteRequest.Watch(id, core.seen(), bytes);
+        return new RemoteRequest.Watch(id, core.history.seen(), bytes);
     }
 
     @Override
@@ -45,6 +45,11 @@ final class RemoteWatch<A> extends RepeatedCalls.Repeated {
         } else {
             repeat(ClientCore.RETRY_TICKS);
         }
+    }
+
+    @Override
+    void historyLost(String reason) {
+        abandon(reason + ". Read the state, and watch again");
     }
 
     @Override

@@ -37,7 +37,12 @@ final class RepeatedCalls implements CallSource {
         abstract void giveUp(String reason);
 
         /** Notes that indexes have another meaning from now on. */
-        void lineageChanged() {}
+        void historyLost(String reason) {}
+
+        /** Notes that the connection has ended while the request was under way. */
+        void interrupted() {
+            repeat(0);
+        }
 
         /** Returns the reason why this call waits until an operator acts; empty if it does not. */
         String risk() {
@@ -72,7 +77,9 @@ final class RepeatedCalls implements CallSource {
         @Override
         public final void lost() {
             id = 0;
-            repeat(0);
+            if (isOpen()) {
+                interrupted();
+            }
         }
 
         final boolean isOpen() {
@@ -81,18 +88,30 @@ final class RepeatedCalls implements CallSource {
 
         /** Sends the request again, unless the call is finished. */
         final void repeat(int pauseTicks) {
-            if (isOpen()) {
+            if (isOpen() && pauseTicks == 0) {
+                due();
+            } else if (isOpen()) {
                 notBefore = core.now() + pauseTicks;
-                (pauseTicks == 0 ? owner.unsent : owner.paused).add(this);
-                core.ready(owner);
+                owner.paused.add(this);
             }
+        }
+
+        /** Lets the request leave with the next frame that has room. */
+        void due() {
+            owner.unsent.add(this);
+            core.ready(owner);
+        }
+
+        /** Takes back a {@link #repeat}. */
+        final void hold() {
+            owner.unsent.remove(this);
+            owner.paused.remove(this);
         }
 
         final void finish() {
             if (isOpen()) {
                 owner.open.remove(this);
-                owner.unsent.remove(this);
-                owner.paused.remove(this);
+                hold();
                 owner.timed.remove(this);
                 finished();
             }
@@ -183,8 +202,8 @@ final class RepeatedCalls implements CallSource {
     }
 
     @Override
-    public void lineageChanged() {
-        List.copyOf(open).forEach(Repeated::lineageChanged);
+    public void historyLost(String reason) {
+        List.copyOf(open).forEach(call -> call.historyLost(reason));
     }
 
     @Override

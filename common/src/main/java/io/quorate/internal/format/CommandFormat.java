@@ -262,7 +262,7 @@ public final class CommandFormat {
     }
 
     /** Finds the class in the same way; empty if this release has no such command or part. */
-    Optional<Class<?>> find(ByteBuffer bytes) {
+    public Optional<Class<?>> find(ByteBuffer bytes) {
         int number = number(bytes);
         return parts.containsKey(number) ? parts.get(number).find(bytes) : Optional.ofNullable(types.get(number));
     }

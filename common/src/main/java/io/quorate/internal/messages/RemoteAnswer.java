@@ -69,6 +69,25 @@ public sealed interface RemoteAnswer {
     /** Says that the request had no effect, because a limit is reached. */
     record Overloaded(long id, long pending, long limit) implements RemoteAnswer {}
 
+    /**
+     * Comes before the welcome of a {@linkplain RemoteRequest.Cancel#NEWER_CLIENT newer client}. Only such a client gets this
+     * answer and the next two.
+     *
+     * @param restoredFrom the name of the cluster from whose backup this one was made; empty if there is none
+     */
+    record Ancestry(long id, String restoredFrom) implements RemoteAnswer {}
+
+    /** Names the newest era. Until the next one of these, each index in an answer is in this era or before it. */
+    record InEra(long id, Era era) implements RemoteAnswer {}
+
+    /**
+     * Names a session that no other client uses.
+     *
+     * @param index the entry that has opened it or given it back
+     * @param settled the last sequence of its earlier clients; 0 for a new session
+     */
+    record Lent(long id, long index, long session, long settled) implements RemoteAnswer {}
+
     /** The reasons why a request has no value. The order is part of the format. */
     enum Cause {
         /** The request had no effect, and the node would refuse it again. */

@@ -1,10 +1,13 @@
 package io.quorate.internal.messages;
 
+import io.quorate.internal.messages.RemoteAnswer.Ancestry;
 import io.quorate.internal.messages.RemoteAnswer.Applied;
 import io.quorate.internal.messages.RemoteAnswer.Behind;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Commands;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
+import io.quorate.internal.messages.RemoteAnswer.InEra;
+import io.quorate.internal.messages.RemoteAnswer.Lent;
 import io.quorate.internal.messages.RemoteAnswer.Opened;
 import io.quorate.internal.messages.RemoteAnswer.Overloaded;
 import io.quorate.internal.messages.RemoteAnswer.Service;
@@ -12,12 +15,15 @@ import io.quorate.internal.messages.RemoteAnswer.Standing;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteAnswer.Welcome;
 import io.quorate.internal.messages.RemoteRequest.Ask;
+import io.quorate.internal.messages.RemoteRequest.Borrow;
 import io.quorate.internal.messages.RemoteRequest.Cancel;
+import io.quorate.internal.messages.RemoteRequest.GiveBack;
 import io.quorate.internal.messages.RemoteRequest.Greet;
 import io.quorate.internal.messages.RemoteRequest.Open;
 import io.quorate.internal.messages.RemoteRequest.Ping;
 import io.quorate.internal.messages.RemoteRequest.Propose;
 import io.quorate.internal.messages.RemoteRequest.Pull;
+import io.quorate.internal.messages.RemoteRequest.Resume;
 import io.quorate.internal.messages.RemoteRequest.Watch;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.logging.ForeignText;
@@ -77,7 +83,22 @@ public final class RemoteCodec {
                     Pull.class,
                     (it, out) -> out.number(it.id()).number(it.after()).flag(it.withResults()),
                     in -> new Pull(in.number(), in.number(), in.flag()))
-            .add(8, Cancel.class, (it, out) -> out.number(it.id()), in -> new Cancel(in.number()));
+            .add(8, Cancel.class, (it, out) -> out.number(it.id()), in -> new Cancel(in.number()))
+            .add(
+                    9,
+                    Resume.class,
+                    (it, out) -> write(it.era(), out.number(it.id()).number(it.index())),
+                    in -> new Resume(in.number(), in.number(), era(in)))
+            .add(
+                    10,
+                    Borrow.class,
+                    (it, out) -> out.number(it.id()).flag(it.mayBeUsed()),
+                    in -> new Borrow(in.number(), in.flag()))
+            .add(
+                    11,
+                    GiveBack.class,
+                    (it, out) -> out.number(it.id()).number(it.session()).number(it.settled()),
+                    in -> new GiveBack(in.number(), in.number(), in.number()));
 
     /** The answers. */
     public static final TaggedCodec<RemoteAnswer> ANSWERS = new TaggedCodec<RemoteAnswer>(RemoteLimits.ANSWER_BYTES)
@@ -118,7 +139,25 @@ public final class RemoteCodec {
                     (it, out) -> out.number(it.id())
                             .number(CAUSES.indexOf(it.cause()))
                             .text(cut(it.reason())),
-                    in -> new Failure(in.number(), constant(CAUSES, in), text(in)));
+                    in -> new Failure(in.number(), constant(CAUSES, in), text(in)))
+            .add(
+                    9,
+                    Ancestry.class,
+                    (it, out) -> out.number(it.id()).text(it.restoredFrom()),
+                    in -> new Ancestry(in.number(), in.text(MAX_TEXT_BYTES)))
+            .add(
+                    10,
+                    InEra.class,
+                    (it, out) -> write(it.era(), out.number(it.id())),
+                    in -> new InEra(in.number(), era(in)))
+            .add(
+                    11,
+                    Lent.class,
+                    (it, out) -> out.number(it.id())
+                            .number(it.index())
+                            .number(it.session())
+                            .number(it.settled()),
+                    in -> new Lent(in.number(), in.number(), in.number(), in.number()));
 
     private RemoteCodec() {}
 
@@ -193,6 +232,14 @@ public final class RemoteCodec {
     private static Standing standing(WireInput in) {
         return new Standing(
                 in.number(), in.bits(), constant(SERVICES, in), text(in), in.list(MAX_MEMBERS, RemoteCodec::text));
+    }
+
+    private static void write(Era it, WireOutput out) {
+        out.number(it.first()).bits(it.leader()).bits(it.mark());
+    }
+
+    private static Era era(WireInput in) {
+        return new Era(in.number(), in.bits(), in.bits());
     }
 
     private static void write(Applied it, WireOutput out) {

@@ -70,5 +70,33 @@ public sealed interface RemoteRequest {
     record Pull(long id, long after, boolean withResults) implements RemoteRequest {}
 
     /** Asks for an early answer to the waiting request with this number. It has no answer of its own. */
-    record Cancel(long id) implements RemoteRequest {}
+    record Cancel(long id) implements RemoteRequest {
+        /** Comes before the greeting, and says that the client reads the answers of 0.3.0. Earlier nodes ignore it. */
+        public static final Cancel NEWER_CLIENT = new Cancel(RemoteAnswer.UNASKED);
+    }
+
+    // Only for a node that has sent a RemoteAnswer.Ancestry. An earlier one would dismiss the client.
+
+    /**
+     * Asks if the cluster still has the history that the client has seen. The answer is {@link RemoteAnswer.InEra} if it has,
+     * and {@link RemoteAnswer.Behind} if not.
+     *
+     * @param index the highest index that the client has seen
+     * @param era the era of that index
+     */
+    record Resume(long id, long index, Era era) implements RemoteRequest {}
+
+    /**
+     * Asks for a session, like {@link Open}. The answer is {@link RemoteAnswer.Lent}.
+     *
+     * @param mayBeUsed true if a session that another client has given back will do
+     */
+    record Borrow(long id, boolean mayBeUsed) implements RemoteRequest {}
+
+    /**
+     * Ends the use of a session, and releases its results. A client sends this at most once for a session.
+     *
+     * @param settled the highest sequence that the client has used
+     */
+    record GiveBack(long id, long session, long settled) implements RemoteRequest {}
 }

@@ -2,9 +2,21 @@ package io.quorate.internal.messages;
 
 import io.quorate.api.Session.Answer;
 
-/** The answers to a command that the table of sessions refuses. Local and remote sessions give the same ones. */
+/** The answers to a command that a session refuses. Local and remote sessions give the same ones. */
 public final class SessionAnswers {
+    public static final String CLOSED = "the session was closed";
+
     private SessionAnswers() {}
+
+    /** Returns the answer for a command that has not left its client. */
+    public static <R> Answer<R> notProposed(String reason) {
+        return new Answer.Refused<>("the command was not proposed: " + reason);
+    }
+
+    /** Returns the reason why a command with another sequence is not proposed. */
+    public static String notNext(long next) {
+        return "the next command is number " + next;
+    }
 
     /** Returns the answer for a session that the cluster does not know. */
     public static <R> Answer<R> unknown(long session) {

@@ -10,6 +10,7 @@ import io.quorate.coordination.CoordinationState.Leave;
 import io.quorate.coordination.CoordinationState.Place;
 import io.quorate.coordination.CoordinationState.Standing;
 import io.quorate.coordination.CoordinationState.Withdraw;
+import io.quorate.internal.lanes.SeenHistory;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -27,7 +28,7 @@ final class CalendarLock {
     private static final long DATED = Long.MIN_VALUE;
 
     /** A place of this node, with the lease that it was given. */
-    record Claim(Place place, long leaseMillis) {}
+    record Claim(SeenHistory<CoordinationState> history, Place place, long leaseMillis) {}
 
     private final Coordination coordination;
     private final String name;
@@ -42,18 +43,23 @@ final class CalendarLock {
     /** Takes the lock if it is free, or if its date has passed. */
     Optional<Claim> take(long leaseMillis) {
         long date = clusterDate();
+        SeenHistory<CoordinationState> history = SeenHistory.of(coordination.replica());
         for (Optional<Place> over = expiredHolder(date); over.isPresent(); over = expiredHolder(date)) {
-            propose(new Leave(over.get())).orThrow();
+            propose(history, new Leave(over.get())).orThrow();
         }
-        return enter(date, leaseMillis, false);
+        return enter(history, date, leaseMillis, false);
     }
 
     /** Lets the lock end after another duration. Returns nothing if it has ended already. */
     Optional<Claim> replace(Claim old, long leaseMillis) {
-        Claim next = enter(clusterDate(), leaseMillis, true).orElseThrow();
+        long date = clusterDate();
+        if (old.history.isLost()) {
+            return Optional.empty();
+        }
+        Claim next = enter(old.history, date, leaseMillis, true).orElseThrow();
         boolean isHeld = false;
         try {
-            isHeld = ask(new HasPlace(old.place));
+            isHeld = ask(new HasPlace(old.place)) && !old.history.isLost();
         } finally {
             leave(isHeld ? old : next);
         }
@@ -67,17 +73,20 @@ final class CalendarLock {
             if (delayMillis > 0) {
                 replace(claim, delayMillis);
             } else {
-                propose(new Leave(claim.place)).orThrow();
+                propose(claim.history, new Leave(claim.place)).orThrow();
             }
         } catch (IllegalStateException e) {
-            coordination.chores().add(new Withdrawal(coordination, new Leave(claim.place), end, claim.leaseMillis));
-            throw e;
+            if (!claim.history.isLost()) {
+                retry(claim.history, new Leave(claim.place), end, claim.leaseMillis);
+                throw e;
+            }
         }
     }
 
     /** Asks for the date with a command that changes nothing. The local state is up to date afterwards. */
     private long clusterDate() {
-        return propose(new Withdraw(name, coordination.newRequest())).orThrow();
+        return propose(coordination.replica()::propose, new Withdraw(name, coordination.newRequest()))
+                .orThrow();
     }
 
     private Optional<Place> expiredHolder(long date) {
@@ -90,32 +99,35 @@ final class CalendarLock {
     }
 
     /** Takes a place. The later calendar counts, because that of a new leader may lag until it knows the voters' clocks. */
-    private Optional<Claim> enter(long date, long leaseMillis, boolean waits) {
+    private Optional<Claim> enter(SeenHistory<CoordinationState> history, long date, long leaseMillis, boolean waits) {
         long begin = Math.max(date, ownCalendar.getAsLong());
         long end = begin + Math.min(leaseMillis, Long.MAX_VALUE - begin);
         UUID unique = coordination.newRequest();
         UUID request = new UUID(unique.getMostSignificantBits() + unique.getLeastSignificantBits(), DATED | end);
-        Outcome<Optional<Standing>> outcome = propose(new Enter(name, request, leaseMillis, waits, false));
+        Outcome<Optional<Standing>> outcome = propose(history, new Enter(name, request, leaseMillis, waits, false));
         if (outcome instanceof Outcome.Unknown) {
-            retry(new Withdraw(name, request), leaseMillis);
+            retry(history, new Withdraw(name, request), coordination.thread().millis(), leaseMillis);
         }
-        return outcome.orThrow().map(standing -> new Claim(standing.place(), leaseMillis));
+        return outcome.orThrow().map(standing -> new Claim(history, standing.place(), leaseMillis));
     }
 
     private void leave(Claim claim) {
-        if (!(propose(new Leave(claim.place)) instanceof Outcome.Decided)) {
-            retry(new Leave(claim.place), claim.leaseMillis);
+        if (!(propose(claim.history, new Leave(claim.place)) instanceof Outcome.Decided)) {
+            retry(claim.history, new Leave(claim.place), coordination.thread().millis(), claim.leaseMillis);
         }
     }
 
-    private void retry(Command<CoordinationState, ?> command, long leaseMillis) {
-        coordination
-                .chores()
-                .add(new Withdrawal(coordination, command, coordination.thread().millis(), leaseMillis));
+    private void retry(
+            SeenHistory<CoordinationState> history,
+            Command<CoordinationState, ?> command,
+            long from,
+            long leaseMillis) {
+        coordination.chores().add(new Withdrawal(coordination, history, command, from, leaseMillis));
     }
 
-    private <R> Outcome<R> propose(Command<CoordinationState, R> command) {
-        return Refusals.propose(coordination.replica(), command).join();
+    private static <R> Outcome<R> propose(
+            SeenHistory<CoordinationState> history, Command<CoordinationState, R> command) {
+        return Refusals.propose(history, command).join();
     }
 
     /** The answer is at least as new as the last command of this client. */

@@ -5,6 +5,7 @@ import io.quorate.api.Context;
 import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.RecentGrants.Grant;
+import io.quorate.internal.lanes.Renewal;
 import io.quorate.internal.lanes.UrgentCommand;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -119,8 +120,7 @@ final class CoordinationState {
      * @param place its place
      * @param leaseMillis the time until the next renewal
      */
-    record Renew(Place place, long leaseMillis)
-            implements Command<CoordinationState, Optional<Standing>>, UrgentCommand {
+    record Renew(Place place, long leaseMillis) implements Command<CoordinationState, Optional<Standing>>, Renewal {
         Renew {
             Objects.requireNonNull(place, "place");
         }

@@ -11,6 +11,7 @@ import io.quorate.coordination.CoordinationState.Withdraw;
 import io.quorate.coordination.RecentGrants.Grant;
 import io.quorate.coordination.Tenure.Phase;
 import io.quorate.coordination.internal.RequestIds;
+import io.quorate.internal.lanes.SeenHistory;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,6 @@ final class RenewedLease implements Lease, Chore {
 
     private final Coordination coordination;
     private final String lock;
-    private final UUID request;
     private final long leaseMillis;
     /** False if the request ends when it finds the lock taken. */
     private final boolean waits;
@@ -47,6 +47,11 @@ final class RenewedLease implements Lease, Chore {
 
     private final Notice grantNotice;
     private final Notice lossNotice;
+
+    /** The history in which the request has this identity and its place. */
+    private volatile SeenHistory<CoordinationState> history;
+
+    private volatile UUID request;
 
     private Optional<Place> place = Optional.empty();
     /** True if the log may contain the request, although no answer has arrived. */
@@ -76,6 +81,7 @@ final class RenewedLease implements Lease, Chore {
         this.lost = thread.newLoss();
         this.loss = lost.minimalCompletionStage();
         this.lock = lock;
+        this.history = SeenHistory.of(coordination.replica());
         this.request = coordination.newRequest();
         this.leaseMillis = leaseMillis;
         this.waits = waits;
@@ -124,6 +130,9 @@ final class RenewedLease implements Lease, Chore {
     @Override
     public void step(long now) {
         idleUntil = now;
+        if (history.isLost()) {
+            forgetHistory(now);
+        }
         if (isLost()) {
             lossNotice.deliver(now);
         }
@@ -148,7 +157,22 @@ final class RenewedLease implements Lease, Chore {
 
     @Override
     public boolean isDue(long now) {
-        return now - idleUntil >= 0;
+        return now - idleUntil >= 0 || (history.isLost() && tenure.isOpen());
+    }
+
+    /** Ends a lease. A request that still waits begins anew, under an identity that no grant of the lost history has. */
+    private void forgetHistory(long now) {
+        tenure.lose();
+        if (tenure.phase() == Phase.WAITING) {
+            coordination.grants().remove(request);
+            request = coordination.newRequest();
+            coordination.grants().add(lock, request, this::offer);
+            place = Optional.empty();
+            isUncertain = false;
+            attempt = Optional.empty();
+            next = now;
+            history = SeenHistory.of(coordination.replica());
+        }
     }
 
     private void limitSilence(long now) {
@@ -182,7 +206,7 @@ final class RenewedLease implements Lease, Chore {
         Command<CoordinationState, Optional<Standing>> command = place.isPresent()
                 ? new Renew(place.get(), leaseMillis)
                 : new Enter(lock, request, leaseMillis, waits, wasUncertain);
-        attempt = Optional.of(new Attempt(now, wasUncertain, Refusals.propose(coordination.replica(), command)));
+        attempt = Optional.of(new Attempt(now, wasUncertain, Refusals.propose(history, command)));
         coordination.chores().wakeAfter(attempt.get().answer, this);
     }
 
@@ -192,8 +216,8 @@ final class RenewedLease implements Lease, Chore {
         if (!(outcome instanceof Outcome.Decided<Optional<Standing>> decided)) {
             isUncertain = place.isEmpty() && (last.wasUncertain || outcome instanceof Outcome.Unknown);
             next = now + Refusals.RETRY_MILLIS;
-            if (tenure.phase() == Phase.WAITING) {
-                Refusals.ofRequest(outcome, coordination.replica()).ifPresent(this::refuse);
+            if (tenure.phase() == Phase.WAITING && !history.isLost()) {
+                Refusals.ofRequest(lock, outcome, coordination.replica()).ifPresent(this::refuse);
             }
             return;
         }
@@ -220,7 +244,7 @@ final class RenewedLease implements Lease, Chore {
 
     /** Takes a grant that the replica has applied. It may arrive before the answer that tells the place. */
     private void takeOffer(long now) {
-        Optional<Grant> seen = offer;
+        Optional<Grant> seen = offer.filter(grant -> grant.request().equals(request));
         take(numberOf(seen));
         if (!seen.equals(handled) && attempt.isEmpty() && tenure.phase() == Phase.WAITING) {
             next = now; // Only a renewal can confirm this grant.
@@ -249,13 +273,13 @@ final class RenewedLease implements Lease, Chore {
         tenure.abandon();
     }
 
-    /** Gives up the place. A command that is under way is applied before this one, or not at all. */
+    /** Gives up the place. A request that is under way is applied before this one or not at all, and a later renewal fails. */
     private void leave(long now) {
         tenure.close();
         if (withdrawal.isEmpty() && mayHavePlace()) {
             Command<CoordinationState, ?> command =
                     place.isPresent() ? new Leave(place.get()) : new Withdraw(lock, request);
-            withdrawal = Optional.of(new Withdrawal(coordination, command, now, leaseMillis));
+            withdrawal = Optional.of(new Withdrawal(coordination, history, command, now, leaseMillis));
         }
         withdrawal.ifPresent(present -> present.step(now));
     }
@@ -309,7 +333,7 @@ final class RenewedLease implements Lease, Chore {
 
     @Override
     public boolean held() {
-        return tenure.phase() == Phase.HELD;
+        return tenure.phase() == Phase.HELD && !history.isLost();
     }
 
     @Override

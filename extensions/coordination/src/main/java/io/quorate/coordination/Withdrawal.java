@@ -2,13 +2,14 @@ package io.quorate.coordination;
 
 import io.quorate.api.Command;
 import io.quorate.api.Outcome;
-import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.internal.lanes.SeenHistory;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Repeats a command that gives up a place until it is decided, or until the place has probably expired. */
 final class Withdrawal implements Chore {
     private final Coordination coordination;
+    private final SeenHistory<CoordinationState> history;
     private final Command<CoordinationState, ?> command;
     private final long leaseMillis;
     private final long begin;
@@ -19,12 +20,19 @@ final class Withdrawal implements Chore {
     /**
      * Creates a withdrawal.
      *
+     * @param history the history to which the place belongs. In another one, its index may mean the place of another client
      * @param begin the moment of the first attempt
      * @param leaseMillis the lease of the place. The attempts last twice as long, because the cluster may count from a later
      *     moment than this node
      */
-    Withdrawal(Coordination coordination, Command<CoordinationState, ?> command, long begin, long leaseMillis) {
+    Withdrawal(
+            Coordination coordination,
+            SeenHistory<CoordinationState> history,
+            Command<CoordinationState, ?> command,
+            long begin,
+            long leaseMillis) {
         this.coordination = coordination;
+        this.history = history;
         this.command = command;
         this.leaseMillis = leaseMillis;
         this.begin = begin;
@@ -41,14 +49,12 @@ final class Withdrawal implements Chore {
         }
         if (!isDone() && answer.isEmpty() && now - next >= 0) {
             next = now + Refusals.RETRY_MILLIS;
-            answer = Optional.of(Refusals.propose(coordination.replica(), command));
+            answer = Optional.of(Refusals.propose(history, command));
         }
     }
 
     private boolean isFinal(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Decided
-                || Refusals.isUnfit(outcome)
-                || coordination.replica().health().state() == Health.State.CLOSED;
+        return outcome instanceof Outcome.Decided || Refusals.isForGood(outcome);
     }
 
     @Override

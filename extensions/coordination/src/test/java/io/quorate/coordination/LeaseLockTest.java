@@ -253,7 +253,7 @@ class LeaseLockTest {
         node.refuses(new Outcome.Overloaded<>(10, 10));
         CompletableFuture<Lease> request = lock.request(LEASE);
         node.advance(500);
-        node.refuses(new Outcome.Dropped<>("no leader is known"));
+        node.refuses(Outcome.Dropped.retryable("no leader is known"));
         node.advance(500);
         node.heals();
         assertThat(granted(request).held()).isTrue();

@@ -6,7 +6,7 @@ import java.util.concurrent.Future;
 
 /** A process that is no member, and uses the coordination of a simulated cluster. */
 final class RemoteWorker implements VirtualClientThread {
-    final SimClient<CoordinationState> process;
+    final SimClient<?> process;
     final Coordination coordination;
     private final SimCluster cluster;
     /** The speed of the clock, in thousandths. */
@@ -16,10 +16,14 @@ final class RemoteWorker implements VirtualClientThread {
     private boolean isDead;
 
     RemoteWorker(SimCluster cluster, long identity, long speed) {
+        this(cluster, new SimClient<>(cluster, CoordinationState.MACHINE, cluster.names()), identity, speed);
+    }
+
+    RemoteWorker(SimCluster cluster, SimClient<?> process, long identity, long speed) {
         this.cluster = cluster;
         this.speed = speed;
-        this.process = new SimClient<>(cluster, CoordinationState.MACHINE, cluster.names());
-        this.coordination = new Coordination(process.client(), this, identity);
+        this.process = process;
+        this.coordination = new Coordination(process.client().part(CoordinationState.MACHINE), this, identity);
     }
 
     void kill() {

@@ -15,8 +15,9 @@ import java.util.TreeMap;
  *
  * @param statuses the statuses of the replicas, by the names of the beans
  * @param remote the health of the remote clients, by the names of the beans
+ * @param clientsAreAlive false if an open remote client finds only a cluster that it must not use
  */
-record ReplicaHealth(Map<String, ReplicaStatus> statuses, Map<String, Health> remote) {
+record ReplicaHealth(Map<String, ReplicaStatus> statuses, Map<String, Health> remote, boolean clientsAreAlive) {
     /** Asks each replica. A listener would not do, because a stalled replica calls none. */
     static ReplicaHealth of(Map<String, Client<?>> clients) {
         Map<String, ReplicaStatus> statuses = new TreeMap<>();
@@ -28,12 +29,15 @@ record ReplicaHealth(Map<String, ReplicaStatus> statuses, Map<String, Health> re
                 remote.put(name, client.health());
             }
         });
-        return new ReplicaHealth(statuses, remote);
+        boolean areAlive = remote.keySet().stream()
+                .allMatch(
+                        name -> clients.get(name).isAlive() || remote.get(name).state() == Health.State.CLOSED);
+        return new ReplicaHealth(statuses, remote, areAlive);
     }
 
-    /** Remote clients do not count: they reconnect by themselves, and a restart cannot bring back their cluster. */
+    /** A remote client without a node is alive: it reconnects by itself, and a restart cannot bring back its cluster. */
     boolean isAlive() {
-        return statuses.values().stream().allMatch(ReplicaStatus::isAlive);
+        return clientsAreAlive && statuses.values().stream().allMatch(ReplicaStatus::isAlive);
     }
 
     boolean isReady() {

@@ -5,6 +5,7 @@ import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Subscriber;
 import io.quorate.api.Subscription;
 import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.messages.BehindReasons;
 import io.quorate.internal.state.AppliedResults;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,7 +35,7 @@ public final class ResultDelivery implements Subscriber {
     public void applied(long index, Command<?, ?> command) {
         Optional<byte[]> result = results.find(index);
         if (result.isEmpty()) {
-            behind(Math.max(index, results.begin()));
+            behind(Math.max(index, results.begin()), BehindReasons.NO_RESULT);
         } else if (!ended.isDone()) {
             subscriber.applied(index, command, commands.decodeResult(command, result.get()));
         }
@@ -42,8 +43,13 @@ public final class ResultDelivery implements Subscriber {
 
     @Override
     public void behind(long index) {
+        behind(index, BehindReasons.NOT_IN_LOG);
+    }
+
+    @Override
+    public void behind(long index, String reason) {
         if (!ended.isDone()) {
-            subscriber.behind(index);
+            subscriber.behind(index, reason);
             ended.complete(null);
         }
     }

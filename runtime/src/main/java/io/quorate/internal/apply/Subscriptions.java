@@ -6,6 +6,7 @@ import io.quorate.api.Subscription;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.log.EntryLoader;
+import io.quorate.internal.messages.BehindReasons;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -110,7 +111,7 @@ public final class Subscriptions {
 
         @Override
         void behind(long index) {
-            subscriber.behind(index);
+            subscriber.behind(index, BehindReasons.NOT_IN_LOG);
         }
     }
 

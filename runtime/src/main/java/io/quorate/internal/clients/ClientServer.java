@@ -8,6 +8,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.clients.RemoteCaller.Ticket;
 import io.quorate.internal.clients.RightNames.Rights;
 import io.quorate.internal.format.RequestFormats;
+import io.quorate.internal.join.Lineage;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Service;
@@ -15,6 +16,7 @@ import io.quorate.internal.messages.RemoteAnswer.Standing;
 import io.quorate.internal.messages.RemoteAnswer.Welcome;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.Retries;
 import io.quorate.internal.request.ByteBudget;
 import io.quorate.internal.setup.ClientSettings;
 import io.quorate.internal.setup.ReplicaSettings;
@@ -30,7 +32,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** Admits remote clients, reads their frames, and tells them how this node stands. Thread-safe. */
@@ -39,7 +40,7 @@ public final class ClientServer implements Reception {
     private final ClientSettings settings;
     private final Lanes lanes;
     private final Supplier<ReplicaStatus> status;
-    private final LongSupplier findLineage;
+    private final Supplier<Optional<Configuration>> genesis;
     private final RequestHandler handler;
     private final Map<String, Rights> rights = new HashMap<>();
     private final String types;
@@ -53,29 +54,31 @@ public final class ClientServer implements Reception {
     private final Queue<RemoteCaller> unflushed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushIsComing = new AtomicBoolean();
     private volatile long lineage;
+    private volatile String restoredFrom = "";
 
     /** What the clients were told last. Owned by the loop. */
     private Service toldService = Service.NONE;
 
     private Optional<Configuration> toldConfiguration = Optional.empty();
+    private Optional<RemoteCaller> toldCause = Optional.empty();
 
     /**
      * Creates a server without clients.
      *
-     * @param findLineage returns the fingerprint of the cluster, or 0 while it is not known; called on the loop
+     * @param genesis returns the first configuration of the cluster, once it is known; called on the loop
      */
     public ClientServer(
             ReplicaSettings replica,
             StateMachine<?> machine,
             Lanes lanes,
             Supplier<ReplicaStatus> status,
-            LongSupplier findLineage,
+            Supplier<Optional<Configuration>> genesis,
             RequestHandler handler) {
         this.cluster = replica.initialCluster().cluster();
         this.settings = replica.clients();
         this.lanes = lanes;
         this.status = status;
-        this.findLineage = findLineage;
+        this.genesis = genesis;
         this.handler = handler;
         this.budgetBytes = replica.limits().pendingBytes() / 2;
         if (!settings.allowed().isEmpty()) {
@@ -105,9 +108,9 @@ public final class ClientServer implements Reception {
         }
         synchronized (callers) {
             if (callers.size() >= settings.most()) {
-                return Optional.of(
+                return Optional.of(Retries.mark(
                         "it has " + callers.size() + " clients already, which is the limit quorate.clients.max:"
-                                + " use another node, close clients, or raise the limit");
+                                + " use another node, close clients, or raise the limit"));
             }
             callers.put(visitor, new RemoteCaller(visitor, rights.get(name), budget, budgetBytes, unflushed::add));
         }
@@ -167,7 +170,9 @@ public final class ClientServer implements Reception {
                     welcome(caller, greeting);
                 } else if (request instanceof RemoteRequest.Ping) {
                     require(pings++ == 0, "several pings in a frame");
-                    caller.send(standing(request.id(), status.get()));
+                    caller.send(standing(request.id(), status.get(), caller));
+                } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
+                    caller.noteNewer(handler::newestEra);
                 } else if (request instanceof RemoteRequest.Cancel) {
                     cancelled.addAll(caller.cancel(id -> id == request.id()));
                 } else {
@@ -192,9 +197,9 @@ public final class ClientServer implements Reception {
     private void welcome(RemoteCaller caller, RemoteRequest.Greet greeting) {
         String shown = greeting.types() == typesChecksum ? "" : types;
         require(
-                caller.welcome(new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown)),
+                caller.welcome(new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown), restoredFrom),
                 "a second greeting");
-        caller.send(standing(RemoteAnswer.UNASKED, status.get()));
+        caller.send(standing(RemoteAnswer.UNASKED, status.get(), caller));
     }
 
     /** The requests keep their places until the applier has reached them. Otherwise a client could fill its queue. */
@@ -206,18 +211,26 @@ public final class ClientServer implements Reception {
 
     // Answers
 
-    private Standing standing(long id, ReplicaStatus now) {
+    private Standing standing(long id, ReplicaStatus now, RemoteCaller caller) {
         List<String> members = now.configuration().stream()
                 .flatMap(configuration -> configuration.members().stream())
                 .map(Member::address)
                 .toList();
-        Service service = service(now);
+        Service service = worksFor(caller, now) ? Service.SERVES : service(now);
         return new Standing(
                 id,
                 lineage,
                 service,
                 service == Service.SERVES ? "" : now.health().detail(),
                 members);
+    }
+
+    /** True if this node lags only because of a query of this client. One of 0.2.0 would never leave a query that hangs. */
+    private boolean worksFor(RemoteCaller caller, ReplicaStatus now) {
+        Health.State state = now.health().state();
+        return (state == Health.State.CATCHING_UP || state == Health.State.STATE_MACHINE_BUSY)
+                && handler.slowQueries.cause().equals(Optional.of(caller))
+                && caller.isNewer();
     }
 
     private Service service(ReplicaStatus now) {
@@ -232,19 +245,28 @@ public final class ClientServer implements Reception {
         if (rights.isEmpty()) {
             return;
         }
-        lineage = lineage == 0 ? findLineage.getAsLong() : lineage;
+        if (lineage == 0) {
+            genesis.get().ifPresent(this::formed);
+        }
+        handler.slowQueries.tick();
         ReplicaStatus now = status.get();
-        if (service(now) != toldService || !now.configuration().equals(toldConfiguration)) {
+        Optional<RemoteCaller> cause = now.canServe() ? Optional.empty() : handler.slowQueries.cause();
+        if (service(now) != toldService || !now.configuration().equals(toldConfiguration) || !cause.equals(toldCause)) {
             toldService = service(now);
             toldConfiguration = now.configuration();
-            Standing news = standing(RemoteAnswer.UNASKED, now);
+            toldCause = cause;
             List<RemoteCaller> all;
             synchronized (callers) {
                 all = List.copyOf(callers.values());
             }
-            all.forEach(caller -> caller.tell(news));
+            all.forEach(caller -> caller.tell(standing(RemoteAnswer.UNASKED, now, caller)));
         }
         flush();
+    }
+
+    private void formed(Configuration first) {
+        restoredFrom = Lineage.restoredFrom(first);
+        lineage = Lineage.fingerprint(cluster, first);
     }
 
     private void flushSoon() {

@@ -1,6 +1,7 @@
 package io.quorate.internal.clients;
 
 import io.quorate.internal.clients.RightNames.Rights;
+import io.quorate.internal.messages.Era;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 
 /** One connected client: its open requests, and the answers that wait for it. Thread-safe. */
 final class RemoteCaller {
@@ -30,6 +32,9 @@ final class RemoteCaller {
         /** Gets the answer of a waiting request; null for other requests. Completing it ends the wait. */
         final CompletableFuture<RemoteAnswer> wait;
 
+        /** True once the state machine works on this query. No deadline of the node ends it then. */
+        volatile boolean hasBegun;
+
         private boolean isCancelled;
         private boolean isAnswered;
 
@@ -40,6 +45,10 @@ final class RemoteCaller {
 
         Rights rights() {
             return rights;
+        }
+
+        RemoteCaller caller() {
+            return RemoteCaller.this;
         }
 
         /** Answers the request. Later calls have no effect. */
@@ -57,6 +66,10 @@ final class RemoteCaller {
     private final List<Ticket> waiting = new ArrayList<>();
     private int open;
     private int openBytes;
+    /** Returns the newest era; empty for a client of 0.2.0, which cannot read one. */
+    private Optional<Supplier<Era>> eras = Optional.empty();
+
+    private Era toldEra = Era.UNKNOWN;
     private boolean isGreeted;
     private boolean awaitsFlush;
     private boolean isGone;
@@ -77,10 +90,22 @@ final class RemoteCaller {
         this.answers = new AnswerQueue(budget, budgetBytes);
     }
 
+    /** Notes that the client reads the answers of 0.3.0. */
+    synchronized void noteNewer(Supplier<Era> newestEra) {
+        eras = Optional.of(newestEra);
+    }
+
+    synchronized boolean isNewer() {
+        return eras.isPresent();
+    }
+
     /** Answers the greeting. Returns false if it is not the first one. */
-    synchronized boolean welcome(RemoteAnswer.Welcome welcome) {
+    synchronized boolean welcome(RemoteAnswer.Welcome welcome, String restoredFrom) {
         boolean isFirst = !isGreeted;
         isGreeted = true;
+        if (isNewer()) {
+            send(new RemoteAnswer.Ancestry(RemoteAnswer.UNASKED, restoredFrom));
+        }
         send(welcome);
         return isFirst;
     }
@@ -144,7 +169,16 @@ final class RemoteCaller {
                 open--;
                 openBytes -= request.bytes();
             }
+            tellEra();
             enqueue(request.id(), bytes, request instanceof RemoteRequest.Propose);
+        }
+    }
+
+    private void tellEra() {
+        Era era = eras.isPresent() ? eras.get().get() : toldEra;
+        if (!era.equals(toldEra)) {
+            toldEra = era;
+            send(new RemoteAnswer.InEra(RemoteAnswer.UNASKED, era));
         }
     }
 

@@ -58,6 +58,14 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
         return new Entry(ByteBuffer.wrap(payload), commands.version(command));
     }
 
+    /** Returns the entry that ends the use of a session. */
+    byte[] settlement(RemoteRequest.GiveBack request) {
+        if (request.settled() >= MOST_SEQUENCE) {
+            throw new Refusal("invalid sequence " + request.settled());
+        }
+        return SessionEntry.settlement(request.session(), request.settled());
+    }
+
     /** Decodes a query. */
     Query<?, ?> query(ByteBuffer bytes, Rights rights) {
         checkRight(read(() -> queries.typeOf(bytes)), rights);

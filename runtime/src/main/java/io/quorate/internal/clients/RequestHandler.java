@@ -11,6 +11,7 @@ import io.quorate.internal.clients.RequestGuard.Refusal;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Guard;
+import io.quorate.internal.messages.Era;
 import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
@@ -44,6 +45,8 @@ public final class RequestHandler {
     private final Executor loop;
     private final Supplier<ReplicaStatus> status;
     private final RequestGuard guard;
+    private final SpareSessions spares = new SpareSessions();
+    final SlowQueries slowQueries = new SlowQueries();
     private Runnable flushSoon = () -> {};
 
     public RequestHandler(
@@ -72,6 +75,11 @@ public final class RequestHandler {
         flushSoon = task;
     }
 
+    /** Returns the era of the last applied entry. Any thread may call this. */
+    Era newestEra() {
+        return applier.eras().newest();
+    }
+
     /** Begins a request. Nothing that it contains can make this method throw. */
     void handle(Ticket ticket) {
         try {
@@ -92,17 +100,24 @@ public final class RequestHandler {
         RemoteRequest request = ticket.request;
         if (request instanceof RemoteRequest.Propose propose) {
             RequestGuard.Entry entry = guard.entry(propose, ticket.rights());
-            relay(ticket, new SessionProposal(entry.payload().array(), entry.version()));
+            relay(
+                    ticket,
+                    new SessionProposal(entry.payload().array(), entry.version()),
+                    (index, verdict) -> judged(propose.id(), verdict));
         } else if (request instanceof RemoteRequest.Ask ask) {
             ask(ticket, ask, guard.query(ask.query(), ticket.rights()));
         } else if (request instanceof RemoteRequest.Watch watch) {
             watch(ticket, watch.atLeast(), guard.query(watch.query(), ticket.rights()));
         } else if (request instanceof RemoteRequest.Pull pull) {
             pull(ticket, pull);
-        } else if (ticket.rights().mayWrite()) {
-            relay(ticket, new SessionProposal(SessionEntry.opening(settings.sessions()), 1));
-        } else {
+        } else if (request instanceof RemoteRequest.Resume resume) {
+            resume(ticket, resume);
+        } else if (!ticket.rights().mayWrite()) {
             throw new Refusal(ticket.rights().refusalToWrite());
+        } else if (request instanceof RemoteRequest.GiveBack back) {
+            takeBack(ticket, back);
+        } else {
+            open(ticket);
         }
     }
 
@@ -134,14 +149,46 @@ public final class RequestHandler {
         return new Failure(id, Cause.UNCERTAIN, ((Outcome.Unknown<?>) outcome).reason());
     }
 
-    // Commands
+    // Sessions and commands
 
-    private void relay(Ticket ticket, SessionProposal proposal) {
+    private void open(Ticket ticket) {
+        RemoteRequest request = ticket.request;
+        Optional<RemoteAnswer.Lent> spare = request instanceof RemoteRequest.Borrow borrow && borrow.mayBeUsed()
+                ? spares.lend(request.id())
+                : Optional.empty();
+        if (spare.isPresent()) {
+            answer(ticket, spare.get());
+            return;
+        }
+        relay(ticket, new SessionProposal(SessionEntry.opening(settings.sessions()), 1), (index, verdict) -> {
+            long session = ((SessionVerdict.Opened) verdict).session();
+            return request instanceof RemoteRequest.Borrow
+                    ? new RemoteAnswer.Lent(request.id(), index, session, 0)
+                    : new RemoteAnswer.Opened(request.id(), session);
+        });
+    }
+
+    private void takeBack(Ticket ticket, RemoteRequest.GiveBack back) {
+        relay(ticket, new SessionProposal(guard.settlement(back), 1), (index, verdict) -> {
+            if (verdict == SessionVerdict.Refusal.AHEAD) { // The table has not forgotten the session.
+                spares.add(index, back.session(), back.settled());
+            }
+            return new Value(back.id(), index, Optional.empty());
+        });
+    }
+
+    /** Makes the answer for a decided entry of a session. */
+    private interface Decision {
+        RemoteAnswer answer(long index, SessionVerdict verdict);
+    }
+
+    private void relay(Ticket ticket, SessionProposal proposal, Decision decision) {
         long id = ticket.request.id();
         CompletionStage<Outcome<Object>> proposed = requests.proposals().offer(proposal);
         proposed.thenAccept(outcome -> {
-            if (outcome instanceof Outcome.Decided) {
-                ticket.answer(judged(id, proposal.verdict().orElseThrow())); // It leaves after the batch.
+            if (outcome instanceof Outcome.Decided<Object> decided) { // The answer leaves after the batch.
+                ticket.answer(
+                        decision.answer(decided.index(), proposal.verdict().orElseThrow()));
             } else {
                 answer(ticket, undecided(id, outcome, proposal.isTooNew()));
             }
@@ -159,8 +206,6 @@ public final class RequestHandler {
                     : new Value(id, answered.index(), result);
         } else if (verdict instanceof SessionVerdict.Failed failed) {
             return FailedAnswers.of(id, failed.exception());
-        } else if (verdict instanceof SessionVerdict.Opened opened) {
-            return new RemoteAnswer.Opened(id, opened.session());
         }
         Cause cause = switch ((SessionVerdict.Refusal) verdict) {
             case UNKNOWN -> Cause.FORGOTTEN;
@@ -178,36 +223,58 @@ public final class RequestHandler {
 
     // Queries
 
-    /** A node that is behind asks the leader, because a linearizable read sees the index of every outcome. */
     private void ask(Ticket ticket, RemoteRequest.Ask ask, Query<?, ?> query) {
-        if (!ask.isLinearizable()
-                && status.get().canServe()
-                && !schema.isHolding()
-                && applier.applied() >= ask.atLeast()) {
-            answer(ticket, evaluate(ask.id(), query, false).orElseThrow());
+        read(
+                ticket,
+                ask.isLinearizable() ? Long.MAX_VALUE : ask.atLeast(),
+                () -> applier.applied() >= ask.atLeast()
+                        ? evaluate(ticket, query, false).orElseThrow()
+                        : new Failure(ask.id(), Cause.REFUSED, "the cluster has not reached index " + ask.atLeast()));
+    }
+
+    private void resume(Ticket ticket, RemoteRequest.Resume seen) {
+        read(
+                ticket,
+                seen.index(),
+                () -> applier.applied() >= seen.index()
+                                && !applier.eras().at(seen.index()).differsFrom(seen.era())
+                        ? new RemoteAnswer.InEra(seen.id(), newestEra())
+                        : new RemoteAnswer.Behind(seen.id(), applier.applied()));
+    }
+
+    /**
+     * Answers from a state that has an index. A node that is behind asks the leader, because a linearizable read sees the
+     * index of every outcome.
+     */
+    private void read(Ticket ticket, long enough, Supplier<RemoteAnswer> fromState) {
+        long id = ticket.request.id();
+        if (status.get().canServe() && !schema.isHolding() && applier.applied() >= enough) {
+            answer(ticket, fromState.get());
         } else if (requests.reads().admit()) {
-            PendingRead<RemoteAnswer> read = new PendingRead<>(() -> applier.applied() >= ask.atLeast()
-                    ? new Outcome.Decided<>(0, evaluate(ask.id(), query, false).orElseThrow())
-                    : new Outcome.Decided<>(0, tooEarly(ask)));
-            CompletionStage<Outcome<RemoteAnswer>> end = read.outcome();
-            end.thenAccept(outcome -> answer(
-                    ticket,
-                    outcome instanceof Outcome.Decided<RemoteAnswer> decided
-                            ? decided.result()
-                            : undecided(ask.id(), outcome, false)));
+            PendingRead<Void> read = new PendingRead<>(() -> {
+                ticket.hasBegun = true;
+                answer(ticket, fromState.get());
+                return new Outcome.Decided<>(0, null);
+            });
+            CompletionStage<Outcome<Void>> end = read.outcome();
+            end.thenAccept(outcome -> {
+                if (!ticket.hasBegun) {
+                    answer(ticket, undecided(id, outcome, false));
+                }
+            });
             loop.execute(() -> requests.reads().add(read));
         } else {
             long most = settings.limits().waitingReads();
-            answer(ticket, new Overloaded(ask.id(), most, most));
+            answer(ticket, new Overloaded(id, most, most));
         }
     }
 
-    private static RemoteAnswer tooEarly(RemoteRequest.Ask ask) {
-        return new Failure(ask.id(), Cause.REFUSED, "the cluster has not reached index " + ask.atLeast());
-    }
-
     /** Asks the state, and encodes the answer. Only a watch can be without one. */
-    private Optional<RemoteAnswer> evaluate(long id, Query<?, ?> query, boolean isWatch) {
+    private Optional<RemoteAnswer> evaluate(Ticket ticket, Query<?, ?> query, boolean isWatch) {
+        long id = ticket.request.id();
+        if (ticket.caller().isGone()) {
+            return Optional.of(new Failure(id, Cause.DROPPED, "the client has left"));
+        }
         if (applier.failure().isPresent()) {
             return Optional.of(
                     new Failure(id, Cause.DROPPED, applier.failure().get().getMessage()));
@@ -216,6 +283,7 @@ public final class RequestHandler {
         if (early.isPresent()) {
             return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, Retries.mark(early.get())));
         }
+        slowQueries.begin(ticket);
         try {
             Object answer = application.answer(query);
             if (isWatch && ((Optional<?>) answer).isEmpty()) {
@@ -227,6 +295,8 @@ public final class RequestHandler {
             return Optional.of(new Failure(id, Cause.FAILED, "the query was asked" + tooLarge("its answer")));
         } catch (Throwable e) {
             return Optional.of(new Failure(id, Cause.FAILED, "the query has failed on " + settings.node() + ": " + e));
+        } finally {
+            slowQueries.end();
         }
     }
 
@@ -236,7 +306,7 @@ public final class RequestHandler {
             return;
         }
         Supplier<Optional<RemoteAnswer>> question =
-                () -> applier.applied() >= atLeast ? evaluate(ticket.request.id(), query, true) : Optional.empty();
+                () -> applier.applied() >= atLeast ? evaluate(ticket, query, true) : Optional.empty();
         answerAfterWait(ticket);
         loop.execute(() -> requests.questions().addPatient(question, ticket.wait, Runnable::run));
     }

@@ -24,13 +24,32 @@ public final class Lineage {
      */
     private static final String DATED_FROM = "quorate.dated-from";
 
+    /** The key for the name of the cluster from whose backup this one was made. It is no part of the fingerprint. */
+    private static final String RESTORED_FROM = "quorate.restored-from";
+
     private static final Pattern STOP_SIGN = Pattern.compile(" (\\d{1,18}):");
 
     private Lineage() {}
 
     /** Returns the genesis of a cluster after a recovery that has written its stop-sign at an index. */
     public static Configuration recovered(Configuration genesis, long stopSign, UUID recovery) {
-        return genesis.withMetadata(Map.of(RECOVERIES, recoveries(genesis) + " " + stopSign + ":" + recovery));
+        return with(genesis, RECOVERIES, recoveries(genesis) + " " + stopSign + ":" + recovery);
+    }
+
+    /** Returns the genesis of a cluster that begins with the backup of another one. */
+    public static Configuration restored(Configuration genesis, String from) {
+        return with(genesis, RESTORED_FROM, from);
+    }
+
+    /** Returns the name of the cluster from whose backup this one was made; empty if it was not, or by an earlier release. */
+    public static String restoredFrom(Configuration genesis) {
+        return genesis.metadata().getOrDefault(RESTORED_FROM, "");
+    }
+
+    private static Configuration with(Configuration genesis, String key, String value) {
+        Map<String, String> metadata = new TreeMap<>(genesis.metadata());
+        metadata.put(key, value);
+        return genesis.withMetadata(metadata);
     }
 
     /**
@@ -41,9 +60,7 @@ public final class Lineage {
      * @param stopSign the index of the first entry that replaces a lost one
      */
     public static Configuration dated(Configuration next, Configuration before, long stopSign) {
-        Map<String, String> metadata = new TreeMap<>(next.metadata());
-        metadata.put(DATED_FROM, Long.toString(Math.min(stopSign, datedFrom(before))));
-        return next.withMetadata(metadata);
+        return with(next, DATED_FROM, Long.toString(Math.min(stopSign, datedFrom(before))));
     }
 
     /** Returns the index from which fencing numbers contain the date; the highest number if no entries were ever lost. */

@@ -54,7 +54,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         checkSettings(plan, node);
         Map<NodeId, UUID> incarnations = new TreeMap<>();
         plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
-        Configuration first = plan.genesis(incarnations);
+        Configuration first = Lineage.restored(plan.genesis(incarnations), backup.cluster());
         Configuration genesis =
                 Lineage.dated(first, first, backup.snapshot().mark().index() + 1);
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);

@@ -31,6 +31,7 @@ final class LocalSession<S> implements Session<S> {
 
     private long next;
     private Optional<String> closed = Optional.empty();
+    private boolean isClosedByClient;
     /**
      * The first sequence without an answer. It advances when the client gets an answer, so that a token never covers an
      * answer that still waits for its callback.
@@ -81,18 +82,24 @@ final class LocalSession<S> implements Session<S> {
 
     @Override
     public void close() {
-        sessions.onLoop(() -> end("the session was closed"));
+        sessions.onLoop(() -> {
+            isClosedByClient = true;
+            end(SessionAnswers.CLOSED);
+        });
     }
 
     // On the loop
 
+    /** An earlier attempt may have applied the command. So a replica that cannot look it up must not call it refused. */
     private void begin(long sequence, Asked<?> asked) {
+        sessions.closed().ifPresent(this::end);
         boolean isItsTurn = sequence == ANY || sequence == next;
-        Optional<String> reason = closed.or(sessions::closed)
-                .or(() -> sessions.refusal(asked.version))
-                .or(() -> isItsTurn ? Optional.empty() : Optional.of("the next command is number " + next));
-        if (reason.isPresent()) {
-            asked.refuse("the command was not proposed: " + reason.get());
+        Optional<String> reason = closed.or(() -> sessions.refusal(asked.version))
+                .or(() -> isItsTurn ? Optional.empty() : Optional.of(SessionAnswers.notNext(next)));
+        if (closed.isPresent() && !isClosedByClient) {
+            asked.giveUp(closed.get());
+        } else if (reason.isPresent()) {
+            asked.answer(SessionAnswers.notProposed(reason.get()));
         } else {
             asked.sequence = next++;
             open.put(asked.sequence, asked);
@@ -188,10 +195,6 @@ final class LocalSession<S> implements Session<S> {
             LocalSession.this.end(reason);
         }
 
-        void refuse(String reason) {
-            answer(new Answer.Refused<>(reason));
-        }
-
         void giveUp(String reason) {
             answer(new Answer.Unanswered<>(reason));
         }
@@ -201,7 +204,7 @@ final class LocalSession<S> implements Session<S> {
             return (R) result.map(bytes -> sessions.decode(command, bytes)).orElse(null);
         }
 
-        private void answer(Answer<R> answer) {
+        void answer(Answer<R> answer) {
             sessions.release(encoded.length);
             future.send(answer);
         }

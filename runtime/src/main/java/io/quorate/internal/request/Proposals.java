@@ -6,6 +6,7 @@ import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.lanes.Callbacks;
+import io.quorate.internal.lanes.Renewal;
 import io.quorate.internal.wire.RuntimeMessage.Forward;
 import io.quorate.internal.wire.RuntimeMessage.Taken;
 import io.quorate.spi.EntryBlock;
@@ -112,22 +113,23 @@ public final class Proposals {
      * @return the outcome
      */
     public CompletableFuture<Outcome<Object>> propose(byte[] payload, int version) {
-        return propose(payload, version, callbacks);
+        return propose(payload, version, callbacks, limits.pendingBytes());
     }
 
     /** Proposes an {@code UrgentCommand}, like {@link #propose}. Thread-safe. */
-    public CompletableFuture<Outcome<Object>> proposeUrgently(byte[] payload, int version) {
-        return propose(payload, version, Callbacks.DIRECT);
+    public CompletableFuture<Outcome<Object>> proposeUrgently(byte[] payload, int version, boolean isRenewal) {
+        long room = limits.pendingBytes() + limits.pendingBytes() / Renewal.SHARE_OF_MEMORY;
+        return propose(payload, version, Callbacks.DIRECT, isRenewal ? room : limits.pendingBytes());
     }
 
-    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Callbacks answers) {
+    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Callbacks answers, long room) {
         if (payload.length > limits.commandBytes()) {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
         }
         return answers.isFull()
                 ? refused(new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING))
-                : admit(new PendingCommand(payload, version, answers));
+                : admit(new PendingCommand(payload, version, answers), room);
     }
 
     /**
@@ -146,11 +148,11 @@ public final class Proposals {
      * @return the outcome
      */
     public CompletableFuture<Outcome<Object>> offer(SessionProposal command) {
-        return admit(command);
+        return admit(command, limits.pendingBytes());
     }
 
-    private CompletableFuture<Outcome<Object>> admit(PendingCommand command) {
-        if (!open.bytes().take(command.bytes(), limits.pendingBytes())) {
+    private CompletableFuture<Outcome<Object>> admit(PendingCommand command, long room) {
+        if (!open.bytes().take(command.bytes(), room)) {
             return refused(new Outcome.Overloaded<>(open.bytes().now(), limits.pendingBytes()));
         }
         command.began = open.counters().began();

@@ -26,6 +26,9 @@ public sealed interface SessionEntry {
     /** The first byte of a command. */
     byte COMMAND = 2;
 
+    /** A sequence that no session reaches. */
+    long NEVER = Long.MAX_VALUE;
+
     /**
      * Opens a session. Its number follows from the index of the entry.
      *
@@ -87,6 +90,14 @@ public sealed interface SessionEntry {
     }
 
     /**
+     * Encodes an entry that only releases the results of a session, and bars its open commands. For every release, it is a
+     * command that comes too early.
+     */
+    static byte[] settlement(long session, long settled) {
+        return command(session, NEVER, settled, new byte[0]);
+    }
+
+    /**
      * Decodes a session entry.
      *
      * @param bytes the payload of the entry
@@ -113,11 +124,11 @@ public sealed interface SessionEntry {
      * Returns the command of the application in an entry that is marked as one of a session.
      *
      * @param bytes the payload of the entry
-     * @return empty for an opening, and for a {@link SystemEntry}
+     * @return empty for an opening, a settlement, and for a {@link SystemEntry}
      * @throws MalformedException if the bytes are invalid
      */
     static Optional<ByteBuffer> commandIn(ByteBuffer bytes) {
-        return SystemEntry.find(bytes).isEmpty() && parse(bytes) instanceof Command asked
+        return SystemEntry.find(bytes).isEmpty() && parse(bytes) instanceof Command asked && asked.sequence != NEVER
                 ? Optional.of(asked.command())
                 : Optional.empty();
     }

@@ -55,6 +55,7 @@ public final class Applier {
     private final OpenCommands open;
     private final Origins origins = new Origins();
     private final LogDigest log = new LogDigest();
+    private final LogEras eras = new LogEras();
     private final Optional<AppliedResults> results;
     private final Executions executions;
     private Runnable atCheck = () -> {};
@@ -233,6 +234,7 @@ public final class Applier {
             log.add(bytes, block.size(i, i + 1), epoch, block.round(i));
             context.index++;
             current.lazySet(context.index);
+            eras.entry(context.index, epoch, block.round(i));
             switch (kind) {
                 case COMMAND -> {
                     if (block.sequence(i) == SystemEntry.OF_LEADER) {
@@ -310,7 +312,9 @@ public final class Applier {
         }
         SystemEntry entry = found.get();
         if (entry instanceof SystemEntry.Stamp stamp) {
-            context.time = context.time.then(stamped(stamp.time()));
+            TimeStamp time = stamped(stamp.time());
+            context.time = context.time.then(time);
+            eras.stamp(context.index, time);
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
                 except(Optional.of(command));
@@ -543,6 +547,11 @@ public final class Applier {
         executions.failures = head.failures();
         context.index = head.mark().index();
         context.time = head.time();
+        eras.jump(
+                context.index,
+                origins.epoch(),
+                head.mark().round(),
+                head.time().begin().round());
         EpochRound round = new EpochRound(origins.epoch(), head.mark().round());
         log.begin(head.mark().index(), round, head.log());
     }
@@ -571,6 +580,10 @@ public final class Applier {
     /** Returns the entries that were skipped up to the last applied one. */
     public Failures failures() {
         return executions.failures;
+    }
+
+    public LogEras eras() {
+        return eras;
     }
 
     /** See {@link SessionTable#evictedMillis}. Any thread may call this. */

@@ -82,7 +82,10 @@ class RemoteClientTest {
     void aClientAboveTheLimitIsRefusedUntilAnotherLeaves() {
         try (var members = single(ALL + ", clients.max = 1")) {
             try (var first = to(members).connect(Bank.MACHINE)) {
-                assertRefused(() -> to(members).connect(Bank.MACHINE), Subject.REFUSED, "quorate.clients.max");
+                assertRefused(
+                        () -> to(members).deadline(Duration.ofSeconds(2)).connect(Bank.MACHINE),
+                        Subject.REFUSED,
+                        "quorate.clients.max");
             }
             try (var next = to(members).open(Bank.MACHINE)) {
                 assertThat(next.query(new Balance("a")).join().orThrow()).isZero();

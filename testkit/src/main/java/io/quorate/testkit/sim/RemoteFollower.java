@@ -62,6 +62,7 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
 
     @Override
     public void behind(long index) {
+        world.checked(() -> Invariant.check(index > 0, () -> this + " is told of lost history"));
         history.count("behind");
         readState(index);
     }

@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Client;
+import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
 import io.quorate.client.internal.ClientCore;
@@ -86,6 +87,16 @@ public final class SimClient<S> {
         }
 
         @Override
+        public void knock(NodeLink link) {
+            NodeId place = SimTransport.place(link.address());
+            world.scheduler.after(link.patience().toMillis() * MICROS, () -> {
+                boolean answers =
+                        route.reaches(place) && world.network.listener(place).isPresent();
+                input(() -> core.knocked(link, answers));
+            });
+        }
+
+        @Override
         public void wake(NodeLink link) {
             SimVisit woken = visit;
             input(() -> send(woken));
@@ -131,8 +142,7 @@ public final class SimClient<S> {
     }
 
     private void close() {
-        isClosed = true;
-        core.close();
+        core.close().thenRun(() -> isClosed = true);
         while (!callbacks.isEmpty()) {
             runCallback();
         }

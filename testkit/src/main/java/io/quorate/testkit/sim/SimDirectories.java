@@ -203,7 +203,7 @@ public final class SimDirectories {
                 }));
     }
 
-    private void start(SimNode machine) {
+    void start(SimNode machine) {
         cluster.world.restored(machine);
         machine.isMachine("image " + ++images);
         machine.start();

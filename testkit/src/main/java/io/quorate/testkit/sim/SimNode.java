@@ -308,6 +308,14 @@ final class SimNode {
         return other;
     }
 
+    /** Creates the same node with an empty disk, and with the name of another cluster in its file. */
+    SimNode inCluster(String name) {
+        InitialCluster file = new InitialCluster(name, plan.protocol(), plan.members(), plan.quorums());
+        SimNode other = new SimNode(world, id, file, place, Optional.of(new MemoryStorage()));
+        other.install(release);
+        return other;
+    }
+
     /** Creates the same node with an image of a disk, and with other addresses in its file. */
     SimNode withFile(MemoryStorage image, NodeId where, SortedMap<NodeId, String> members) {
         InitialCluster file =

@@ -36,6 +36,11 @@ final class SimRoute {
         return new SimPipe(world.scheduler, this::delay, () -> works(place, place, neighbour.orElse(place)));
     }
 
+    /** True if a connection to a place would work now. */
+    boolean reaches(NodeId place) {
+        return works(place, neighbour.orElse(place), place) && works(place, place, neighbour.orElse(place));
+    }
+
     private long delay() {
         return world.network.streamDelay(random) + random.between(0, slownessMicros);
     }

@@ -1,6 +1,7 @@
 package io.quorate.system.compatibility.data.formats;
 
 import io.quorate.api.Codec;
+import io.quorate.internal.messages.Era;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteRequest;
@@ -52,7 +53,10 @@ final class ClientSamples {
                 new RemoteRequest.Ask(300, 4, true, BYTES),
                 new RemoteRequest.Watch(300, 4, BYTES),
                 new RemoteRequest.Pull(300, 4, true),
-                new RemoteRequest.Cancel(300));
+                new RemoteRequest.Cancel(300),
+                new RemoteRequest.Resume(300, 5, new Era(4, -6, 7)),
+                new RemoteRequest.Borrow(300, true),
+                new RemoteRequest.GiveBack(300, 4, 5));
     }
 
     private static List<RemoteAnswer> answers() {
@@ -64,6 +68,9 @@ final class ClientSamples {
                 new RemoteAnswer.Commands(300, 5, List.of(new RemoteAnswer.Applied(4, BYTES, Optional.empty()))),
                 new RemoteAnswer.Behind(300, 4),
                 new RemoteAnswer.Overloaded(300, 5, 4),
-                new RemoteAnswer.Failure(300, RemoteAnswer.Cause.DROPPED, "why"));
+                new RemoteAnswer.Failure(300, RemoteAnswer.Cause.DROPPED, "why"),
+                new RemoteAnswer.Ancestry(300, "orders"),
+                new RemoteAnswer.InEra(300, new Era(4, -6, 7)),
+                new RemoteAnswer.Lent(300, 6, 4, 5));
     }
 }

@@ -1,0 +1,207 @@
+package io.quorate.system.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.api.Session;
+import io.quorate.system.sim.ClientFailoverTest.Containing;
+import io.quorate.system.sim.ClientFailoverTest.Journal;
+import io.quorate.system.sim.ClientFailoverTest.Write;
+import io.quorate.system.sim.SimulatedService.Events;
+import io.quorate.testkit.sim.SimClient;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimDisasters;
+import io.quorate.testkit.sim.SimSetup;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What a remote client does when its cluster loses history, or when another cluster answers. */
+class ClientHistoryTest {
+    enum Loss {
+        RESTORE,
+        RECOVERY,
+        WIPE,
+        PUT_BACK
+    }
+
+    @TempDir
+    private Path directory;
+
+    private SimulatedService service;
+    private SimCluster cluster;
+    private SimDisasters disasters;
+    private SimClient<Journal> process;
+    private Client<Journal> client;
+
+    private void start(Protocols protocol, String... seeds) {
+        service = new SimulatedService(SimSetup.of(protocol.factory(), 1));
+        cluster = service.cluster;
+        disasters = new SimDisasters(cluster);
+        process = service.process(seeds);
+        client = process.client();
+        service.write(client, "a");
+        cluster.runFor(100);
+    }
+
+    /** Returns the loss of everything that follows. */
+    private Runnable prepare(Loss loss) {
+        Path backup = directory.resolve("backup");
+        return switch (loss) {
+            case RESTORE -> {
+                disasters.backUp("n1", backup);
+                yield () -> disasters.restore(backup, "copy");
+            }
+            case RECOVERY -> {
+                cluster.crash("n1");
+                yield () -> disasters.recover("n1");
+            }
+            case WIPE -> () -> disasters.wipe("sim");
+            case PUT_BACK -> disasters.images();
+        };
+    }
+
+    /** If the client comes late, the cluster has used all its indexes again. */
+    @ParameterizedTest
+    @CsvSource({
+        "RESTORE, RAFT, false", "RECOVERY, OMNIPAXOS, false", "WIPE, RAFT, false", "PUT_BACK, OMNIPAXOS, false",
+        "RESTORE, OMNIPAXOS, true", "RECOVERY, RAFT, true", "WIPE, OMNIPAXOS, true", "PUT_BACK, RAFT, true",
+        "PUT_BACK, OMNIPAXOS, true", "PUT_BACK, RAFT, false"
+    })
+    void eachLossEndsSessionsWatchesAndSubscriptionsAndTheClientGoesOn(Loss loss, Protocols protocol, boolean isLate) {
+        start(protocol);
+        Session<Journal> session = service.await(client.session());
+        Events events = new Events();
+        client.subscribe(0, events);
+        CompletableFuture<String> watch = client.watch(new Containing("!"));
+        cluster.runFor(100);
+        Runnable event = prepare(loss);
+        service.write(client, "b");
+        service.until(() -> events.seen.size() == 2);
+        process.cutOff(isLate ? 12_000 : 0);
+        cluster.runFor(100);
+
+        event.run();
+        service.until(() -> service.serves("n1"));
+        for (int i = 0; isLate && i < 20; i++) {
+            service.write(service.replica("n1"), "");
+        }
+
+        service.until(() -> events.seen.size() > 2);
+        assertThat(events.last()).startsWith("behind: the cluster has lost history");
+        assertThatThrownBy(() -> service.await(watch)).hasMessageContaining("lost history");
+        assertThat(service.await(session.propose(new Write("x")))).isInstanceOf(Session.Answer.Unanswered.class);
+        assertThat(service.write(client, "c")).isEqualTo(loss == Loss.WIPE ? "c" : "ac");
+        assertThat(client.isAlive()).isTrue();
+        assertThat(events.seen).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aRestartOfAllNodesIsNoLoss(Protocols protocol) {
+        start(protocol);
+        CompletableFuture<String> watch = client.watch(new Containing("b"));
+        process.cutOff(8_000);
+        cluster.names().forEach(cluster::crash);
+        cluster.runFor(2_000);
+        cluster.names().forEach(cluster::restart);
+        service.until(() -> service.serves("n1"));
+
+        service.write(service.replica("n1"), "b");
+
+        assertThat(service.await(watch)).isEqualTo("ab");
+    }
+
+    @Test
+    void anIndexOfTheLostHistoryBeginsNoSubscription() {
+        start(Protocols.RAFT);
+        Runnable event = prepare(Loss.RESTORE);
+        for (int i = 0; i < 20; i++) {
+            service.write(client, "b");
+        }
+        Outcome<Optional<String>> read = service.await(client.query(SimulatedService.ALL));
+        event.run();
+        service.until(() -> service.serves("n1"));
+        service.await(client.query(SimulatedService.ALL)).orThrow();
+        Events events = new Events();
+
+        client.subscribe(((Outcome.Decided<Optional<String>>) read).index(), events);
+
+        service.until(() -> !events.seen.isEmpty());
+        assertThat(events.last()).contains("behind", "lost history");
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"RESTORE", "WIPE"})
+    void aClientFollowsOnlyAtAnAddressThatItWasGiven(Loss loss) {
+        start(Protocols.RAFT, "n1");
+        Runnable event = prepare(loss);
+        process.cutOff(8_000);
+        event.run();
+        service.until(() -> cluster.names().stream().allMatch(service::serves));
+        cluster.crash("n1");
+
+        service.until(() -> !client.isAlive());
+        assertThat(service.await(client.propose(new Write("x"))).toString()).contains("address that it was given");
+
+        cluster.restart("n1");
+        service.until(client::isAlive);
+        assertThat(service.write(client, "c")).doesNotContain("x");
+    }
+
+    @Test
+    void aClientNeverUsesAnUnrelatedClusterAtItsAddress() {
+        start(Protocols.RAFT);
+
+        disasters.wipe("other");
+
+        service.until(() -> !client.isAlive() && service.serves("n1"));
+        assertThat(service.await(client.propose(new Write("x")))).isInstanceOf(Outcome.Dropped.class);
+        assertThat(client.health().detail()).contains("belongs to cluster other, not to sim", "create a new client");
+        assertThat(service.write(service.process().client(), "c")).isEqualTo("c");
+    }
+
+    @Test
+    void aClientFollowsASecondRestoreOfTheSameBackupAndTheRecoveryOfARestoredCluster() {
+        start(Protocols.OMNIPAXOS);
+        prepare(Loss.RESTORE).run();
+        service.until(() -> service.serves("n1"));
+        Client<Journal> later = service.process().client();
+        service.write(later, "b");
+        process.cutOff(15_000);
+
+        disasters.restore(directory.resolve("backup"), "second");
+        service.until(() -> service.serves("n1"));
+        assertThat(service.write(later, "c")).isEqualTo("ac");
+        cluster.runFor(100);
+        disasters.recover("n1");
+        cluster.runFor(15_000);
+
+        assertThat(service.write(client, "d")).isEqualTo("acd");
+    }
+
+    /** The first answer fixes the cluster, also without a quorum. Later, the address of a member means another cluster. */
+    @Test
+    void aClientThatHasNeverBeenServedEntersNoOtherClusterOfTheSameName() {
+        start(Protocols.RAFT);
+        cluster.crash("n2");
+        cluster.crash("n3");
+        service.until(() -> !service.serves("n1"));
+        SimClient<Journal> waiting = service.process("n1");
+        cluster.runFor(500);
+        waiting.cutOff(8_000);
+        disasters.wipe("sim");
+        service.until(() -> cluster.names().stream().allMatch(service::serves));
+        cluster.crash("n1");
+        cluster.runFor(8_000);
+
+        assertThat(service.await(waiting.client().propose(new Write("x")))).isInstanceOf(Outcome.Dropped.class);
+    }
+}
