@@ -10,6 +10,7 @@ import io.quorate.examples.jobs.JobService.FreeJob;
 import io.quorate.examples.jobs.JobService.Job;
 import io.quorate.examples.jobs.JobService.Renew;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
 
 /** Does jobs in a process of its own. If it dies, its loan ends, and another worker gets the job. */
@@ -23,7 +24,7 @@ public final class JobWorker {
         try (Client<JobService> jobs = Clients.to(addresses).connect(JobService.MACHINE)) {
             System.out.println("waiting for jobs");
             while (true) {
-                jobs.watch(new FreeJob()).join(); // Wakes all idle workers. The claim decides between them.
+                awaitJob(jobs);
                 Optional<Job> job = propose(jobs, new Claim(LOAN_SECONDS), Optional.empty());
                 if (job.isPresent()) {
                     System.out.println("began: " + job.get().text());
@@ -31,6 +32,15 @@ public final class JobWorker {
                             + job.get().text());
                 }
             }
+        }
+    }
+
+    private static void awaitJob(Client<JobService> jobs) {
+        try {
+            jobs.watch(new FreeJob()).join(); // Wakes all idle workers. The claim decides between them.
+        } catch (CompletionException e) { // For instance after a restore.
+            System.out.println(e.getCause().getMessage());
+            LockSupport.parkNanos(1_000_000_000);
         }
     }
 

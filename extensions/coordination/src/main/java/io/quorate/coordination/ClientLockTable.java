@@ -2,7 +2,6 @@ package io.quorate.coordination;
 
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
-import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.coordination.CoordinationState.Withdraw;
 import io.quorate.coordination.internal.HeldLock;
 import io.quorate.coordination.internal.LockTable;
@@ -31,12 +30,11 @@ final class ClientLockTable extends LockTable {
         decided(client.propose(new Withdraw(name, request)).join(), "");
     }
 
-    /** Only a node that serves can refuse a request for good. */
     private <R> R decided(Outcome<R> outcome, String adviceOnRefusal) {
         if (outcome instanceof Outcome.Decided<R> decided) {
             return decided.result();
         } else if (outcome instanceof Outcome.Dropped<R> dropped) {
-            boolean isRefused = !dropped.isRetryable() && client.health().state() == Health.State.SERVING;
+            boolean isRefused = !dropped.isRetryable();
             throw new Failure(dropped.reason() + (isRefused ? adviceOnRefusal : ""), isRefused);
         }
         throw new Failure(

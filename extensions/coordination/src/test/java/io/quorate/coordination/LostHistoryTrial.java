@@ -164,7 +164,11 @@ final class LostHistoryTrial {
             }
             case PUT_BACK -> {
                 kept = last();
+                if (random.chance(0.5)) { // Both histories then begin with the same election.
+                    cluster.names().forEach(cluster::crash);
+                }
                 event = disasters.images();
+                cluster.names().forEach(cluster::restart);
             }
             case RECOVERY -> event = recovery();
             case WIPE -> event = () -> disasters.wipe(name);

@@ -3,12 +3,16 @@ package io.quorate.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
+import io.quorate.api.Outcome;
+import io.quorate.coordination.CoordinationState.Place;
+import io.quorate.coordination.CoordinationState.Renew;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,6 +69,45 @@ class RemoteLocksTest {
 
         assertThat(lease.held()).isTrue();
         assertThat(next).isNotDone();
+    }
+
+    @Test
+    void aHolderKeepsItsLeaseWhileItsClientImportsOverADistance() {
+        SimSetup setup = SimSetup.of(Quorate.with().protocol("raft"), 1);
+        cluster = new SimCluster(setup.withNodes(1).withDeadline(6_000), Optional.of(CoordinationState.MACHINE));
+        holder = new RemoteWorker(cluster, 1, 1_000);
+        holder.process.moveAway(15);
+        CompletableFuture<Lease> request = holder.coordination.lock("a").request(Duration.ofSeconds(10));
+        assertThat(cluster.runUntil(request::isDone, 10_000)).isTrue();
+        long begin = cluster.nowMillis();
+
+        SharedCounter rows = holder.coordination.counter("rows");
+        CompletableFuture<Outcome<Long>> last = rows.add(1);
+        for (int i = 1; i < 150_000; i++) {
+            last = rows.add(1);
+        }
+        assertThat(cluster.runUntil(last::isDone, 60_000)).isTrue();
+
+        assertThat(last.join().orThrow()).isEqualTo(150_000);
+        assertThat(cluster.nowMillis() - begin).as("longer than the lease").isGreaterThan(10_000);
+        assertThat(request.join().held()).isTrue();
+    }
+
+    @Test
+    void aRenewalHasRoomWhenTheMemoryOfItsClientIsFull() {
+        start("raft");
+        holder.process.stall(1_000);
+        for (int letters : new int[] {60_000, 1}) {
+            SharedCounter counter = holder.coordination.counter("x".repeat(letters));
+            assertThat(Stream.generate(() -> counter.add(1))
+                            .filter(CompletableFuture::isDone)
+                            .findFirst())
+                    .hasValueSatisfying(refused -> assertThat(refused.join()).isInstanceOf(Outcome.Overloaded.class));
+        }
+
+        Renew renewal = new Renew(new Place("a long name for a lock", 1), 1_000);
+
+        assertThat(holder.coordination.replica().propose(renewal)).isNotDone();
     }
 
     @Test

@@ -18,7 +18,7 @@ import org.springframework.context.annotation.PropertySource;
 
 /**
  * Adds the health indicator {@code quorate}. All replicas take part in the readiness and liveness probes, and remote clients
- * in the readiness probe.
+ * in the readiness probe. A remote client is only not alive if it finds nothing but another cluster.
  */
 @AutoConfiguration(
         after = {ReplicaAutoConfiguration.class, ClientAutoConfiguration.class},

@@ -12,6 +12,7 @@ import io.quorate.coordination.Coordination;
 import io.quorate.spring.SchedulerLockTest.MachineWithPart;
 import io.quorate.spring.SchedulerLockTest.Report;
 import io.quorate.testkit.FreePorts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +20,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.core.SimpleLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -88,6 +90,20 @@ class ClientAutoConfigurationTest extends StarterCase {
                     });
 
             awaitHealth(client, waiting);
+        });
+    }
+
+    @Test
+    void aClientThatFindsOnlyAnotherClusterIsNotAlive(@TempDir Path other) {
+        client().run(client -> {
+            AvailabilityChangeEvent.publish(client, LivenessState.CORRECT);
+            AvailabilityChangeEvent.publish(client, ReadinessState.ACCEPTING_TRAFFIC);
+            member().run(member -> awaitHealth(client, "CORRECT ACCEPTING_TRAFFIC"));
+
+            member().withPropertyValues("quorate.cluster=other", "quorate.storage-file.directory=" + other)
+                    .run(member -> awaitHealth(client, "BROKEN REFUSING_TRAFFIC DOWN"));
+
+            member().run(member -> awaitHealth(client, "CORRECT ACCEPTING_TRAFFIC"));
         });
     }
 

@@ -103,6 +103,28 @@ class ClientHistoryTest {
         assertThat(events.seen).hasSize(3);
     }
 
+    /** Both histories begin with an election on the same directory, so their leaders have the same round. */
+    @ParameterizedTest
+    @EnumSource
+    void theImageOfAStoppedNodeIsNoticed(Protocols protocol) {
+        service = new SimulatedService(SimSetup.of(protocol.factory(), 1).withNodes(1));
+        cluster = service.cluster;
+        cluster.crash("n1");
+        Runnable putBack = new SimDisasters(cluster).images();
+        cluster.restart("n1");
+        process = service.process();
+        service.write(process.client(), "a");
+        CompletableFuture<String> watch = process.client().watch(new Containing("!"));
+        process.cutOff(8_000);
+
+        putBack.run();
+        for (int i = 0; i < 20; i++) {
+            service.write(service.replica("n1"), "b");
+        }
+
+        assertThatThrownBy(() -> service.await(watch)).hasMessageContaining("older directories");
+    }
+
     @ParameterizedTest
     @EnumSource
     void aRestartOfAllNodesIsNoLoss(Protocols protocol) {

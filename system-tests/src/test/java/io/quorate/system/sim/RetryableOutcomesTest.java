@@ -48,9 +48,12 @@ class RetryableOutcomesTest {
         assertDropped(client.query(SimulatedService.ALL), "within 5.0 s", true);
         assertDropped(client.propose(new Write("x")), "within 5.0 s", true);
 
-        cluster.restart("n2");
-        cluster.heal();
-        assertThat(client.propose(new Write("a")).join().orThrow()).isEqualTo("a");
+        Outcome<String> outcome = client.propose(new Write("a")).join();
+        for (int attempt = 1; attempt < 10 && outcome.isRetryable(); attempt++) {
+            cluster.restart("n2");
+            outcome = client.propose(new Write("a")).join();
+        }
+        assertThat(outcome.orThrow()).isEqualTo("a");
     }
 
     @ParameterizedTest

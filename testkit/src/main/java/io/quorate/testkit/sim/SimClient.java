@@ -184,6 +184,15 @@ public final class SimClient<S> {
     }
 
     /**
+     * Delays each frame between the client and the nodes from now on.
+     *
+     * @param millis the delay in each direction
+     */
+    public void moveAway(long millis) {
+        route.distanceMicros = millis * MICROS;
+    }
+
+    /**
      * Lets the client reach no node for some time.
      *
      * @param millis the duration

@@ -17,6 +17,9 @@ final class SimRoute {
     /** The longest additional delay of a frame. */
     long slownessMicros;
 
+    /** The delay of every frame. */
+    long distanceMicros;
+
     private long cutUntil;
 
     SimRoute(SimWorld world, Randomness random) {
@@ -42,7 +45,7 @@ final class SimRoute {
     }
 
     private long delay() {
-        return world.network.streamDelay(random) + random.between(0, slownessMicros);
+        return distanceMicros + world.network.streamDelay(random) + random.between(0, slownessMicros);
     }
 
     private boolean works(NodeId node, NodeId from, NodeId to) {
