@@ -233,13 +233,17 @@ public final class RequestHandler {
     }
 
     private void resume(Ticket ticket, RemoteRequest.Resume seen) {
-        read(
-                ticket,
-                seen.index(),
-                () -> applier.applied() >= seen.index()
-                                && !applier.eras().at(seen.index()).differsFrom(seen.era())
-                        ? new RemoteAnswer.InEra(seen.id(), newestEra())
-                        : new RemoteAnswer.Behind(seen.id(), applier.applied()));
+        read(ticket, seen.index(), () -> compare(seen));
+    }
+
+    private RemoteAnswer compare(RemoteRequest.Resume seen) {
+        if (applier.failure().isPresent()) { // A replay that has failed leaves the state at any earlier index.
+            return new Failure(seen.id(), Cause.DROPPED, applier.failure().get().getMessage());
+        }
+        return applier.applied() >= seen.index()
+                        && !applier.eras().at(seen.index()).differsFrom(seen.era())
+                ? new RemoteAnswer.InEra(seen.id(), newestEra())
+                : new RemoteAnswer.Behind(seen.id(), applier.applied());
     }
 
     /**

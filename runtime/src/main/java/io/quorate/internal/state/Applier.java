@@ -234,7 +234,9 @@ public final class Applier {
             log.add(bytes, block.size(i, i + 1), epoch, block.round(i));
             context.index++;
             current.lazySet(context.index);
-            eras.entry(context.index, epoch, block.round(i));
+            if (!SystemEntry.is(SystemEntry.STAMP, block, i)) {
+                eras.entry(context.index, epoch, block.round(i));
+            }
             switch (kind) {
                 case COMMAND -> {
                     if (block.sequence(i) == SystemEntry.OF_LEADER) {
@@ -314,7 +316,7 @@ public final class Applier {
         if (entry instanceof SystemEntry.Stamp stamp) {
             TimeStamp time = stamped(stamp.time());
             context.time = context.time.then(time);
-            eras.stamp(context.index, time);
+            eras.stamp(context.index, log.round(context.index), time);
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
                 except(Optional.of(command));

@@ -1,5 +1,6 @@
 package io.quorate.internal.state;
 
+import io.quorate.internal.data.EpochRound;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.LeaderRound;
 import io.quorate.internal.data.TimeStamp;
@@ -27,7 +28,7 @@ public final class LogEras {
     private long round;
     private LeaderRound stamps = LeaderRound.NONE;
 
-    /** Notes an entry, with the round that its protocol has given it. */
+    /** Notes an entry other than a stamp, with the round that its protocol has given it. */
     void entry(long index, long ofEpoch, long ofRound) {
         if ((ofEpoch != epoch || ofRound != round) && index > newest.first()) {
             epoch = ofEpoch;
@@ -36,9 +37,13 @@ public final class LogEras {
         }
     }
 
-    /** Notes that the last entry is a stamp. */
-    void stamp(long index, TimeStamp stamp) {
-        if (!stamp.round().equals(stamps) && index >= newest.first()) {
+    /** Notes a stamp in one step, because another thread may tell a client each value of {@link #newest}. */
+    void stamp(long index, EpochRound written, TimeStamp stamp) {
+        if (stamp.round().equals(stamps)) {
+            entry(index, written.epoch(), written.round());
+        } else if (index > newest.first()) {
+            epoch = written.epoch();
+            round = written.round();
             stamps = stamp.round();
             begin(index, InitialCluster.fingerprint(stamp.calendar() + " " + stamp.passed()));
         }
@@ -55,11 +60,14 @@ public final class LogEras {
         }
     }
 
-    /** The text is a format: nodes of all releases must compute the same number. */
+    /**
+     * The text is a format: nodes of all releases must compute the same number. Round 0 names no leader: a snapshot that ends
+     * with a stop-sign has it, while the replicas that applied this entry know its real round.
+     */
     private void begin(long index, long mark) {
         String leader = epoch + " " + round + " " + stamps.epoch() + " "
                 + stamps.round().number();
-        newest = new Era(index, InitialCluster.fingerprint(leader), mark);
+        newest = new Era(index, round == 0 ? 0 : InitialCluster.fingerprint(leader), mark);
         eras.put(index, newest);
         if (eras.size() > MOST) {
             eras.pollFirstEntry();

@@ -141,6 +141,27 @@ class ClientHistoryTest {
         assertThat(service.await(watch)).isEqualTo("ab");
     }
 
+    /** The mark of such a snapshot has round 0, but the stop-sign has the round of its leader. */
+    @ParameterizedTest
+    @EnumSource
+    void aSnapshotThatEndsWithAStopSignIsNoLoss(Protocols protocol) {
+        start(protocol, "n1");
+        CompletableFuture<String> watch = client.watch(new Containing("b"));
+        cluster.epochs().handOver(same -> same);
+        service.until(() -> cluster.epochs().converged(cluster.names(), 1));
+        service.await(client.query(SimulatedService.ALL)).orThrow();
+        cluster.names().forEach(node -> service.await(cluster.snapshot(node).toCompletableFuture()));
+        cluster.runFor(500);
+        process.cutOff(8_000);
+        cluster.names().forEach(cluster::crash);
+        cluster.names().forEach(cluster::restart);
+        service.until(() -> service.serves("n1"));
+
+        service.write(service.replica("n1"), "b");
+
+        assertThat(service.await(watch)).isEqualTo("ab");
+    }
+
     @Test
     void anIndexOfTheLostHistoryBeginsNoSubscription() {
         start(Protocols.RAFT);
