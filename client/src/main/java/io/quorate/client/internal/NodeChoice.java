@@ -53,10 +53,11 @@ final class NodeChoice {
         return last;
     }
 
-    /** Lets an address come next. */
+    /** Lets an address come next. If its node does not serve, the one that the client leaves for it follows. */
     void prefer(String address) {
         round.clear();
         round.add(address);
+        round.add(last);
     }
 
     /** True if the client knows of more than one node. */

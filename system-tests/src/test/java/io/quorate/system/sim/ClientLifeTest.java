@@ -15,6 +15,7 @@ import io.quorate.system.sim.ClientFailoverTest.Repeat;
 import io.quorate.system.sim.ClientFailoverTest.Write;
 import io.quorate.system.sim.SimulatedService.Events;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
@@ -82,19 +83,38 @@ class ClientLifeTest {
         service.write(process.client(), "a");
         service.cluster.crash(home);
         service.write(process.client(), "");
-        long longest = 0;
-        for (long end = service.cluster.nowMillis() + 20_000; service.cluster.nowMillis() < end; ) {
-            long begin = service.cluster.nowMillis();
-            service.write(process.client(), "");
-            longest = Math.max(longest, service.cluster.nowMillis() - begin);
-            service.cluster.runFor(100);
-        }
-        assertThat(longest).isLessThan(100);
+        assertThat(longestWrite(service, process, 20_000)).isLessThan(100);
 
         service.cluster.restart(home);
 
         service.until(() -> process.node().equals(Optional.of(home)));
         assertThat(service.write(process.client(), "b")).isEqualTo("ab");
+    }
+
+    /** One of its addresses admits it but has no quorum, and the other one is silent. */
+    @Test
+    void aReturnThatFailsLeadsStraightBackToTheNodeThatServed() {
+        SimulatedService service = new SimulatedService(SETUP.withNodes(5));
+        List<String> homes = service.cluster.others(service.leader()).subList(0, 2);
+        SimClient<Journal> process = service.process(homes.toArray(String[]::new));
+        service.write(process.client(), "a");
+        service.cluster.isolate(homes.get(0));
+        service.cluster.begin(new Fault(0, Fault.Kind.PAUSE, 60_000, homes.subList(1, 2), 0));
+        service.until(() -> process.node().filter(node -> !homes.contains(node)).isPresent());
+
+        assertThat(longestWrite(service, process, 11_000)).isLessThan(100);
+    }
+
+    /** Returns the longest time that a command takes during a period. */
+    private static long longestWrite(SimulatedService service, SimClient<Journal> process, long millis) {
+        long longest = 0;
+        for (long end = service.cluster.nowMillis() + millis; service.cluster.nowMillis() < end; ) {
+            long begin = service.cluster.nowMillis();
+            service.write(process.client(), "");
+            longest = Math.max(longest, service.cluster.nowMillis() - begin);
+            service.cluster.runFor(100);
+        }
+        return longest;
     }
 
     @Test
