@@ -229,15 +229,8 @@ public final class Applier {
             if (migrates) {
                 aroundMigration.run();
             }
-            EntryKind kind = block.kind(i);
-            long epoch = origins.epoch() + (kind == EntryKind.STOP_SIGN ? 1 : 0);
-            log.add(bytes, block.size(i, i + 1), epoch, block.round(i));
-            context.index++;
-            current.lazySet(context.index);
-            if (!SystemEntry.is(SystemEntry.STAMP, block, i)) {
-                eras.entry(context.index, epoch, block.round(i));
-            }
-            switch (kind) {
+            advance(block, i, bytes);
+            switch (block.kind(i)) {
                 case COMMAND -> {
                     if (block.sequence(i) == SystemEntry.OF_LEADER) {
                         applyOfLeader(block.payload(i));
@@ -254,6 +247,17 @@ public final class Applier {
             }
         }
         current.lazySet(0);
+    }
+
+    /** Moves the index, the digest and the era to the next entry. The era of a stamp follows when it is decoded. */
+    private void advance(EntryBlock block, int position, ByteBuffer bytes) {
+        long epoch = origins.epoch() + (block.kind(position) == EntryKind.STOP_SIGN ? 1 : 0);
+        log.add(bytes, block.size(position, position + 1), epoch, block.round(position));
+        context.index++;
+        current.lazySet(context.index);
+        if (!SystemEntry.is(SystemEntry.STAMP, block, position)) {
+            eras.entry(context.index, epoch, block.round(position));
+        }
     }
 
     private boolean migrates(EntryBlock block, int position) {
