@@ -75,8 +75,8 @@ record LeasedProcess(Lease lease, Duration duration, Signals signals, Consumer<S
             complaints.accept(
                     "this user may not end the processes " + survivors + ", so they will run without the lock");
         }
-        complaints.accept("the lease could not be renewed in time, so the lock is lost and the command may not have"
-                + " finished. Check the cluster and the network, or raise --lease");
+        complaints.accept("the lease could not be renewed in time, or the cluster has ended it, so the lock is lost and"
+                + " the command may not have finished. Check the cluster and the network, or raise --lease");
         return LOST;
     }
 
