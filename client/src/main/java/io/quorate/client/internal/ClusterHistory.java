@@ -90,8 +90,9 @@ final class ClusterHistory {
         }
         return isGiven
                 ? Optional.empty()
-                : Optional.of(other + ", but to a recovered, restored or other one than the client has used. The client"
-                        + " follows that only at an address that it was given: create a new client with this address");
+                : Optional.of(
+                        other + ", but to a recovered, restored or other one than the client has used. The client"
+                                + " follows that only at an address that it was given: start a node there, or create a new client with this address");
     }
 
     /** True unless a node is known to belong to another cluster than the one that the client follows. */

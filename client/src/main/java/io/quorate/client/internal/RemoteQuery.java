@@ -9,7 +9,6 @@ import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteRequest;
-import io.quorate.internal.messages.Retries;
 import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
@@ -24,6 +23,9 @@ import java.util.function.Supplier;
 final class RemoteQuery<A> extends RepeatedCalls.Timed {
     /** A query may be the cause if its node is left after this time. */
     private static final int SUSPECT_TICKS = Ticks.ofMillis(1_000);
+
+    /** After this time, a node that lacks a leader or a quorum has said so, and the client has left it. */
+    private static final int WORKING_TICKS = Ticks.ofMillis(4_500);
 
     final CompletableFuture<Outcome<A>> future;
     private final Query<?, A> query;
@@ -73,11 +75,23 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
     void interrupted() {
         boolean wasSlow = core.now() - sentAt >= SUSPECT_TICKS;
         if (wasSlow && isSuspect) {
-            abandon(Retries.mark("two nodes have had the query for more than a second without an answer, so it is not"
-                    + " repeated on a third one; if it is slow, ask for smaller parts"));
+            abandon("two nodes have had the query for more than a second without an answer, so it is not repeated on a"
+                    + " third one; if it is slow, ask for smaller parts");
         } else {
             isSuspect |= wasSlow;
             repeat(0);
+        }
+    }
+
+    /** A retry would only keep the node busy again. */
+    @Override
+    void expire(String reason) {
+        if (isUnderWay() && core.now() - sentAt >= WORKING_TICKS) {
+            abandon(
+                    reason
+                            + ", which has worked on the query all this time; ask for smaller parts, or raise Clients.deadline");
+        } else {
+            super.expire(reason);
         }
     }
 

@@ -132,7 +132,7 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
 
     @Override
     public void historyLost(String reason) {
-        end(reason);
+        end(reason + ". Read the state to see if the command was applied, and open a new session");
     }
 
     @Override

@@ -82,6 +82,10 @@ final class RepeatedCalls implements CallSource {
             }
         }
 
+        final boolean isUnderWay() {
+            return id != 0;
+        }
+
         final boolean isOpen() {
             return owner != null && owner.open.contains(this);
         }
@@ -140,6 +144,10 @@ final class RepeatedCalls implements CallSource {
             super(core);
             deadline = core.now() + core.deadlineTicks();
         }
+
+        void expire(String reason) {
+            abandon(Retries.mark(reason));
+        }
     }
 
     private final ClientCore core;
@@ -190,8 +198,7 @@ final class RepeatedCalls implements CallSource {
     public void tick() {
         while (!timed.isEmpty() && timed.iterator().next() instanceof Timed oldest && oldest.deadline <= core.now()) {
             String cause = oldest.obstacle.isEmpty() ? "" : "; the last answer was: " + oldest.obstacle;
-            oldest.abandon(
-                    Retries.mark("no answer within " + core.deadline() + "; " + core.contact.describe() + cause));
+            oldest.expire("no answer within " + core.deadline() + "; " + core.contact.describe() + cause);
         }
         if (!paused.isEmpty()) {
             List<Repeated> due =

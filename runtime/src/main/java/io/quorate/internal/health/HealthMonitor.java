@@ -236,6 +236,7 @@ public final class HealthMonitor {
     private String lag(long applied) {
         return knowsLeader && goal > 0
                 ? "has applied " + applied + " of " + goal + " decided entries"
+                        + (applied < goal ? "" : ", but too late")
                 : "waits until the leader reports how many entries are decided";
     }
 

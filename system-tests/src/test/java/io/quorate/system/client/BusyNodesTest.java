@@ -103,6 +103,20 @@ class BusyNodesTest {
 
     @Test
     @Tag("search")
+    void aQueryThatOutlastsTheDeadlineInvitesNoRetry() {
+        members = new Members<>(directory, 1, machine, ALLOW);
+        try (Client<Desk> client = Clients.to(members.address("n1")).connect(machine)) {
+            client.propose(new Count()).join().orThrow();
+
+            Outcome<Long> late = client.query(new Report()).join();
+
+            assertThat(late.toString()).contains("raise Clients.deadline");
+            assertThat(late.isRetryable()).isFalse();
+        }
+    }
+
+    @Test
+    @Tag("search")
     void aHolderLeavesTheNodeThatIsBusyWithItsOwnQuery() throws InterruptedException {
         members = new Members<>(directory, 3, machine, ALLOW);
         try (Client<Desk> client = connect();

@@ -148,6 +148,7 @@ class ClientLifeTest {
         process.stall(60_000);
 
         assertThat(service.await(query).toString()).contains("two nodes have had the query");
+        assertThat(query.join().isRetryable()).isFalse();
     }
 
     @Test
