@@ -120,7 +120,12 @@ public enum Metric {
     COMMANDS_THROWN(
             Kind.COUNTER,
             "quorate_commands_thrown_total",
-            "Commands and migrations of the whole cluster that have thrown and failed alone");
+            "Commands and migrations of the whole cluster that have thrown and failed alone"),
+
+    FAILURE_TOLERANCE(
+            Kind.GAUGE,
+            "quorate_failure_tolerance",
+            "Voters that may fail now without the loss of the quorum, as far as this node hears them");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

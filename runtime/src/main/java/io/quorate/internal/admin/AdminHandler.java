@@ -7,6 +7,8 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.internal.apply.VersionSwitch;
+import io.quorate.internal.autopilot.Pilot;
+import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.ConfigurationChanges;
 import io.quorate.internal.change.DryRun;
 import io.quorate.internal.health.ReplicaMetrics;
@@ -45,6 +47,7 @@ public final class AdminHandler {
     private final Proposals proposals;
     private final StateReports reports;
     private final FailureNotes failures;
+    private final Pilot pilot;
 
     public AdminHandler(
             Hello me,
@@ -60,7 +63,8 @@ public final class AdminHandler {
             ReplicaMetrics metrics,
             Proposals proposals,
             StateReports reports,
-            FailureNotes failures) {
+            FailureNotes failures,
+            Pilot pilot) {
         this.me = me;
         this.api = api;
         this.loop = loop;
@@ -75,6 +79,7 @@ public final class AdminHandler {
         this.proposals = proposals;
         this.reports = reports;
         this.failures = failures;
+        this.pilot = pilot;
     }
 
     /** Serves a request. Reports the progress if it is a change. */
@@ -90,14 +95,25 @@ public final class AdminHandler {
         } else if (request instanceof AdminRequest.OfBackup ofBackup) {
             return backups.serve(ofBackup, listener);
         } else if (request instanceof AdminRequest.Change asked) {
-            if (asked.dryRun()) {
-                return CompletableFuture.supplyAsync(() -> changes.dryRun(asked.request()), loop);
-            }
-            Change change = changes.ask(asked.request());
-            change.onProgress(listener);
-            return change.result().thenApply(this::forNowWithoutMembers);
+            return asked.dryRun()
+                    ? CompletableFuture.supplyAsync(() -> dryRun(asked.request()), loop)
+                    : change(asked.request(), listener);
         }
         return check();
+    }
+
+    private DryRun dryRun(ChangeRequest request) {
+        DryRun effects = changes.dryRun(request);
+        return pilot.warning(request).map(effects::noting).orElse(effects);
+    }
+
+    private CompletionStage<Change.Result> change(ChangeRequest request, Consumer<Change.Progress> listener) {
+        loop.execute(() -> pilot.warning(request)
+                .filter(text -> changes.dryRun(request).possible())
+                .ifPresent(text -> listener.accept(new Change.Progress(Change.Progress.Step.PLANNING, text))));
+        Change change = changes.ask(request);
+        change.onProgress(listener);
+        return change.result().thenApply(this::forNowWithoutMembers);
     }
 
     /** A node that waits for its first members, or to become a member, refuses every change only until then. */
@@ -128,6 +144,7 @@ public final class AdminHandler {
         for (String note : failures.notes()) {
             all = all.with(note);
         }
+        all = pilot.outlook().map(all::with).orElse(all);
         long skipped = metrics.skipped.sum();
         return skipped == 0
                 ? all

@@ -6,6 +6,7 @@ import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.ReplicaParts;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.OfChange;
@@ -15,6 +16,7 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -95,13 +97,36 @@ public final class ConfigurationChanges {
     public Change ask(ChangeRequest request) {
         PendingChange asked = new PendingChange(parts.lanes().callbacks());
         parts.lanes().loop().execute(() -> {
-            if (takesPart()) {
-                driver.begin(asked, request);
-            } else {
-                asked.refuse(ELSEWHERE + health.get());
-            }
+            objection(request).ifPresentOrElse(asked::refuse, () -> driver.begin(asked, request));
         });
         return asked;
+    }
+
+    /** Starts a change for a part of this replica, which must take part. The result arrives on the loop. */
+    public Change begin(ChangeRequest request) {
+        PendingChange asked = new PendingChange();
+        driver.begin(asked, request);
+        return asked;
+    }
+
+    private Optional<String> objection(ChangeRequest request) {
+        if (!takesPart()) {
+            return Optional.of(ELSEWHERE + health.get());
+        }
+        int least = parts.settings()
+                .membership()
+                .autopilot()
+                .map(AutopilotSettings::voters)
+                .orElse(0);
+        if (request instanceof ChangeRequest.Reconfigure wish) {
+            int voters = wish.next().voters().size();
+            if (voters < Math.min(least, context.newest().voters().size())) {
+                return Optional.of(
+                        voters + " voters are fewer than autopilot.voters = " + least + ", so the autopilot would"
+                                + " undo this change. First lower or remove that setting on all nodes, and restart them one by one");
+            }
+        }
+        return Optional.empty();
     }
 
     /** Transfers leadership before this replica closes. */
@@ -119,7 +144,9 @@ public final class ConfigurationChanges {
 
     /** Returns the effects of a change without performing it. */
     public DryRun dryRun(ChangeRequest request) {
-        return takesPart() ? driver.dryRun(request) : new DryRun(false, List.of(ELSEWHERE + health.get()));
+        return objection(request)
+                .map(reason -> new DryRun(false, List.of(reason)))
+                .orElseGet(() -> driver.dryRun(request));
     }
 
     /** Returns the reason why a change under way waits; an empty text if there is no change. */

@@ -20,6 +20,13 @@ public record DryRun(boolean possible, List<String> steps) {
         steps = List.copyOf(steps);
     }
 
+    /** Returns the effects with one more line, if the change is possible. */
+    public DryRun noting(String line) {
+        List<String> all = new ArrayList<>(steps);
+        all.add(line);
+        return possible ? new DryRun(true, all) : this;
+    }
+
     /** Returns the steps of two consecutive changes. */
     DryRun before(DryRun second) {
         List<String> all = new ArrayList<>();

@@ -15,6 +15,7 @@ import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.setup.ClientSettings;
+import io.quorate.internal.setup.MemberSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.plugin.Plugin;
@@ -90,7 +91,8 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
                 sessions.orElseThrow(),
                 maxVersion.orElseThrow(),
                 clients.orElseThrow(),
-                state);
+                state,
+                MemberSettings.BY_HAND);
     }
 
     /**

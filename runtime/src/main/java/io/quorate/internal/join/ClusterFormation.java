@@ -63,8 +63,8 @@ public final class ClusterFormation {
     }
 
     /** Starts the formation, because the directory has no epoch. */
-    public void begin(InitialCluster plan) {
-        forming = Optional.of(new FormationProtocol(me.node(), me.incarnation(), plan, tell));
+    public void begin(InitialCluster plan, List<String> join) {
+        forming = Optional.of(new FormationProtocol(me.node(), me.incarnation(), plan, join, tell));
         formIfPossible();
     }
 
@@ -122,6 +122,11 @@ public final class ClusterFormation {
     /** Handles a message of another node. Returns true if this node must now contact one more node. */
     public boolean heard(Hello from) {
         return forming.isPresent() && forming.get().heard(from);
+    }
+
+    /** Notes a node at an address of {@code join}. */
+    void found(Hello there) {
+        forming.ifPresent(now -> now.found(there));
     }
 
     public void blank(Hello from, Blank message) {

@@ -10,6 +10,7 @@ import io.quorate.internal.wire.RuntimeMessage.Genesis;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -31,6 +32,8 @@ final class FormationProtocol {
     private static final int PERIOD_TICKS = 10;
     /** The time for which a founder listens. A single node does not wait: it halts if it hears of an earlier cluster. */
     static final int LISTENING_TICKS = 2 * SecondCluster.PERIOD_TICKS;
+    /** The same with {@code join}, where one name may stand for several nodes, which are probed in turn. */
+    static final int SEARCHING_TICKS = Ticks.ofMillis(3_000);
     /** The time after which a member that does not answer may have other causes than a late start. */
     private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
     /** The highest number of nodes that are neither in the settings nor in a configuration. */
@@ -39,6 +42,7 @@ final class FormationProtocol {
     private final NodeId self;
     private final UUID incarnation;
     private final InitialCluster plan;
+    private final List<String> join;
     private final Map<NodeId, String> others;
     private final BiConsumer<NodeId, RuntimeMessage> send;
     private final Map<NodeId, UUID> blank = new TreeMap<>();
@@ -50,7 +54,13 @@ final class FormationProtocol {
     /** The newest configuration that a member has announced. It lacks this directory, too. */
     private Optional<Configuration> newest = Optional.empty();
 
-    private int speakers;
+    /** The last sign of each node that is neither in the settings nor in a configuration. */
+    private final Map<NodeId, Long> speakers = new TreeMap<>();
+    /** The nodes at addresses of {@code join} that may belong to a cluster, with the tick at which they were found. */
+    private final Map<NodeId, Long> suspects = new TreeMap<>();
+    /** The directories that have said that they are new. */
+    private final Map<NodeId, UUID> cleared = new TreeMap<>();
+
     private long now;
 
     /**
@@ -59,13 +69,19 @@ final class FormationProtocol {
      * @param self this node
      * @param incarnation the incarnation of its new directory
      * @param plan the initial cluster in its settings
+     * @param join the addresses at which a cluster may exist
      * @param send sends a message to another node
      */
     public FormationProtocol(
-            NodeId self, UUID incarnation, InitialCluster plan, BiConsumer<NodeId, RuntimeMessage> send) {
+            NodeId self,
+            UUID incarnation,
+            InitialCluster plan,
+            List<String> join,
+            BiConsumer<NodeId, RuntimeMessage> send) {
         this.self = self;
         this.incarnation = incarnation;
         this.plan = plan;
+        this.join = join;
         this.others = new TreeMap<>(plan.members());
         this.send = send;
         blank.put(self, incarnation);
@@ -81,7 +97,10 @@ final class FormationProtocol {
     public void leftOut(Configuration told) {
         if (newest.filter(known -> known.id() >= told.id()).isEmpty()) {
             newest = Optional.of(told);
-            told.members().forEach(member -> others.put(member.id(), member.address()));
+            told.members().forEach(member -> {
+                others.put(member.id(), member.address());
+                speakers.remove(member.id());
+            });
         }
     }
 
@@ -93,15 +112,41 @@ final class FormationProtocol {
      * @return true if the node was not known
      */
     public boolean heard(Hello from) {
-        boolean known = others.containsKey(from.node()) || speakers >= MOST_SPEAKERS;
+        boolean known = others.containsKey(from.node()) || speakers.size() >= MOST_SPEAKERS;
         if (!known) {
-            speakers++;
+            speakers.put(from.node(), now);
             others.put(from.node(), from.address());
         }
+        speakers.replace(from.node(), now);
         if (others.containsKey(from.node())) {
             heard.add(from.node());
         }
         return !known;
+    }
+
+    /**
+     * Notes a node at an address of {@code join}. It may have the name of a first member, and belong to a cluster that has
+     * moved. So no cluster forms until it has said that its directory is new.
+     */
+    void found(Hello there) {
+        if (!others.containsKey(there.node())) {
+            speakers.put(there.node(), now);
+        }
+        others.put(there.node(), there.address());
+        if (!there.incarnation().equals(cleared.get(there.node()))) {
+            suspects.put(there.node(), now);
+        }
+    }
+
+    private void forgetSilent() {
+        speakers.forEach((node, last) -> {
+            if (now - last > PATIENCE_TICKS) {
+                others.remove(node);
+            }
+        });
+        speakers.keySet().retainAll(others.keySet());
+        cleared.keySet().retainAll(others.keySet());
+        suspects.values().removeIf(last -> now - last > PATIENCE_TICKS);
     }
 
     /**
@@ -143,6 +188,7 @@ final class FormationProtocol {
      */
     public void tick() {
         if (now++ % PERIOD_TICKS == 0) {
+            forgetSilent();
             for (NodeId member : others.keySet()) {
                 if (!member.equals(self)) {
                     earlier.ifPresent(first -> send.accept(member, new Genesis(first)));
@@ -160,6 +206,10 @@ final class FormationProtocol {
      * @param message the initial cluster in its settings
      */
     public void blank(Hello from, Blank message) {
+        if (others.containsKey(from.node())) {
+            cleared.put(from.node(), from.incarnation());
+            suspects.remove(from.node());
+        }
         if (!plan.members().containsKey(from.node()) || !from.incarnation().equals(message.incarnation())) {
             return;
         }
@@ -174,14 +224,23 @@ final class FormationProtocol {
     }
 
     private void conclude() {
-        boolean lowest = plan.members().firstKey().equals(self);
-        if (lowest
-                && (now >= LISTENING_TICKS || plan.members().size() == 1 || !plan.mayExist())
+        if (isFounder()
+                && hasListened()
                 && genesis.isEmpty()
                 && earlier.isEmpty()
                 && blank.keySet().equals(plan.members().keySet())) {
             genesis = Optional.of(plan.genesis(blank));
         }
+    }
+
+    private boolean isFounder() {
+        return !plan.members().isEmpty() && plan.members().firstKey().equals(self);
+    }
+
+    private boolean hasListened() {
+        return join.isEmpty()
+                ? now >= LISTENING_TICKS || plan.members().size() == 1 || !plan.mayExist()
+                : now >= SEARCHING_TICKS && suspects.isEmpty();
     }
 
     /**
@@ -244,6 +303,15 @@ final class FormationProtocol {
     public String waitsFor() {
         if (earlier.isPresent()) {
             return barredBy(earlier.get());
+        }
+        if (plan.members().isEmpty()) {
+            return "looks for a member at " + join
+                    + ". A file without members never forms a cluster, so a member must run"
+                    + " there, with the same name of the cluster";
+        }
+        if (!suspects.isEmpty() && now >= SEARCHING_TICKS) {
+            return "forms no cluster until " + suspects.keySet() + ", which join has found, say if they belong to one;"
+                    + " check that this node reaches them at their own addresses";
         }
         if (!disagree.isEmpty()) {
             return "the settings of " + disagree + " differ from those of " + self + " in cluster, members, protocol or"

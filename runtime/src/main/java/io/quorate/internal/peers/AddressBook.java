@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * 4 | a new directory that waits                       | an operator is about to add it
  * 5 | a recently removed member                        | its clients wait for their last results
  * 6 | any other process that sends messages            | it was removed earlier, or this node lacks its entry
- * 7 | a guest                                          | it must not form a second cluster
+ * 7 | the node at an address of join                   | all members that this node knows may be gone
+ * 8 | a guest                                          | it must not form a second cluster
  * </pre>
  *
  * <p>All other processes get replies on their own connections. So no process can keep a member from being dialled. An
@@ -59,6 +60,7 @@ final class AddressBook {
 
     private KnownNodes known = KnownNodes.NONE;
     private List<Member> guests = List.of();
+    private Optional<Member> contact = Optional.empty();
     /** The directory of each name except this node's, with the address of its source. */
     private Map<NodeId, Member> named = Map.of();
     /** The addresses at which members have answered, instead of those in their entries here. */
@@ -83,6 +85,10 @@ final class AddressBook {
         guests = nodes;
     }
 
+    void contact(Optional<Member> node) {
+        contact = node;
+    }
+
     /** Applies the rules again, and returns the address to dial for each name. */
     Map<NodeId, String> addresses() {
         Map<NodeId, Member> next = new TreeMap<>();
@@ -94,6 +100,7 @@ final class AddressBook {
                         speaking.stream().filter(waiting::isNew).toList(),
                         known.former(),
                         speaking,
+                        contact.stream().toList(),
                         guests)
                 .flatMap(List::stream)
                 .forEach(node -> next.putIfAbsent(node.id(), node));

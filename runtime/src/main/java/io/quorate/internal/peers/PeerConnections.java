@@ -12,6 +12,7 @@ import io.quorate.spi.Transport;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -79,6 +80,12 @@ public final class PeerConnections {
     /** Also connects to nodes that have to hear of this cluster, if their names are free. Replaces the earlier ones. */
     public void invite(List<Member> guests) {
         book.guests(guests);
+        redial();
+    }
+
+    /** Also connects to a node that may know the present members, if its name is free. Replaces the earlier one. */
+    public void contact(Optional<Member> node) {
+        book.contact(node);
         redial();
     }
 

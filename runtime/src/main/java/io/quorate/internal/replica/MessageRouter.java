@@ -3,6 +3,7 @@ package io.quorate.internal.replica;
 import io.quorate.api.NodeId;
 import io.quorate.internal.apply.IdleStamps;
 import io.quorate.internal.apply.StateHome;
+import io.quorate.internal.autopilot.Pilot;
 import io.quorate.internal.catchup.EntryServer;
 import io.quorate.internal.catchup.SnapshotTransfers;
 import io.quorate.internal.change.ConfigurationChanges;
@@ -60,6 +61,7 @@ final class MessageRouter {
     private final SnapshotTransfers transfers;
     private final StateHome state;
     private final VerdictExchange verdicts;
+    private final Pilot pilot;
     /** The address of frames from nodes that know only the name of the cluster. */
     private final Frame.Address name;
 
@@ -89,7 +91,8 @@ final class MessageRouter {
             EntryServer entryServer,
             SnapshotTransfers transfers,
             StateHome state,
-            VerdictExchange verdicts) {
+            VerdictExchange verdicts,
+            Pilot pilot) {
         this.me = me;
         this.control = control;
         this.epoch = epoch;
@@ -112,6 +115,7 @@ final class MessageRouter {
         this.transfers = transfers;
         this.state = state;
         this.verdicts = verdicts;
+        this.pilot = pilot;
         this.name = new Frame.Address(InitialCluster.fingerprint(me.cluster()), 0, 0);
         this.home = name;
     }
@@ -260,6 +264,8 @@ final class MessageRouter {
             formation.others().ifPresent(connections::dial);
         } else if (message instanceof RuntimeMessage.OfChange ofChange) {
             changes.received(from, ofChange);
+        } else if (message instanceof RuntimeMessage.Profile profile) {
+            pilot.heard(from, profile);
         } else {
             epoch.active().ifPresent(now -> receivedInEpoch(now, from, inEpoch, message));
         }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param maxVersion the newest version of the application that this node announces to the others
  * @param clients the rules for clients in other processes
  * @param stateDirectory the directory of the store; empty if the state is in memory
+ * @param membership the addresses of {@code join}, and the autopilot
  */
 public record ReplicaSettings(
         NodeId node,
@@ -35,7 +36,8 @@ public record ReplicaSettings(
         SessionBounds sessions,
         int maxVersion,
         ClientSettings clients,
-        Optional<Path> stateDirectory) {
+        Optional<Path> stateDirectory,
+        MemberSettings membership) {
     /** Limits the parts of a transfer to the size of a message. */
     public ReplicaSettings {
         transfers = transfers.within(limits.messageBytes());

@@ -28,6 +28,7 @@ import io.quorate.internal.wire.RuntimeMessage.Gone;
 import io.quorate.internal.wire.RuntimeMessage.Library;
 import io.quorate.internal.wire.RuntimeMessage.Moved;
 import io.quorate.internal.wire.RuntimeMessage.Offer;
+import io.quorate.internal.wire.RuntimeMessage.Profile;
 import io.quorate.internal.wire.RuntimeMessage.Ranges;
 import io.quorate.internal.wire.RuntimeMessage.ReadAnswer;
 import io.quorate.internal.wire.RuntimeMessage.ReadAsk;
@@ -66,7 +67,7 @@ public final class RuntimeCodec {
     /** The highest length of the reason for a refusal from a peer. */
     private static final int MAX_REASON = 2048;
 
-    /** The highest length of the version of a peer's release. */
+    /** The highest length of the version of a peer's release, and of its zone. */
     private static final int MAX_RELEASE = 256;
 
     /** The numbers 80 to 129 are reserved for the runtime permanently. */
@@ -219,6 +220,18 @@ public final class RuntimeCodec {
                     Types.class,
                     (it, out) -> out.text(it.remembered()).text(it.proposed()),
                     in -> new Types(in.text(in.remaining()), in.text(in.remaining())))
+            .add(
+                    110,
+                    Profile.class,
+                    (it, out) -> out.text(it.zone())
+                            .number(it.priority())
+                            .flag(it.isCaughtUp())
+                            .list(it.links(), (node, to) -> to.node(node)),
+                    in -> new Profile(
+                            ForeignText.line(in.text(MAX_RELEASE)),
+                            in.number(Integer.MAX_VALUE),
+                            in.flag(),
+                            in.list(in.remaining(), WireInput::node)))
             .build();
 
     private RuntimeCodec() {}

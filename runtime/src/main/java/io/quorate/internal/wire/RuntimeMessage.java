@@ -11,6 +11,7 @@ import io.quorate.spi.Message;
 import io.quorate.spi.Origin;
 import io.quorate.spi.Snapshot;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -174,6 +175,15 @@ public sealed interface RuntimeMessage extends Message {
      * @param name its name and version
      */
     record Library(String name) implements RuntimeMessage {}
+
+    /**
+     * Describes a node with the autopilot. It follows each {@link Standing} and each {@link Blank}.
+     *
+     * @param zone empty if it is not known
+     * @param isCaughtUp true if the node could serve clients
+     * @param links the voters that it hears, and that hear it
+     */
+    record Profile(String zone, int priority, boolean isCaughtUp, List<NodeId> links) implements RuntimeMessage {}
 
     /**
      * Names the sender's release of Quorate. Sent together with {@link Standing}.

@@ -9,6 +9,7 @@ import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.setup.ClientSettings;
+import io.quorate.internal.setup.MemberSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import java.util.Optional;
@@ -42,7 +43,8 @@ class HeapCheckTest {
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE,
                 ClientSettings.NONE,
-                Optional.empty());
+                Optional.empty(),
+                MemberSettings.BY_HAND);
         return HeapCheck.warning(settings, transport, heap);
     }
 

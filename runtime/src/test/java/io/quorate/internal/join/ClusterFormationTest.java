@@ -45,7 +45,7 @@ class ClusterFormationTest {
                 opened::add);
         TreeMap<NodeId, String> members = new TreeMap<>();
         List.of(nodes).forEach(node -> members.put(NodeId.of(node), node + ":1"));
-        formation.begin(new InitialCluster("orders", "raft", members, Quorums.majority(nodes.length)));
+        formation.begin(new InitialCluster("orders", "raft", members, Quorums.majority(nodes.length)), List.of());
         return formation;
     }
 

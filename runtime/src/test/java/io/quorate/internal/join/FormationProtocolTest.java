@@ -33,7 +33,7 @@ class FormationProtocolTest {
 
     private FormationProtocol forming(String node, InitialCluster plan) {
         return new FormationProtocol(
-                NodeId.of(node), incarnation(node), plan, (to, message) -> told.add(to + " " + message));
+                NodeId.of(node), incarnation(node), plan, List.of(), (to, message) -> told.add(to + " " + message));
     }
 
     private static Hello hello(String from) {

@@ -48,7 +48,8 @@ class RecoveredStateTest {
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE,
                 ClientSettings.NONE,
-                Optional.empty());
+                Optional.empty(),
+                MemberSettings.BY_HAND);
         RecoveredState state = RecoveredState.admitted(settings, storage, () -> 3);
         state.writeStart(storage);
         return state;

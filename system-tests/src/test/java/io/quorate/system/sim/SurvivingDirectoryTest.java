@@ -19,6 +19,7 @@ import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.recovery.SurvivingDirectory;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.setup.ClientSettings;
+import io.quorate.internal.setup.MemberSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.ConfigurationFormat;
@@ -76,7 +77,8 @@ class SurvivingDirectoryTest {
                 SessionBounds.DEFAULT,
                 Integer.MAX_VALUE,
                 ClientSettings.NONE,
-                Optional.empty());
+                Optional.empty(),
+                MemberSettings.BY_HAND);
         return SurvivingDirectory.open(new NodeDirectory(
                 settings,
                 new TreeMap<>(Map.of(

@@ -79,10 +79,15 @@ final class SimMachines {
 
     /** Starts a node with an empty directory, whose file lists some members. A machine at the same place is lost. */
     SimNode start(NodeId name, NodeId place, List<SimNode> known) {
-        all().stream().filter(machine -> machine.place.equals(place)).forEach(this::lose);
         SortedMap<NodeId, String> listed = new TreeMap<>();
         known.forEach(machine -> listed.put(machine.id, member(machine).address()));
         listed.put(name, place + ":7400");
+        return start(name, place, listed);
+    }
+
+    /** Starts a node in the same way, with any members in its file. */
+    SimNode start(NodeId name, NodeId place, SortedMap<NodeId, String> listed) {
+        all().stream().filter(machine -> machine.place.equals(place)).forEach(this::lose);
         SimNode machine = cluster.join(name, place, listed);
         all.add(machine);
         link();

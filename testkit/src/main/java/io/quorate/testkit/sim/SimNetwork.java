@@ -27,6 +27,9 @@ import java.util.concurrent.CompletionStage;
  * nodes that it dials, and replies only to a process that dials it.
  */
 final class SimNetwork {
+    /** A name for all running nodes. Each probe reaches one of them. */
+    static final String ANY_NODE = "any-node:7400";
+
     private static final long WAY_MICROS = 300;
     private static final long DIAL_MICROS = 30_000;
     /** The largest delay of a late frame, as a power of two of the usual time: several seconds. */
@@ -183,8 +186,9 @@ final class SimNetwork {
     CompletionStage<Hello> probe(SimTransport from, String address) {
         CompletableFuture<Hello> answer = new CompletableFuture<>();
         scheduler.after(1000 + random.below(DIAL_MICROS), () -> {
+            List<SimTransport> named = address.equals(ANY_NODE) ? random.some(List.copyOf(up.values()), 1) : List.of();
             Optional<SimTransport> there = up.values().stream()
-                    .filter(one -> one.hello().address().equals(address))
+                    .filter(one -> named.contains(one) || one.hello().address().equals(address))
                     .filter(one -> !isPaused(one.place))
                     .filter(one ->
                             !isBlocked(new Link(from.place, one.place)) && !isBlocked(new Link(one.place, from.place)))

@@ -268,7 +268,8 @@ final class SimNode {
                 world.setup.sessions(),
                 release.maxVersion(),
                 clients,
-                world.hasStoredLedger ? Optional.of(Path.of("unused")) : application.flatMap(database::directoryFor));
+                world.hasStoredLedger ? Optional.of(Path.of("unused")) : application.flatMap(database::directoryFor),
+                world.membership.apply(this));
     }
 
     /** Half of the runs with a stored state delete unused snapshots soon, because a run lasts about a minute. */

@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.StateMachine;
+import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.internal.engine.SimClocks;
 import io.quorate.testkit.internal.engine.SimFrames;
@@ -16,6 +17,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The shared parts of a simulation: time, network and oracles. Stores the first failure. */
 final class SimWorld {
@@ -48,6 +50,9 @@ final class SimWorld {
     final ServiceOracle service;
     /** Gets each node directly after the start of a process with the {@link Ledger}. */
     Consumer<SimNode> atStart = node -> {};
+
+    /** Returns the settings {@code join} and {@code autopilot} for the next start of a machine. */
+    Function<SimNode, MemberSettings> membership = node -> MemberSettings.BY_HAND;
 
     private Optional<SimFailure> failure = Optional.empty();
     private boolean losesData;

@@ -10,6 +10,7 @@ import static io.quorate.system.compatibility.data.formats.Values.N2;
 import static io.quorate.system.compatibility.data.formats.Values.SNAPSHOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.NodeId;
 import io.quorate.ble.HeartbeatReply;
 import io.quorate.ble.HeartbeatRequest;
 import io.quorate.internal.data.EpochRound;
@@ -105,6 +106,7 @@ final class MessageSamples {
                 new RuntimeMessage.Waived(LogSamples.ORIGIN, 400),
                 new RuntimeMessage.Stopped(299),
                 new RuntimeMessage.Library("SQLite 3.50.3"),
+                new RuntimeMessage.Profile("east", 2, true, List.of(NodeId.of("n1"))),
                 new RuntimeMessage.Moved(Values.CONFIGURATION),
                 new RuntimeMessage.Entered(-5, true),
                 new RuntimeMessage.Types("remembered", "proposed"),

@@ -1,0 +1,189 @@
+package io.quorate.internal.autopilot;
+
+import io.quorate.api.Change;
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.internal.change.ChangeRequest;
+import io.quorate.internal.change.ConfigurationChanges;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.setup.AutopilotSettings;
+import io.quorate.internal.wire.Outbox;
+import io.quorate.internal.wire.RuntimeMessage.Profile;
+import io.quorate.spi.Hello;
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.support.Ticks;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells the others about this node, and takes the steps of the {@link Rules} while this node leads. Owned by the loop. */
+public final class Autopilot implements Pilot {
+    private static final GuardedLogger LOG = new GuardedLogger(Autopilot.class);
+    private static final int PERIOD_TICKS = Ticks.ofMillis(250);
+    /** The time for a step to reach the log. A standby that dies at that moment would never catch up. */
+    private static final int PATIENCE_TICKS = Ticks.ofMillis(5_000);
+
+    private final Hello me;
+    private final AutopilotSettings settings;
+    private final CurrentEpoch epoch;
+    private final PeerReports reports;
+    private final ConfigurationChanges changes;
+    private final Outbox outbox;
+    private final Profiles profiles = new Profiles();
+    private final Pauses pauses = new Pauses();
+    private final MemberWatch watch;
+    private final Readiness readiness;
+
+    private Optional<Change> running = Optional.empty();
+    private long runningSince;
+    private boolean serves;
+    private long now;
+
+    public Autopilot(
+            Hello me,
+            AutopilotSettings settings,
+            CurrentEpoch epoch,
+            PeerReports reports,
+            ConfigurationChanges changes,
+            Outbox outbox) {
+        this.me = me;
+        this.settings = settings;
+        this.epoch = epoch;
+        this.reports = reports;
+        this.changes = changes;
+        this.outbox = outbox;
+        this.watch = new MemberWatch(me, settings, reports, profiles);
+        this.readiness = new Readiness(me.node(), settings, watch);
+    }
+
+    @Override
+    public void tick(boolean hasReported) {
+        now++;
+        profiles.tick();
+        if (epoch.running().isEmpty()) {
+            return;
+        }
+        EpochRun run = epoch.get();
+        if (hasReported) { // In the same frame, so that no node wakes more often.
+            run.tellOthersSinceFormatTwo(profile(watch.links(run.configuration())));
+        }
+        if (now % PERIOD_TICKS == 0) {
+            watch.count(run.configuration(), serves ? PERIOD_TICKS : 0);
+            running.filter(this::isStuck).ifPresent(Change::cancel);
+            if (serves && run.isSettled() && changes.isIdle() && leads(run)) {
+                pauses.firstDue(Rules.steps(watch.situation(run.configuration(), me.node())), now)
+                        .ifPresent(this::take);
+            }
+        }
+    }
+
+    private Profile profile(List<NodeId> links) {
+        return new Profile(settings.zone(), settings.priority(), serves, links);
+    }
+
+    private boolean leads(EpochRun run) {
+        return run.status().leader().equals(Optional.of(me.node()));
+    }
+
+    private boolean isStuck(Change change) {
+        Change.Progress.Step step = change.progress().step();
+        return now - runningSince > PATIENCE_TICKS
+                && (step == Change.Progress.Step.PLANNING || step == Change.Progress.Step.CATCHING_UP);
+    }
+
+    private void take(Step step) {
+        if (pauses.of(step).isEmpty()) {
+            LOG.warn("{}: the autopilot {}", me.node(), step);
+        }
+        Change change = changes.begin(step.request());
+        running = Optional.of(change);
+        runningSince = now;
+        change.result().thenAccept(result -> ended(step, result));
+    }
+
+    private void ended(Step step, Change.Result result) {
+        running = Optional.empty();
+        if (!(result instanceof Change.Result.Done)) {
+            String reason = result instanceof Change.Result.Refused refused
+                    ? refused.reason()
+                    : ((Change.Result.Unknown) result).reason();
+            LOG.warn(
+                    "{}: the autopilot {}, but that has failed, and is tried again: {}",
+                    me.node(),
+                    step.action(),
+                    reason);
+            pauses.note(step, reason, now);
+        }
+    }
+
+    @Override
+    public void heard(Hello from, Profile profile) {
+        profiles.heard(from, profile);
+    }
+
+    @Override
+    public void knocked(NodeId at) {
+        outbox.tellSinceFormatTwo(at, profile(List.of()));
+    }
+
+    @Override
+    public Health health(Health own, EpochRun run) {
+        serves = own.state().canServe();
+        return readiness.of(own, run);
+    }
+
+    @Override
+    public String explain(String waiting) {
+        return waiting
+                + ". If the leader has the autopilot, too, it adds this node by itself; under the name or the address"
+                + " of a member, when that one has been silent for autopilot.replace-after";
+    }
+
+    @Override
+    public Optional<String> outlook() {
+        return epoch.running().map(run -> "autopilot: " + outlook(run));
+    }
+
+    private String outlook(EpochRun run) {
+        Optional<NodeId> leader = run.status().leader();
+        if (!serves || leader.isEmpty()) {
+            return "its clock stands still, because this node does not serve";
+        } else if (!run.isSettled()) {
+            return "waits for the present change";
+        }
+        Configuration configuration = run.configuration();
+        if (!leads(run)
+                && configuration.member(leader.get()).flatMap(profiles::of).isEmpty()) {
+            return "does nothing, because the leader " + leader.get()
+                    + " is silent or lacks the setting autopilot.voters";
+        }
+        Situation situation = watch.situation(configuration, leader.get());
+        List<Member> waiting = reports.waiting().oneForEachName();
+        return new Outlook(situation, watch, settings.replaceAfterTicks(), waiting, pauses, now).text();
+    }
+
+    @Override
+    public Optional<String> warning(ChangeRequest request) {
+        List<NodeId> returning = epoch.running().stream()
+                .flatMap(run -> run.configuration().members().stream())
+                .filter(member ->
+                        member.id().equals(me.node()) || profiles.of(member).isPresent())
+                .map(Member::id)
+                .filter(node -> removes(request, node))
+                .toList();
+        return Optional.of("the autopilot will add " + returning + " again as standbys while they run; stop them")
+                .filter(text -> !returning.isEmpty());
+    }
+
+    private boolean removes(ChangeRequest request, NodeId node) {
+        if (request instanceof ChangeRequest.Reconfigure wish) {
+            boolean isRetained =
+                    wish.next().retain() && epoch.get().configuration().isVoter(node);
+            return wish.next().member(node).isEmpty() && !isRetained;
+        }
+        return request.equals(new ChangeRequest.RemoveLearner(node));
+    }
+}

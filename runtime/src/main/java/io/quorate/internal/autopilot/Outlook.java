@@ -1,0 +1,77 @@
+package io.quorate.internal.autopilot;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.internal.autopilot.Situation.Condition;
+import io.quorate.internal.autopilot.Situation.Node;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Tells operators what the autopilot does next, and when, or what keeps it from acting. It asks the {@link Rules}, so it
+ * cannot promise what they would not do.
+ *
+ * @param waiting all nodes that wait, also those without the autopilot
+ * @param ticks the present time of {@code pauses}
+ */
+record Outlook(
+        Situation now, MemberWatch watch, long replaceAfterTicks, List<Member> waiting, Pauses pauses, long ticks) {
+    String text() {
+        List<String> lines = new ArrayList<>();
+        Rules.steps(now).stream().limit(1).forEach(step -> lines.add(next(step)));
+        Stream.concat(now.voters().stream(), now.standbys().stream())
+                .filter(member -> watch.silentTicks(member.member()) > 0)
+                .forEach(member -> lines.add(ofSilent(member)));
+        if (lines.isEmpty() && now.voters().size() < now.wanted()) {
+            lines.add("there are only " + now.voters().size() + " of " + now.wanted() + " voters, and " + noStandby());
+        }
+        waiting.forEach(node -> obstacle(node, lines));
+        if (!now.hasMajorities()) {
+            lines.add("it changes no voters, because the quorums are no majorities");
+        }
+        return lines.isEmpty() ? "nothing to do" : String.join("; ", lines);
+    }
+
+    private String next(Step step) {
+        return pauses.of(step)
+                .map(last -> "in " + seconds(Math.max(0, last.until() - ticks))
+                        + ", it tries again what has failed: it " + step + ". The answer was: " + last.reason())
+                .orElse("it now " + step);
+    }
+
+    private String ofSilent(Node member) {
+        long silent = watch.silentTicks(member.member());
+        String fact = member.id() + " has been silent for " + seconds(silent);
+        List<String> anyway = Rules.steps(now).stream().map(Step::action).toList();
+        if (member.is(Condition.DEAD)) {
+            return anyway.isEmpty() ? fact + ", and " + noStandby() : fact;
+        }
+        return Rules.steps(now.withDead(member)).stream()
+                .filter(step -> !anyway.contains(step.action()))
+                .findFirst()
+                .map(step -> fact + ": in " + seconds(replaceAfterTicks - silent) + ", the autopilot " + step.action())
+                .orElse(fact + ", and " + noStandby());
+    }
+
+    private String noStandby() {
+        List<NodeId> unfit = now.standbys().stream().map(Node::id).toList();
+        return unfit.isEmpty()
+                ? "there is no standby: start another node"
+                : "no standby is ready to vote: " + unfit + " need the autopilot, a priority above 0, and "
+                        + seconds(MemberWatch.STEADY_TICKS) + " in which they have caught up and reach all voters";
+    }
+
+    private void obstacle(Member node, List<String> lines) {
+        if (now.waiting().stream().map(Node::member).noneMatch(node::equals)) {
+            lines.add(node.id() + " is not added, because it has stopped or lacks the setting autopilot.voters");
+        } else if (now.standbys().size() >= Rules.MOST_STANDBYS) {
+            lines.add(node.id() + " is not added, because the limit is " + Rules.MOST_STANDBYS + " standbys");
+        }
+    }
+
+    private static String seconds(long ticks) {
+        return (ticks * Ticks.MILLIS + 999) / 1_000 + " s";
+    }
+}

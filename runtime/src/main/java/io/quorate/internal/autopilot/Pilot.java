@@ -1,0 +1,47 @@
+package io.quorate.internal.autopilot;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.internal.change.ChangeRequest;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.wire.RuntimeMessage;
+import io.quorate.spi.Hello;
+import java.util.Optional;
+
+/** What a replica asks of its {@link Autopilot}. Without one, nothing happens. Owned by the loop. */
+public interface Pilot {
+    /** Only operators change the members. */
+    Pilot NONE = new Pilot() {};
+
+    /**
+     * Advances time by one tick.
+     *
+     * @param hasReported true if the replica has sent its progress to the others in this tick
+     */
+    default void tick(boolean hasReported) {}
+
+    default void heard(Hello from, RuntimeMessage.Profile profile) {}
+
+    /** Notes that this node has asked another one to let it join. */
+    default void knocked(NodeId at) {}
+
+    /** Returns the health that the replica publishes, given the one that it has without the autopilot. */
+    default Health health(Health own, EpochRun epoch) {
+        return own;
+    }
+
+    /** Adds to the reason for which a node waits to be added. */
+    default String explain(String waiting) {
+        return waiting;
+    }
+
+    /** Returns the line for the status. */
+    default Optional<String> outlook() {
+        return Optional.empty();
+    }
+
+    /** Returns what an operator must know, because the autopilot would undo a part of the change. */
+    default Optional<String> warning(ChangeRequest request) {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,351 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.api.Change;
+import io.quorate.api.Configuration;
+import io.quorate.api.Metric;
+import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.internal.change.ChangeRequest;
+import io.quorate.internal.setup.AutopilotSettings;
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.toy.ToyFactory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Builds each situation of docs/autopilot.md in the simulator. */
+class AutopilotTest {
+    private static final long STEADY_MILLIS = 11_000;
+    private static final long LATE_MILLIS = Fleet.REPLACE_AFTER_MILLIS + 5_000;
+
+    private final Map<String, Optional<AutopilotSettings>> files = new HashMap<>();
+    private Fleet fleet;
+    private SimCluster cluster;
+    private int commands;
+
+    private static ProtocolFactory factory(String protocol) {
+        return protocol.equals("toy") ? new ToyFactory() : Quorate.with().protocol(protocol);
+    }
+
+    private void start(String protocol, int nodes, String... standbys) {
+        SimSetup setup = SimSetup.of(factory(protocol), 1).withNodes(nodes);
+        fleet = new Fleet(setup, node -> files.getOrDefault(node, Fleet.settings(3, "", 1)));
+        cluster = fleet.cluster;
+        List<SimNode> started = Stream.of(standbys).map(fleet::start).toList();
+        within(10_000, () -> started.stream().allMatch(Fleet::serves));
+        cluster.runFor(standbys.length == 0 ? 0 : STEADY_MILLIS);
+    }
+
+    @AfterEach
+    void checkHistory() {
+        cluster.checkHistory();
+    }
+
+    private void within(long millis, BooleanSupplier done) {
+        assertThat(cluster.runUntil(done, millis)).as(fleet.machines::statuses).isTrue();
+    }
+
+    private String leader() {
+        return cluster.leader().orElseThrow();
+    }
+
+    private String follower() {
+        return fleet.voters().stream()
+                .filter(node -> !node.equals(leader()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private double tolerance(String node) {
+        return cluster.replica(node)
+                .orElseThrow()
+                .metrics()
+                .values(Metric.FAILURE_TOLERANCE)
+                .get("");
+    }
+
+    private String status(String node) throws IOException {
+        return String.join(
+                "\n",
+                SimOperator.at(cluster, cluster.node(node).place.text())
+                        .status()
+                        .notes());
+    }
+
+    private Change.Result result(Change change) {
+        CompletableFuture<Change.Result> result = change.result().toCompletableFuture();
+        within(10_000, result::isDone);
+        return result.join();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft", "toy"})
+    void aNewNodeServesAsAStandbyWithinTwoSeconds(String protocol) {
+        start(protocol, 3);
+
+        SimNode next = fleet.start("n4");
+
+        within(2_000, () -> Fleet.serves(next));
+        assertThat(fleet.standbys()).containsExactly("n4");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false", "omnipaxos, true", "raft, false", "raft, true", "toy, false"})
+    void aStandbyReplacesADeadVoterWhichReturnsAsAStandby(String protocol, boolean leads) {
+        start(protocol, 3, "n4");
+        String victim = leads ? leader() : follower();
+        assertThat(tolerance("n4")).isEqualTo(1);
+
+        cluster.crash(victim);
+
+        cluster.runFor(Fleet.REPLACE_AFTER_MILLIS - 1_000);
+        assertThat(fleet.voters()).contains(victim);
+        assertThat(tolerance("n4")).isZero();
+        within(LATE_MILLIS - Fleet.REPLACE_AFTER_MILLIS + 1_000, () -> tolerance("n4") == 1);
+        assertThat(RandomScenario.members(fleet.latest())).hasSize(3).doesNotContain(victim);
+        cluster.runFor(15_000);
+        cluster.restart(victim);
+        within(5_000, () -> fleet.standbys().contains(victim) && fleet.isWhole(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, n2", "raft, n2", "omnipaxos, other", "raft, other"})
+    void aNodeThatHasLostItsDiskReplacesItselfOnlyAfterTheWholeTime(String protocol, String name) {
+        start(protocol, 3);
+
+        SimNode next = fleet.start(name, NodeId.of("n2"));
+
+        cluster.runFor(Fleet.REPLACE_AFTER_MILLIS - 1_000);
+        assertThat(fleet.latest().id()).isZero();
+        assertThat(next.replicaStatus().orElseThrow().health().detail()).contains("autopilot.replace-after");
+        within(6_000, () -> Fleet.serves(next));
+        assertThat(fleet.voters()).containsExactlyInAnyOrder("n1", name, "n3");
+    }
+
+    /** Each machine is destroyed at the moment at which the last new one is ready. */
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, true", "omnipaxos, false", "raft, true", "raft, false"})
+    void aRollOutThatTrustsReadinessKeepsTheQuorumAndFailsNoCommand(String protocol, boolean keepsNames) {
+        start(protocol, 3);
+        List<Operation> asked = new ArrayList<>();
+        for (int round = 0; round < 7; round++) {
+            SimNode old = fleet.machines.all().get(0);
+            String witness = fleet.machines.all().get(2).id.text();
+            old.close();
+            within(1_000, () -> !old.running());
+            fleet.machines.lose(old);
+            SimNode next = fleet.start(keepsNames ? old.id.text() : "m" + round);
+            for (int step = 0; !Fleet.serves(next); step++) {
+                assertThat(step).as(fleet.machines::statuses).isLessThan(3_000);
+                if (step % 20 == 0) {
+                    asked.add(cluster.propose(witness, "c" + ++commands));
+                }
+                cluster.runFor(10);
+            }
+        }
+        cluster.runFor(1_000);
+
+        assertThat(fleet.isWhole(3)).isTrue();
+        assertThat(asked).allMatch(Operation::isDecided);
+    }
+
+    @Test
+    void aDeadVoterStaysWithoutASuccessorAndTheStatusSaysWhatComesNext() throws IOException {
+        files.put("never", Fleet.settings(3, "", 0));
+        files.put("manual", Optional.empty());
+        start("raft", 3);
+        assertThat(status("n1")).contains("autopilot: nothing to do");
+        String victim = follower();
+        cluster.crash(victim);
+        cluster.runFor(LATE_MILLIS);
+        assertThat(status(leader()))
+                .contains(victim + " has been silent for", "there is no standby: start another node");
+
+        fleet.start("never");
+        fleet.start("manual");
+        cluster.runFor(2 * STEADY_MILLIS);
+        assertThat(fleet.voters()).contains(victim);
+        assertThat(fleet.standbys()).containsExactly("never");
+        assertThat(status(leader())).contains("[never] need", "manual is not added");
+
+        cluster.restart(victim);
+        fleet.start("n4");
+        cluster.runFor(2 * STEADY_MILLIS);
+        cluster.crash(victim);
+        cluster.runFor(3_000);
+        assertThat(status("n4"))
+                .containsPattern("silent for [34] s: in [23] s, the autopilot replaces " + victim + " by n4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void theTimeWithoutAQuorumEvictsNobody(String protocol) {
+        start(protocol, 3, "n4");
+        long before = fleet.latest().id();
+        String leader = leader();
+        List<String> others =
+                fleet.voters().stream().filter(node -> !node.equals(leader)).toList();
+        others.forEach(cluster::crash);
+        cluster.runFor(30_000);
+
+        cluster.restart(others.get(0));
+        within(10_000, () -> Fleet.serves(cluster.node(leader)));
+        cluster.runFor(500);
+        cluster.restart(others.get(1));
+
+        cluster.runFor(LATE_MILLIS);
+        assertThat(fleet.latest().id()).isEqualTo(before);
+    }
+
+    @Test
+    void aDeadStandbyIsRemoved() {
+        start("omnipaxos", 3, "n4");
+
+        cluster.crash("n4");
+
+        within(LATE_MILLIS, () -> fleet.standbys().isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void votersSpreadOverZonesAndReturnThereWithThePreferredLeader(String protocol) {
+        Map.of("n1", "east", "n2", "east", "n3", "west", "n4", "west")
+                .forEach((node, zone) -> files.put(node, Fleet.settings(3, zone, node.equals("n3") ? 3 : 2)));
+        files.put("tie", Fleet.settings(3, "third", 1));
+        start(protocol, 3, "n4", "tie");
+        BooleanSupplier isSpread = () -> fleet.voters().size() == 3
+                && fleet.voters().containsAll(List.of("n3", "tie"))
+                && !fleet.voters().contains("n4")
+                && cluster.leader().equals(Optional.of("n3"));
+        within(15_000, isSpread);
+        cluster.runFor(STEADY_MILLIS);
+
+        List.of("n3", "n4").forEach(cluster::crash);
+        within(15_000, () -> fleet.voters().equals(List.of("n1", "n2", "tie")) && fleet.isWhole(3));
+        cluster.runFor(2_000);
+        assertThat(leader()).isNotEqualTo("tie");
+        List.of("n3", "n4").forEach(cluster::restart);
+
+        within(25_000, isSpread);
+        assertThat(fleet.standbys()).hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aPreferredVoterThatLacksALinkDoesNotLead(String protocol) {
+        start(protocol, 5);
+        String preferred = follower();
+        files.put(preferred, Fleet.settings(3, "", 2));
+        cluster.crash(preferred);
+        cluster.cut(preferred, cluster.others(preferred, leader()).get(0));
+        cluster.restart(preferred);
+
+        cluster.runFor(3 * STEADY_MILLIS);
+        assertThat(Fleet.serves(cluster.node(preferred))).isTrue();
+        assertThat(leader()).isNotEqualTo(preferred);
+
+        cluster.heal();
+        within(15_000, () -> cluster.leader().equals(Optional.of(preferred)));
+    }
+
+    @Test
+    void anOperatorCannotGoBelowTheSettingAndLearnsThatARunningNodeReturns() throws IOException {
+        start("raft", 3, "n4");
+        Configuration two = fleet.latest().withVoters("n1", "n2");
+        assertThat(result(cluster.replica("n1").orElseThrow().reconfigure(two)).toString())
+                .contains("Refused", "fewer than autopilot.voters = 3");
+        List<String> told = new ArrayList<>();
+        long before = fleet.latest().id();
+
+        SimOperator.at(cluster, "n1")
+                .change(new ChangeRequest.RemoveLearner(NodeId.of("n4")), progress -> told.add(progress.detail()));
+
+        assertThat(told).anyMatch(text -> text.contains("will add [n4] again"));
+        within(15_000, () -> fleet.latest().id() > before && fleet.standbys().contains("n4") && fleet.isWhole(3));
+    }
+
+    @Test
+    void withFlexibleQuorumsNoVoterChanges() throws IOException {
+        start("omnipaxos", 3, "n4");
+        Configuration flexible = fleet.latest().withQuorums(new Quorums(3, 2));
+        assertThat(result(cluster.replica("n1").orElseThrow().reconfigure(flexible)))
+                .isInstanceOf(Change.Result.Done.class);
+        cluster.runFor(1_000);
+
+        cluster.crash(follower());
+        cluster.runFor(LATE_MILLIS);
+
+        assertThat(fleet.voters()).containsExactly("n1", "n2", "n3");
+        assertThat(status(leader())).contains("the quorums are no majorities");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void anOldDirectoryWhoseMembersAreAllGoneFindsTheClusterByItsName(String protocol) {
+        start(protocol, 3, "old");
+        SimNode old = cluster.node("old");
+        old.crash();
+        for (String first : List.of("n1", "n2", "n3")) {
+            fleet.machines.lose(cluster.node(first));
+            SimNode next = fleet.start("new-" + first);
+            within(30_000, () -> Fleet.serves(next));
+        }
+        cluster.runFor(15_000);
+
+        old.start();
+
+        within(15_000, () -> Fleet.serves(old) && fleet.standbys().contains("old"));
+    }
+
+    /** The members have the names of the first ones, so they cannot dial those machines. Only join can tell them. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void firstMembersWithEmptyDisksFormNoSecondCluster(int first) {
+        start("raft", first, first == 1 ? new String[] {"n2", "n3"} : new String[0]);
+        SortedMap<NodeId, String> file = new TreeMap<>();
+        for (int i = 1; i <= first; i++) {
+            file.put(NodeId.of("n" + i), "n" + i + ":7400");
+            fleet.machines.lose(cluster.node("n" + i));
+            SimNode next = fleet.start("n" + i);
+            within(30_000, () -> Fleet.serves(next));
+        }
+
+        List<SimNode> back = file.keySet().stream()
+                .map(name -> fleet.machines.start(name, name, file))
+                .toList();
+        cluster.runFor(20_000);
+
+        assertThat(back).allMatch(SimMachines::isBlank);
+        assertThat(fleet.isWhole(3)).isTrue();
+    }
+
+    @Test
+    void aFileWithoutMembersFormsNoCluster() {
+        start("raft", 1);
+        fleet.machines.lose(cluster.node("n1"));
+
+        List<SimNode> alone = Stream.of("a", "b", "c").map(fleet::start).toList();
+        cluster.runFor(20_000);
+
+        assertThat(alone).allMatch(SimMachines::isBlank);
+        Health health = alone.get(0).replicaStatus().orElseThrow().health();
+        assertThat(health.detail()).contains("looks for a member at [any-node:7400]");
+    }
+}
