@@ -167,7 +167,7 @@ public final class ConfigurationChanges {
         Map<NodeId, String> named = parts.settings().initialCluster().members();
         Map<NodeId, String> known = new TreeMap<>();
         epoch.get().configuration().members().forEach(member -> known.put(member.id(), member.address()));
-        if (!named.equals(known)) {
+        if (!named.isEmpty() && !named.equals(known)) {
             LOG.info(
                     "the members {} differ from those in the settings: {}. The settings only help to find the cluster.",
                     known,

@@ -1,5 +1,6 @@
 package io.quorate.internal.config;
 
+import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.spi.Transport;
 import java.util.LinkedHashMap;
@@ -20,7 +21,7 @@ final class HeapCheck {
      * @return a warning with all numbers, if the buffers are too large
      */
     static Optional<String> warning(ReplicaSettings settings, Transport transport, long heapBytes) {
-        int peers = settings.initialCluster().members().size() - 1;
+        int peers = nodes(settings) - 1;
         Map<String, Long> buffers = new LinkedHashMap<>();
         buffers.put("limits.pending-bytes", settings.limits().pendingBytes());
         buffers.put("the same size for session commands", settings.limits().pendingBytes());
@@ -41,6 +42,14 @@ final class HeapCheck {
         return Optional.of(settings.node() + " may run out of memory under load: its buffers can take "
                 + mebibytes(sum) + " (" + parts + "), and the heap has " + mebibytes(heapBytes)
                 + ". Start the JVM with -Xmx" + ((2 * sum) >> 20) + "m, or lower these limits");
+    }
+
+    /** A node that only joins does not know the size of its cluster, and assumes the usual one. */
+    private static int nodes(ReplicaSettings settings) {
+        int first = settings.initialCluster().members().size();
+        int voters =
+                settings.membership().autopilot().map(AutopilotSettings::voters).orElse(0);
+        return Math.max(first == 0 ? 3 : first, voters);
     }
 
     private static String mebibytes(long bytes) {

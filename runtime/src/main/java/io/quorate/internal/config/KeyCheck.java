@@ -20,6 +20,7 @@ import java.util.TreeSet;
  */
 final class KeyCheck {
     private static final String MEMBERS = ReferenceSettings.ROOT + ".members";
+    private static final String AUTOPILOT = ReferenceSettings.ROOT + ".autopilot";
 
     /** The number of wrong keys at which the check ends. */
     private static final int MAX_PROBLEMS = 100;
@@ -90,6 +91,14 @@ final class KeyCheck {
                     key,
                     HoconMessages.shown(key, given) + " is not a section with the name and the address of each member;"
                             + " write for instance members { n1 = \"10.0.0.1:7400\", n2 = \"10.0.0.2:7400\" }");
+            return;
+        }
+        if (key.equals(AUTOPILOT) && given.valueType() != ConfigValueType.NULL) {
+            refuse(
+                    key,
+                    HoconMessages.shown(key, given)
+                            + " is a value, but this is a section; write autopilot.voters = 3 to"
+                            + " turn it on, or leave it out");
             return;
         }
         ValueKind.of(standard).complaint(key, given, standard).ifPresent(text -> refuse(key, text));

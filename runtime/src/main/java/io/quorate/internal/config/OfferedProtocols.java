@@ -64,6 +64,12 @@ final class OfferedProtocols {
                 choice.module(plugin, isWanted(plugin.name())).ifPresent(module -> add(plugin, module));
             }
         }
+        if (offered.isEmpty() && wanted.isEmpty() && !problems.has(Plugins.key(Role.PROTOCOL))) {
+            problems.add(
+                    Plugins.key(Role.PROTOCOL),
+                    "this node can run no protocol; name that of the cluster to see what it lacks, for instance"
+                            + " protocol = omnipaxos");
+        }
         return offered;
     }
 
@@ -73,10 +79,10 @@ final class OfferedProtocols {
         try {
             ProtocolFactory factory = choice.wiring.make(ProtocolFactory.class, lent, module);
             offer(factory.name(), factory, lent);
-            if (!isWanted(factory.name())) {
+            if (wanted.isPresent() && !isWanted(factory.name())) {
                 choice.noteUnused(
                         "the protocol of the application is named " + factory.name() + ", but the configuration"
-                                + " chooses " + wanted.orElse("none") + "; it runs only if the cluster changes to it");
+                                + " chooses " + wanted.get() + "; it runs only if the cluster changes to it");
             }
         } catch (RuntimeException | LinkageError e) {
             failed(e, lent);

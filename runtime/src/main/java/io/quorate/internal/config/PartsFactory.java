@@ -103,7 +103,7 @@ final class PartsFactory {
         replica.checkState(machine);
         problems.throwIfAny(plugins.leftOut());
         List<Problem> idleRights = replica.idleRights(draft.settings.clients(), machine);
-        Stream.concat(doubts.stream(), idleRights.stream())
+        Stream.concat(doubts(draft), idleRights.stream())
                 .forEach(doubt -> LOG.warn(
                         "{}: {}{}",
                         doubt.key(),
@@ -210,7 +210,12 @@ final class PartsFactory {
         draft.transport.make().ifPresent(way -> checkFrames(draft.settings.limits(), way));
         problems.throwIfAny(plugins.leftOut());
         List<Problem> risks = new ProductionRisks(inUse(), problems).of(draft.settings.initialCluster());
-        return Stream.concat(doubts.stream(), risks.stream()).toList();
+        return Stream.concat(doubts(draft), risks.stream()).toList();
+    }
+
+    private Stream<Problem> doubts(Draft draft) {
+        return Stream.concat(
+                doubts.stream(), replica.membership().idleSettings(draft.settings.initialCluster()).stream());
     }
 
     /** Returns the settings without the names of plugins that the application has replaced. */
@@ -266,7 +271,10 @@ final class PartsFactory {
      */
     private void judge(InitialCluster plan, SortedMap<String, ProtocolFactory> protocols) {
         ProtocolFactory factory = protocols.get(plan.protocol());
-        if (factory != null) {
+        if (factory != null && !overrides.changes(ReconfigurationPolicy.class)) {
+            replica.membership().checkPolicy(factory);
+        }
+        if (factory != null && !plan.members().isEmpty()) {
             Configuration first = plan.genesis(
                     plan.members().keySet().stream().collect(Collectors.toMap(id -> id, id -> new UUID(0, 0))));
             String quorums = ReferenceSettings.ROOT + ".quorums";

@@ -47,7 +47,9 @@ final class ProductionRisks {
      * @return the risks, each with the place of the setting
      */
     List<Problem> of(InitialCluster cluster) {
-        checkMembers(cluster);
+        if (!cluster.members().isEmpty()) {
+            checkMembers(cluster);
+        }
         checkAddresses(cluster);
         checkAccess();
         if (config.getString("storage").equals("file")) {
@@ -69,9 +71,15 @@ final class ProductionRisks {
     private void checkMembers(InitialCluster cluster) {
         int count = cluster.members().size();
         int tolerated = (count - 1) / 2;
-        if (tolerated == 0) {
+        boolean grows = config.hasPath(MembershipSection.VOTERS) && config.getInt(MembershipSection.VOTERS) > count;
+        if (grows && count == 1) {
+            add(
+                    "members",
+                    "if the only first member loses its disk, it can form a second cluster; list three, or replace"
+                            + " members by join after the first start");
+        } else if (!grows && tolerated == 0) {
             add("members", "with " + count + " of them, the cluster stops when one node fails; use three or five");
-        } else if (count % 2 == 0) {
+        } else if (!grows && count % 2 == 0) {
             add("members", count + " members tolerate no more failures than " + (count - 1) + "; use an odd number");
         }
         int copies = cluster.quorums().accept();
@@ -87,13 +95,15 @@ final class ProductionRisks {
         long local = cluster.members().values().stream()
                 .filter(ProductionRisks::isLoopback)
                 .count();
-        if (cluster.members().size() > 1 && local > 0) {
+        boolean joins = cluster.members().isEmpty();
+        boolean isLocal = joins ? isLoopback(new Settings(config).address("address")) : local > 0;
+        if (isLocal && (cluster.members().size() != 1 || config.hasPath(MembershipSection.VOTERS))) {
             add(
-                    "members",
+                    joins ? "address" : "members",
                     "only nodes on the same machine reach a loopback address such as 127.0.0.1; use addresses that all"
                             + " machines reach");
         }
-        checkCertificate(CertifiedName.node(cluster.cluster(), NodeId.of(config.getString("node"))), local == 0);
+        checkCertificate(CertifiedName.node(cluster.cluster(), NodeId.of(config.getString("node"))), !isLocal);
     }
 
     private void checkCertificate(CertifiedName self, boolean isRemote) {
@@ -111,6 +121,12 @@ final class ProductionRisks {
                     key,
                     "without TLS, every program that reaches the node can read and change all data; docs/tls.md"
                             + " explains how to make certificates");
+            if (config.hasPath(MembershipSection.VOTERS)) {
+                add(
+                        MembershipSection.VOTERS,
+                        "without TLS, every node that starts with this file joins and may get a vote, even one of a test;"
+                                + " docs/tls.md explains how to make certificates");
+            }
         }
     }
 

@@ -60,7 +60,14 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
     Optional<InitialCluster> plan() {
         String cluster = cluster().orElse("");
         String protocol = name(Plugin.Role.PROTOCOL).orElse("");
+        if (membership().onlyJoins()) {
+            return Optional.of(new InitialCluster(cluster, protocol, new TreeMap<>(), Quorums.majority(0)));
+        }
         return members().map(members -> new InitialCluster(cluster, protocol, members, quorums(members.size())));
+    }
+
+    MembershipSection membership() {
+        return new MembershipSection(config, reader, problems);
     }
 
     /**
@@ -80,6 +87,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
         Optional<Integer> maxVersion = reader.read(ReplicaSection::maxVersion);
         Optional<ClientSettings> clients = reader.read(this::clients);
         Optional<Path> state = config.hasPath(STATE) ? reader.read(this::stateDirectory) : Optional.empty();
+        Optional<MemberSettings> membership = membership().read();
         return () -> new ReplicaSettings(
                 node.orElseThrow(),
                 address.orElseThrow(),
@@ -92,7 +100,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
                 maxVersion.orElseThrow(),
                 clients.orElseThrow(),
                 state,
-                MemberSettings.BY_HAND);
+                membership.orElseThrow());
     }
 
     /**
@@ -102,6 +110,11 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
      * @return its name, if the setting exists
      */
     Optional<String> name(Plugin.Role role) {
+        if (role == Plugin.Role.PROTOCOL
+                && !config.hasPath(role.key())
+                && membership().onlyJoins()) {
+            return Optional.empty();
+        }
         return required(
                 role.key(),
                 "no " + role.key().replace('-', ' ') + " is chosen; write for instance " + role.key() + " = omnipaxos");
@@ -149,6 +162,14 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
     private Optional<String> address(Optional<NodeId> node, Map<NodeId, String> members) {
         Optional<String> own = value(ADDRESS, Settings::address);
         Optional<String> listed = node.map(members::get);
+        if (!config.hasPath(ADDRESS)
+                && !problems.has(key(ADDRESS))
+                && membership().onlyJoins()) {
+            problem(
+                    ADDRESS,
+                    "a node without members needs the address at which the others reach it; write for instance address ="
+                            + " \"10.0.0.4:7400\"");
+        }
         if (listed.isPresent() && own.isPresent() && !own.equals(listed)) {
             problem(
                     ADDRESS,

@@ -14,7 +14,7 @@ import java.util.UUID;
  * @param node the name of the node
  * @param incarnation the random number of this formatted directory
  * @param start the newest start
- * @param protocol the protocol in the settings at the newest start
+ * @param protocol the protocol that the settings have named last; empty if they have never named one
  * @param genesis the first configuration, once the cluster has been formed
  * @param refusal the reason why other members refused this directory permanently, if they did
  */

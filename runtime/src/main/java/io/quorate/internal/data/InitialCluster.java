@@ -14,8 +14,8 @@ import java.util.UUID;
  * The first configuration in the settings of one node. It has no incarnations yet.
  *
  * @param cluster the name of the cluster
- * @param protocol the first protocol
- * @param members the first voters and their addresses
+ * @param protocol the first protocol; may be empty if there are no members
+ * @param members the first voters and their addresses; empty on a node that only joins
  * @param quorums the sizes of the quorums
  * @param mayExist false if no earlier cluster of these nodes can exist, which only the simulator knows
  */

@@ -80,6 +80,12 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
                             + ". The restored cluster needs another name, so that the two can never exchange messages."
                             + " Change the name of the cluster in the settings of all nodes");
         }
+        if (plan.members().isEmpty()) {
+            throw new StartException(
+                    Subject.NODE,
+                    "a restore forms a new cluster, but the settings only have join. Add protocol and the first members,"
+                            + " with " + node + " among them, and restore the directory of each one");
+        }
         if (!plan.members().containsKey(node)) {
             throw new StartException(
                     Subject.NODE,

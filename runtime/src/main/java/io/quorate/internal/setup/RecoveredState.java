@@ -132,7 +132,8 @@ public record RecoveredState(
             });
             long start = random.getAsLong();
             String protocol = settings.initialCluster().protocol();
-            Identity identity = found.map(known -> known.started(start, writes(recovery), protocol))
+            Identity identity = found.map(known ->
+                            known.started(start, writes(recovery), protocol.isEmpty() ? known.protocol() : protocol))
                     .orElseGet(() -> new Identity(
                             settings.initialCluster().cluster(),
                             settings.node(),
@@ -198,6 +199,9 @@ public record RecoveredState(
      */
     private static void checkProtocol(ReplicaSettings settings, Epoch running, Set<String> earlier) {
         String wanted = settings.initialCluster().protocol();
+        if (wanted.isEmpty()) {
+            return;
+        }
         String found = running.goal().orElse(running).configuration().protocol();
         if (!wanted.equals(found) && earlier.contains(wanted)) {
             LOG.warn(

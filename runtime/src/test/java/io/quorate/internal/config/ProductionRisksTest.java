@@ -66,6 +66,13 @@ class ProductionRisksTest {
                 .write(certificates);
     }
 
+    @Test
+    void theAutopilotIsARiskOnlyWithoutTls() {
+        assertThat(risks("autopilot.voters = 3", 2, "a:1", "b:1", "c:1")).isEmpty();
+        assertThat(risks("autopilot.voters = 3, transport-tcp.tls.directory = \"\"", 2, "a:1", "b:1", "c:1"))
+                .anyMatch(risk -> risk.startsWith("quorate.autopilot.voters: without TLS, every node"));
+    }
+
     @ParameterizedTest
     @CsvSource({"other, P3D, is for quorate://other/node/n1", "orders, P1D, has expired"})
     void anUnusableCertificateIsNamed(String cluster, Duration life, String risk) throws IOException {

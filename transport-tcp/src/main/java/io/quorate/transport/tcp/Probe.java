@@ -9,6 +9,8 @@ import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -28,10 +30,15 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
         return probe.answer;
     }
 
-    /** Dials the addresses of a name, until a node answers. Blocks. */
+    /**
+     * Dials the addresses of a name, until a node answers. Blocks. The order is random, because the first address may always be
+     * that of this node, or of another one that waits to join.
+     */
     private void ask(HostPort place, List<InetSocketAddress> addresses) {
         String why = "the name '" + ForeignText.cut(place.host()) + "' cannot be looked up";
-        for (InetSocketAddress address : addresses) {
+        List<InetSocketAddress> shuffled = new ArrayList<>(addresses);
+        Collections.shuffle(shuffled);
+        for (InetSocketAddress address : shuffled) {
             try {
                 Hello hello = ask(address);
                 transport.loop().execute(() -> answer.complete(hello));

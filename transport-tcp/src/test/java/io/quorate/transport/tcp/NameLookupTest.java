@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -99,6 +100,22 @@ final class NameLookupTest extends TcpCase {
         assertThat(Probe.of(transport, named()).toCompletableFuture())
                 .succeedsWithin(PATIENCE)
                 .isEqualTo(other.hello());
+    }
+
+    /** The first address may be that of the asking node. Chance fails this test once in 2^63 runs. */
+    @Test
+    void repeatedProbesFindEveryNodeOfAName() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
+        TransportNode twin = node(N1, named().replace("two", "127.0.0.2"), new Settings().build())
+                .start();
+        names.put("two", new InetAddress[] {address(2), address(1)});
+        assertThat(Stream.generate(() -> Probe.of(transport, named())
+                                .toCompletableFuture()
+                                .join())
+                        .limit(64)
+                        .distinct()
+                        .limit(2))
+                .containsExactlyInAnyOrder(other.hello(), twin.hello());
     }
 
     @Test
