@@ -6,6 +6,7 @@ import static io.quorate.internal.autopilot.Situation.Condition.STEADY;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
+import io.quorate.api.Quorums;
 import io.quorate.internal.autopilot.Situation.Condition;
 import io.quorate.internal.autopilot.Situation.Node;
 import io.quorate.internal.change.ChangeRequest;
@@ -27,7 +28,7 @@ record Rules(Situation now) {
                         rules.replaceDeadVoter(),
                         rules.removeDeadStandby(),
                         rules.admit(),
-                        rules.makeRoomForSuccessor(),
+                        rules.replaceInPlace(),
                         rules.improve(),
                         rules.preferLeader())
                 : Stream.of(rules.removeDeadStandby(), rules.admit(), rules.preferLeader());
@@ -74,16 +75,21 @@ record Rules(Situation now) {
                         standbys(with(now.standbys(), node)), "adds " + node.id() + " as a standby", "it runs"));
     }
 
-    /** 5. A node waits under the name or the address of a dead voter, and no voter is missing. Rules 4 and 1 follow. */
-    private Stream<Step> makeRoomForSuccessor() {
+    /**
+     * 5. A node waits under the name or the address of a dead voter, and no voter is missing. This change first removes the
+     * voter. If it ends there, rules 4 and 1 do the rest.
+     */
+    private Stream<Step> replaceInPlace() {
         return dead(now.voters())
-                .filter(any ->
-                        now.voters().size() >= now.wanted() && now.standbys().size() < MOST_STANDBYS)
-                .filter(voter -> now.waiting().stream().anyMatch(node -> succeeds(node, voter)))
-                .map(voter -> new Step(
-                        voters(without(now.voters(), voter), false),
-                        "makes room for the successor of " + voter.id(),
-                        "that voter is dead, and a node with another directory waits in its place"));
+                .filter(any -> now.voters().size() >= now.wanted())
+                .flatMap(
+                        voter -> now.waiting().stream()
+                                .filter(node -> succeeds(node, voter))
+                                .map(
+                                        node -> new Step(
+                                                voters(exchanged(voter, node), false),
+                                                "replaces " + voter.id() + " by the new directory of " + node.id(),
+                                                "the old one is dead. If only a volume is missing, the cluster moves to another disk")));
     }
 
     private boolean succeeds(Node waiting, Node voter) {
@@ -146,16 +152,22 @@ record Rules(Situation now) {
         return nodes.stream().filter(node -> !node.equals(less)).toList();
     }
 
+    private static List<Member> members(List<Node> nodes) {
+        return nodes.stream().map(Node::member).toList();
+    }
+
     private ChangeRequest voters(List<Node> voters, boolean retains) {
-        String[] names = voters.stream().map(node -> node.id().text()).toArray(String[]::new);
-        return new ChangeRequest.Reconfigure(
-                now.configuration().withVoters(names).retaining(retains));
+        List<Node> standbys =
+                now.standbys().stream().filter(node -> !voters.contains(node)).toList();
+        Configuration next = now.configuration()
+                .withMembers(members(voters), members(standbys), Quorums.majority(voters.size()))
+                .retaining(retains);
+        return new ChangeRequest.Reconfigure(next.withLeader(next.leader().filter(next::isVoter)));
     }
 
     private ChangeRequest standbys(List<Node> standbys) {
         Configuration present = now.configuration();
-        List<Member> learners = standbys.stream().map(Node::member).toList();
-        return new ChangeRequest.Reconfigure(present.withMembers(present.voters(), learners, present.quorums())
+        return new ChangeRequest.Reconfigure(present.withMembers(present.voters(), members(standbys), present.quorums())
                 .retaining(false));
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.testkit.toy.ToyFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -212,6 +213,49 @@ class AutopilotTest {
 
         cluster.runFor(LATE_MILLIS);
         assertThat(fleet.latest().id()).isEqualTo(before);
+    }
+
+    /** The policy that only allows joint consensus refuses every change of the voters under OmniPaxos. */
+    @Test
+    void aRefusedStepIsShownAndBlocksNoOther() throws IOException {
+        SimSetup setup = SimSetup.of(factory("omnipaxos"), 1).changing(Voters.JOINT);
+        fleet = new Fleet(setup, node -> Fleet.settings(5, "", 1));
+        cluster = fleet.cluster;
+        fleet.start("n4");
+        cluster.runFor(LATE_MILLIS);
+
+        fleet.start("n5");
+
+        within(2_000, () -> fleet.standbys().size() == 2);
+        assertThat(fleet.voters()).hasSize(3);
+        assertThat(status(leader())).contains("tries again", "promotes n4", "The answer was: ");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void theAutopilotAddsNoWakeUpsWhenIdleOrBusy(String protocol) {
+        List<Long> with = wakeUps(protocol);
+        List.of("n1", "n2", "n3").forEach(node -> files.put(node, Optional.empty()));
+
+        List<Long> without = wakeUps(protocol);
+
+        System.out.println(
+                protocol + ": wake-ups when idle and busy: " + with + ", and without the autopilot " + without);
+        assertThat(with.get(0)).isLessThanOrEqualTo(without.get(0) * 102 / 100);
+        assertThat(with.get(1)).isLessThanOrEqualTo(without.get(1) * 102 / 100);
+    }
+
+    private List<Long> wakeUps(String protocol) {
+        start(protocol, 3);
+        cluster.runFor(2_000);
+        long begin = cluster.traffic().wakeUps();
+        cluster.runFor(20_000);
+        long idle = cluster.traffic().wakeUps();
+        for (int i = 0; i < 1_000; i++) {
+            cluster.propose(leader(), "c" + ++commands);
+            cluster.runFor(2);
+        }
+        return List.of(idle - begin, cluster.traffic().wakeUps() - idle);
     }
 
     @Test
