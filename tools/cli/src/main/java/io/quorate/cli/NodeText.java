@@ -74,7 +74,12 @@ final class NodeText {
             table.row(first.node().text(), "first member", first.address(), first.heard() ? present : "missing");
         }
         view.status().waiting().forEach(node -> table.row(node.id().text(), "waits to join", node.address(), "yes"));
-        return table + view.notes().stream().map(note -> "note: " + note + "\n").collect(Collectors.joining());
+        StatusNotes notes = StatusNotes.of(view);
+        return table
+                + notes.autopilot()
+                        .map(next -> StatusNotes.AUTOPILOT + next + "\n")
+                        .orElse("")
+                + notes.problems().stream().map(note -> "note: " + note + "\n").collect(Collectors.joining());
     }
 
     private static String part(Configuration configuration, Member member) {

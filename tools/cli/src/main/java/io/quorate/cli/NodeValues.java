@@ -65,7 +65,9 @@ final class NodeValues {
                                 Map.of("node", first.node().text(), "address", first.address(), "heard", first.heard()))
                         .toList());
         values.put("waiting", of(view.status().waiting()));
-        values.put("notes", view.notes());
+        StatusNotes notes = StatusNotes.of(view);
+        values.put("notes", notes.problems());
+        notes.autopilot().ifPresent(next -> values.put("autopilot", next));
         return values;
     }
 

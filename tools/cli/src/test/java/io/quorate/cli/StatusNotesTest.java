@@ -1,0 +1,38 @@
+package io.quorate.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.Role;
+import io.quorate.internal.admin.NodeReport;
+import io.quorate.internal.admin.NodeView;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class StatusNotesTest {
+    private static NodeReport report(String... notes) {
+        NodeId n1 = NodeId.of("n1");
+        ReplicaStatus status = new ReplicaStatus(
+                n1, Role.LEADER, Optional.of(n1), Optional.empty(), List.of(), 0, 0, 0, 0, 0, 1, Health.SERVING);
+        return new NodeReport(
+                new NodeView("orders", "n1:1", status, List.of(), List.of(), "", List.of(notes), Optional.empty()),
+                List.of());
+    }
+
+    @Test
+    void theAutopilotHasALineOfItsOwnAndIsNoProblem() {
+        NodeReport report = report("renew it", "autopilot: nothing to do");
+        assertThat(NodeText.status(report)).endsWith("\nautopilot: nothing to do\nnote: renew it\n");
+        assertThat(NodeValues.status(report).get("autopilot")).isEqualTo("nothing to do");
+        assertThat(NodeValues.status(report).get("notes")).isEqualTo(List.of("renew it"));
+    }
+
+    @Test
+    void aNodeWithoutTheAutopilotDoesNotMentionIt() {
+        assertThat(NodeText.status(report("renew it"))).doesNotContain("autopilot");
+        assertThat(NodeValues.status(report("renew it"))).doesNotContainKey("autopilot");
+    }
+}
