@@ -8,8 +8,11 @@ import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.data.InitialCluster;
+import io.quorate.internal.setup.AutopilotSettings;
+import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -67,6 +70,28 @@ public final class SimCluster {
      */
     public static SimCluster withStoredState(SimSetup setup) {
         return new SimCluster(new SimWorld(setup, Optional.empty(), false, true));
+    }
+
+    /**
+     * Creates a cluster with the autopilot, which keeps the number of first members as voters. A node that {@link #join}s
+     * becomes a standby.
+     *
+     * @param setup the setup of the simulation, with an odd number of at least three nodes
+     * @param application describes the application; empty for the ledger
+     * @param replaceAfterMillis the silence after which a member counts as dead; at least 5000
+     * @return the cluster before its first event
+     * @throws IllegalArgumentException if the autopilot does not run with these numbers
+     */
+    public static SimCluster withAutopilot(
+            SimSetup setup, Optional<StateMachine<?>> application, int replaceAfterMillis) {
+        if (setup.nodes() < 3 || setup.nodes() % 2 == 0 || replaceAfterMillis < 5_000) {
+            throw new IllegalArgumentException("the autopilot needs an odd number of at least 3 nodes, and at least"
+                    + " 5000 ms; not " + setup.nodes() + " nodes and " + replaceAfterMillis + " ms");
+        }
+        AutopilotSettings settings = new AutopilotSettings(setup.nodes(), Ticks.ofMillis(replaceAfterMillis), "", 1);
+        SimWorld world = new SimWorld(setup, application, false, false);
+        world.membership = node -> new MemberSettings(List.of(), Optional.of(settings));
+        return new SimCluster(world);
     }
 
     SimCluster(SimWorld world) {

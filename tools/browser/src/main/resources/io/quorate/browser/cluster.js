@@ -59,6 +59,7 @@ function drawLink(element, {name, one, other, cut, opposite}) {
   set(element.querySelector('path'), {transform: `translate(${opposite ? -half / 4 : 0}) rotate(${-degrees})`});
   element.classList.toggle('cut', cut);
   element.classList.toggle('unused', [one, other].some(node => ['down', 'removed'].includes(node.role)));
+  element.classList.toggle('standby', [one, other].some(node => node.role === 'standby'));
   element.dataset.action = (cut ? 'heal:' : 'cut:') + name;
   write(element, 'title', `${cut ? 'Heal' : 'Cut'} the link between ${one.name} and ${other.name}`);
 }
@@ -81,6 +82,14 @@ function drawList(list, items) {
   if (list.innerHTML !== items.map(item => item.outerHTML).join('')) list.replaceChildren(...items);
 }
 
+function drawAutopilot(line, [report]) {
+  line.hidden = !report;
+  if (!report) return;
+  line.querySelector('.tolerance').classList.toggle('none', report.tolerance === 0);
+  write(line, '.tolerance', `${report.tolerance || 'no'} voter may fail`);
+  write(line, '.outlook', report.outlook);
+}
+
 /** Draws a cluster as the child of a parent with an index. */
 export function drawCluster(parent, index, cluster) {
   const section = parent.children[index] ?? parent.appendChild(create('cluster'));
@@ -89,6 +98,7 @@ export function drawCluster(parent, index, cluster) {
   write(section, 'h2', cluster.name);
   write(section, '.service', cluster.service.available ? '✓ serving' : '✕ no service');
   write(section, '.outage', seconds(cluster.service.outageMillis));
+  drawAutopilot(section.querySelector('.autopilot'), cluster.autopilot);
   drawEach(section.querySelector('.links'), 'link', links(nodes, cluster.cut), drawLink);
   drawEach(section.querySelector('.nodes'), 'node', nodes, drawNode);
   drawList(section.querySelector('.events'), cluster.events.map(event =>

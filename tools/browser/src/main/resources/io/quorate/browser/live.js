@@ -4,6 +4,7 @@ import {describe, drawCluster, seconds} from './cluster.js';
 
 const STORY = ['agree', 'lost-follower', 'lost-leader', 'no-majority', 'quorum-loss', 'constrained'];
 const HINT = 'Click a link to cut or heal it. Click a node to kill, pause or restart it. Every action applies to all clusters.';
+const AUTOPILOT_HINT = 'Click a voter (a leader or a follower) and kill it. After 5 s of silence, a standby gets its vote. Restart the node, and it becomes a standby.';
 
 const $ = id => document.getElementById(id);
 const root = document.documentElement.classList;
@@ -22,6 +23,7 @@ function start(query) {
   scene = Object.hasOwn(scenes, given.get('scene')) ? given.get('scene') : undefined;
   view = undefined;
   $('seed').value = given.get('seed') ?? 1;
+  $('autopilot').checked = new URLSearchParams(`${given}&${scenes[scene]?.query ?? ''}`).get('autopilot') === '1';
   showFrozen(given.has('at'));
   showScene(given.has('story') && STORY.includes(scene));
   history.replaceState(null, '', '?' + query);
@@ -84,7 +86,7 @@ function showFrozen(frozen) {
 function showScene(asStory) {
   root.toggle('story', asStory);
   $('title').textContent = scenes[scene]?.title ?? '';
-  $('caption').textContent = scenes[scene]?.text ?? HINT;
+  $('caption').textContent = scenes[scene]?.text ?? ($('autopilot').checked ? AUTOPILOT_HINT : HINT);
   $('page').textContent = `${STORY.indexOf(scene) + 1} of ${STORY.length}`;
   document.querySelectorAll('[data-scene]').forEach(one => one.setAttribute('aria-pressed', one.dataset.scene === scene));
 }
@@ -126,7 +128,7 @@ async function share() {
 const BUTTONS = {
   share,
   replay: () => start(location.search.slice(1)),
-  reset: () => start('seed=' + $('seed').value),
+  reset: () => start('seed=' + $('seed').value + ($('autopilot').checked ? '&autopilot=1' : '')),
   tell: () => start('story&scene=' + STORY[0]),
   back: () => turnPage(-1),
   next: () => turnPage(1),
@@ -168,6 +170,7 @@ document.addEventListener('keydown', event => {
 });
 
 $('speed').onchange = () => control('speed=' + speed());
+$('autopilot').onchange = BUTTONS.reset;
 $('seed').onchange = () => {
   const query = new URLSearchParams(location.search);
   query.set('seed', $('seed').value);

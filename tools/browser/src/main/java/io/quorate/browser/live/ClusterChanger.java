@@ -95,11 +95,15 @@ final class ClusterChanger {
         return latest.filter(task -> !task.ended).isPresent();
     }
 
-    /** Continues the change, and stops nodes that are no longer voters. */
+    /** Continues the change. */
     void step() {
         if (isBusy()) {
             latest.orElseThrow().step();
         }
+    }
+
+    /** Stops nodes that are no longer voters. */
+    void removeFormerVoters() {
         statuses.configuration().ifPresent(this::removeFormerVoters);
     }
 

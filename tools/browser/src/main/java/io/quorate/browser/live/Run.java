@@ -1,5 +1,6 @@
 package io.quorate.browser.live;
 
+import io.quorate.browser.nodes.Nodes;
 import io.quorate.browser.nodes.RealNodes;
 import io.quorate.browser.nodes.SimulatedNodes;
 import io.quorate.browser.report.Chart;
@@ -29,14 +30,16 @@ final class Run implements AutoCloseable {
         this.script = script;
         try {
             for (String protocol : protocols.names()) {
-                sides.add(new Side(
-                        protocol,
-                        protocols,
-                        real
-                                ? new RealNodes(protocol, script.nodes())
-                                : new SimulatedNodes(protocol, script.nodes(), script.seed(), protocols.names())));
+                Nodes nodes = real
+                        ? new RealNodes(protocol, script.voters(), script.autopilot())
+                        : new SimulatedNodes(
+                                protocol, script.voters(), script.seed(), protocols.names(), script.autopilot());
+                sides.add(new Side(protocol, protocols, nodes, script.autopilot()));
             }
             sides.forEach(Side::awaitStart);
+            // In two passes, so that real clusters wait at the same time.
+            sides.forEach(side -> side.autopilot.ifPresent(pilot -> pilot.startStandbys(script.nodes())));
+            sides.forEach(side -> side.autopilot.ifPresent(AutopilotWatch::awaitStandbys));
             sides.forEach(side -> side.clients.send());
             performDue();
         } catch (RuntimeException e) {

@@ -47,7 +47,13 @@ enum Scene {
             "Three nodes in a chain",
             "nodes=3&do=4000:cut:n1:n2",
             "n2 no longer hears the leader, but n3 hears both.",
-            Map.of("omnipaxos", Outcome.LEADER_STAYS, "raft", Outcome.LEADER_STAYS, "toy", Outcome.LEADER_STAYS));
+            Map.of("omnipaxos", Outcome.LEADER_STAYS, "raft", Outcome.LEADER_STAYS, "toy", Outcome.LEADER_STAYS)),
+    TAKEOVER(
+            "A standby takes over",
+            "autopilot=1&do=4000:kill:n3",
+            "The autopilot keeps three voters. n4 and n5 are standbys, which store the log but do not vote. When n3 has"
+                    + " been silent for 5 s, one of them gets its vote. Restart n3, and it soon becomes a standby.",
+            Map.of());
 
     /** What happens in a scene under a protocol. */
     private enum Outcome {

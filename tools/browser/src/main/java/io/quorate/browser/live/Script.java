@@ -11,13 +11,16 @@ import java.util.stream.Stream;
  *
  * @param seed the seed of the simulator
  * @param nodes the number of nodes with which each cluster begins
+ * @param autopilot true if the autopilot keeps three voters, and the other nodes are standbys
  * @param actions the actions, in the order of their times
  */
-record Script(long seed, int nodes, List<Timed> actions) {
+record Script(long seed, int nodes, boolean autopilot, List<Timed> actions) {
     /** The longest run. The simulator keeps the whole history in memory. */
     static final long MAX_MILLIS = 600_000;
     /** The limit on actions, so that an address stays usable. */
     static final int MAX_ACTIONS = 200;
+
+    private static final int AUTOPILOT_VOTERS = 3;
 
     /** An action, and its time since the start of the run. */
     record Timed(long millis, Action action) {
@@ -50,6 +53,7 @@ record Script(long seed, int nodes, List<Timed> actions) {
         return new Script(
                 query.number("seed", 1, 0, Long.MAX_VALUE),
                 (int) query.number("nodes", 5, 3, 5),
+                query.number("autopilot", 0, 0, 1) == 1,
                 Splitter.on(',')
                         .omitEmptyStrings()
                         .splitToStream(query.text("do"))
@@ -57,18 +61,24 @@ record Script(long seed, int nodes, List<Timed> actions) {
                         .toList());
     }
 
+    /** Returns the number of nodes that form each cluster. */
+    int voters() {
+        return autopilot ? AUTOPILOT_VOTERS : nodes;
+    }
+
     /** Returns a copy with one more action. It follows the other actions of the same time. */
     Script with(long millis, Action action) {
         return new Script(
                 seed,
                 nodes,
+                autopilot,
                 Stream.concat(actions.stream(), Stream.of(new Timed(millis, action)))
                         .toList());
     }
 
     @Override
     public String toString() {
-        return "seed=" + seed + "&nodes=" + nodes
+        return "seed=" + seed + "&nodes=" + nodes + (autopilot ? "&autopilot=1" : "")
                 + (actions.isEmpty()
                         ? ""
                         : actions.stream().map(Timed::toString).collect(Collectors.joining(",", "&do=", "")));

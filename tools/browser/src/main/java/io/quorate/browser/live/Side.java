@@ -25,6 +25,9 @@ final class Side {
 
     final Nodes nodes;
     final Clients clients;
+    /** Empty if only the visitor changes the members. */
+    final Optional<AutopilotWatch> autopilot;
+
     private final ReplicaStatuses statuses;
     private final InjectedFaults faults;
     private final ClusterChanger changer;
@@ -41,7 +44,7 @@ final class Side {
     private long epoch;
     private long millis;
 
-    Side(String protocol, Protocols shown, Nodes nodes) {
+    Side(String protocol, Protocols shown, Nodes nodes, boolean hasAutopilot) {
         this.shown = shown;
         this.firstProtocol = protocol;
         this.protocol = protocol;
@@ -50,6 +53,9 @@ final class Side {
         statuses = new ReplicaStatuses(nodes);
         faults = new InjectedFaults(nodes);
         changer = new ClusterChanger(nodes, faults, text -> note(text, false));
+        autopilot = hasAutopilot
+                ? Optional.of(new AutopilotWatch(nodes, faults, text -> note(text, false)))
+                : Optional.empty();
     }
 
     private static String title(String protocol) {
@@ -115,7 +121,7 @@ final class Side {
         }
         note(action.inWords(), true);
         switch (action.kind()) {
-            case REPLACE -> changer.replaceVoter();
+            case REPLACE -> replaceVoter();
             case SWITCH -> switchProtocol();
             case KILL_LEADER ->
                 statuses.leader()
@@ -131,6 +137,14 @@ final class Side {
         }
     }
 
+    private void replaceVoter() {
+        if (autopilot.isPresent()) {
+            note("nothing happens: the autopilot chooses the voters; kill one, and a standby replaces it", false);
+        } else {
+            changer.replaceVoter();
+        }
+    }
+
     private void switchProtocol() {
         if (shown.names().size() == 1) {
             note("nothing happens: there is no other protocol; start with a second --protocol", false);
@@ -142,6 +156,9 @@ final class Side {
     void step() {
         boolean wasAvailable = clients.service().available();
         changer.step();
+        if (autopilot.isEmpty()) { // Otherwise, a former voter returns as a standby.
+            changer.removeFormerVoters();
+        }
         nodes.advance(Run.STEP_MILLIS);
         millis += Run.STEP_MILLIS;
         clients.collect(millis);
@@ -151,6 +168,7 @@ final class Side {
             note(wasAvailable ? "clients get no answers" : "clients get answers again", false);
         }
         statuses.configuration().filter(now -> now.epoch() > epoch).ifPresent(this::noteEpoch);
+        autopilot.ifPresent(AutopilotWatch::step);
     }
 
     private void noteEpoch(Configuration now) {
@@ -167,6 +185,7 @@ final class Side {
                 case "candidate" -> "tries to become the leader";
                 case "follower" -> before.equals("leader") ? "no longer leads" : "is a follower";
                 case "learner" -> "fetches the log";
+                case "standby" -> "is a standby";
                 case "waiting" -> "waits to take part";
                 default -> "is " + node.role();
             };
@@ -184,11 +203,18 @@ final class Side {
     private List<View.Node> nodeViews() {
         return nodes.names().stream()
                 .map(name -> statuses.view(name, faults.isPaused(name)))
+                .map(node -> autopilot.isPresent() ? node.withLearnerAsStandby() : node)
                 .toList();
     }
 
     View.Cluster view() {
         return new View.Cluster(
-                name(), nodeViews(), faults.cut(), clients.service(), changer.phases(), List.copyOf(events));
+                name(),
+                nodeViews(),
+                faults.cut(),
+                clients.service(),
+                changer.phases(),
+                List.copyOf(events),
+                autopilot.map(AutopilotWatch::view).stream().toList());
     }
 }

@@ -17,18 +17,38 @@ record View(long millis, String script, List<Cluster> clusters, Chart throughput
      * @param name its present protocol, and after a switch also the first one
      * @param phases the phases of the latest change of the members or the protocol
      * @param events the latest events, the newest first
+     * @param autopilot one element with the autopilot, otherwise none
      */
     record Cluster(
-            String name, List<Node> nodes, List<Link> cut, Service service, List<Phase> phases, List<Event> events) {}
+            String name,
+            List<Node> nodes,
+            List<Link> cut,
+            Service service,
+            List<Phase> phases,
+            List<Event> events,
+            List<Autopilot> autopilot) {}
+
+    /**
+     * The report of a cluster with the autopilot.
+     *
+     * @param tolerance the number of voters that may fail now
+     * @param outlook what the autopilot does next, as in {@code admin status}
+     */
+    record Autopilot(int tolerance, String outlook) {}
 
     /**
      * One node, as it reports itself.
      *
-     * @param role its role, or one of "down", "paused", "waiting" and "removed"
+     * @param role its role, or one of "down", "paused", "waiting", "standby" and "removed"
      * @param round its ballot, term or round; empty if it has none
      * @param problem the reason why it cannot serve clients; empty if it can
      */
-    record Node(String name, String role, String round, long last, long decided, String problem) {}
+    record Node(String name, String role, String round, long last, long decided, String problem) {
+        /** Returns this node in the words of the autopilot. */
+        Node withLearnerAsStandby() {
+            return role.equals("learner") ? new Node(name, "standby", round, last, decided, problem) : this;
+        }
+    }
 
     /**
      * The experience of the clients.

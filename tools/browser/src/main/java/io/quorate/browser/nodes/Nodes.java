@@ -8,6 +8,9 @@ import java.util.Set;
 
 /** The nodes of one cluster and their network. One thread calls all methods; any thread may call {@link #millis}. */
 public interface Nodes extends AutoCloseable {
+    /** The setting {@code autopilot.replace-after} of nodes with the autopilot: the shortest that it allows. */
+    int REPLACE_AFTER_MILLIS = 5_000;
+
     /** Returns the names of all nodes, also of those that are down. */
     List<String> names();
 

@@ -29,6 +29,7 @@ public final class RealNodes implements Nodes {
             storage-file { segment-bytes = 4MiB, spare-bytes = 4MiB }""");
 
     private final String protocol;
+    private final Config shared;
     private final Path directory;
     private final Map<String, String> addresses = new TreeMap<>();
     private final Map<String, RealNode> running = new TreeMap<>();
@@ -36,7 +37,17 @@ public final class RealNodes implements Nodes {
 
     /** Starts the nodes n1, n2 and so on. */
     public RealNodes(String protocol, int count) {
+        this(protocol, count, false);
+    }
+
+    /** Starts the nodes n1, n2 and so on. The autopilot keeps as many voters. */
+    public RealNodes(String protocol, int count, boolean autopilot) {
         this.protocol = protocol;
+        shared = autopilot
+                ? ConfigFactory.parseMap(Map.of("voters", count, "replace-after", REPLACE_AFTER_MILLIS + "ms"))
+                        .atKey("autopilot")
+                        .withFallback(SETTINGS)
+                : SETTINGS;
         try {
             directory = Files.createTempDirectory("quorate-live");
         } catch (IOException e) {
@@ -108,7 +119,7 @@ public final class RealNodes implements Nodes {
         String log = directory.resolve(name).toString();
         return ConfigFactory.parseMap(
                         Map.of("node", name, "protocol", protocol, "members", addresses, "storage-file.directory", log))
-                .withFallback(SETTINGS)
+                .withFallback(shared)
                 .atKey("quorate");
     }
 

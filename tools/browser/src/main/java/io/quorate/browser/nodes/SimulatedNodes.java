@@ -30,11 +30,18 @@ public final class SimulatedNodes implements Nodes {
 
     /** Starts the nodes n1, n2 and so on. They can switch to the later protocols. */
     public SimulatedNodes(String protocol, int count, long seed, List<String> later) {
+        this(protocol, count, seed, later, false);
+    }
+
+    /** Starts the nodes n1, n2 and so on. The autopilot keeps as many voters. */
+    public SimulatedNodes(String protocol, int count, long seed, List<String> later, boolean autopilot) {
         SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), seed)
                 .withNodes(count)
                 .withSnapshots(SNAPSHOTS, TransferSettings.DEFAULT)
                 .withLater(0, later.stream().map(Quorate.with()::protocol).toArray(ProtocolFactory[]::new));
-        cluster = new SimCluster(setup, Optional.of(Counter.MACHINE));
+        cluster = autopilot
+                ? SimCluster.withAutopilot(setup, Optional.of(Counter.MACHINE), REPLACE_AFTER_MILLIS)
+                : new SimCluster(setup, Optional.of(Counter.MACHINE));
     }
 
     @Override

@@ -98,6 +98,33 @@ class PageTest {
     }
 
     @Test
+    void theVisitorTurnsOnTheAutopilotAndAStandbyReplacesAKilledVoter() {
+        open("at=100");
+        browser.shows("#clock", "0.1 s");
+        assertThat(browser.find(".autopilot").isDisplayed()).isFalse();
+        browser.click("#speed [value='400']");
+        browser.click("#autopilot");
+        browser.shows(".standby .name", "n4.n5.n4.n5");
+        browser.shows(".autopilot", "(1 voter may fail autopilot: nothing to do.?){2}");
+        browser.click(".node[data-name=n2]");
+        browser.click("#menu [value=kill]");
+        browser.shows(".standby .name", "n5.n5");
+        assertThat(browser.address()).contains("&autopilot=1&do=");
+
+        browser.click("#autopilot");
+        browser.shows(".follower .name", "(n2.n3.n4.n5.?){2}");
+        assertThat(browser.find(".autopilot").isDisplayed()).isFalse();
+    }
+
+    @Test
+    void theSceneOfATakeoverCountsDown() {
+        open("scene=takeover&at=7500");
+        browser.shows("#clock", "7.5 s");
+        assertThat(browser.find("#autopilot").isSelected()).isTrue();
+        browser.shows(".autopilot", "(no voter may fail autopilot: n3 has been silent [^|]* replaces n3 by n4.?){2}");
+    }
+
+    @Test
     void theStoryNeedsNoMouse() {
         open("");
         browser.press("s");

@@ -83,6 +83,32 @@ class SceneTest {
     }
 
     @Test
+    void aStandbyGetsTheVoteOfADeadNodeWhichReturnsAsAStandby() {
+        View.Autopilot atRest = new View.Autopilot(1, "autopilot: nothing to do");
+        play(Scene.TAKEOVER, run -> {
+            at(run, 0).forEach(cluster -> {
+                assertThat(withRole(cluster, "standby")).containsExactly("n4", "n5");
+                assertThat(cluster.autopilot()).containsExactly(atRest);
+            });
+            at(run, 7_500).forEach(cluster -> {
+                assertThat(cluster.autopilot().get(0).tolerance()).isZero();
+                assertThat(cluster.autopilot().get(0).outlook())
+                        .matches("autopilot: n3 has been silent for . s: in . s, the autopilot replaces n3 by n4");
+            });
+            at(run, 13_000).forEach(cluster -> {
+                assertThat(withRole(cluster, "down")).containsExactly("n3");
+                assertThat(withRole(cluster, "standby")).containsExactly("n5");
+                assertThat(cluster.autopilot()).containsExactly(atRest);
+            });
+            run.perform(Action.parse("restart:n3"));
+            at(run, 22_000).forEach(cluster -> {
+                assertThat(withRole(cluster, "standby")).containsExactly("n3", "n5");
+                assertThat(cluster.service().available()).isTrue();
+            });
+        });
+    }
+
+    @Test
     void theLeaderOfAChainStays() {
         play(
                 Scene.CHAINED,
