@@ -28,6 +28,10 @@ groups:
         expr: quorate_can_serve == 0
         for: 5m
         annotations: { summary: "{{ $labels.instance }} serves no clients. Its status gives the reason" }
+      - alert: QuorateNoFailureTolerance
+        expr: quorate_failure_tolerance == 0 and count without (peer) (quorate_peer_reachable) > 1
+        for: 10m
+        annotations: { summary: "{{ $labels.instance }} hears too few voters to tolerate the failure of another" }
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_days < 14
         annotations: { summary: "the certificate of {{ $labels.instance }} expires soon" }

@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * An alert for Prometheus. Evaluates the small part of its language that our alerts use: one comparison with a number, on
- * the left side a value, {@code rate}, {@code increase}, or the quotient of two.
+ * the left side a value, {@code rate}, {@code increase}, or the quotient of two. It may be followed by
+ * {@code and} with a lower limit for the number of series of a metric.
  *
  * @param name the name of the alert
  * @param expression the condition
@@ -27,6 +28,7 @@ record AlertRule(String name, String expression, int samples) {
     private static final int PER_MINUTE = 60 / SECONDS;
     private static final Pattern RULE = Pattern.compile("- alert: (\\w+)\\s+expr: (.+)(?:\\s+for: (\\d+)m)?");
     private static final Pattern COMPARISON = Pattern.compile("(\\S+)(?: / (\\S+))? (==|>|<) ([0-9.]+)");
+    private static final Pattern AND_COUNT = Pattern.compile("(.+) and count without \\(peer\\) \\((\\w+)\\) > (\\d+)");
     private static final Pattern TERM =
             Pattern.compile("(?:(rate|increase)\\()?(\\w+)(?:\\{(.+)})?(?:\\[(\\d+)m]\\))?");
 
@@ -63,7 +65,16 @@ record AlertRule(String name, String expression, int samples) {
     }
 
     private List<String> alarming(List<Map<String, Double>> history) {
-        MatchResult comparison = match(COMPARISON, expression);
+        Matcher both = AND_COUNT.matcher(expression);
+        if (!both.matches()) {
+            return compare(expression, history);
+        }
+        boolean hasEnoughSeries = term(both.group(2), history).size() > Integer.parseInt(both.group(3));
+        return hasEnoughSeries ? compare(both.group(1), history) : List.of();
+    }
+
+    private static List<String> compare(String text, List<Map<String, Double>> history) {
+        MatchResult comparison = match(COMPARISON, text);
         Map<String, Double> left = term(comparison.group(1), history);
         if (comparison.group(2) != null) {
             Map<String, Double> right = term(comparison.group(2), history);

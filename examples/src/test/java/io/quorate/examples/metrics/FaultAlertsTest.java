@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
@@ -37,7 +38,15 @@ class FaultAlertsTest {
     private final Map<String, List<Map<String, Double>>> history = new TreeMap<>();
 
     private void start(String protocol) {
-        cluster = new SimCluster(SimSetup.of(Quorate.with().protocol(protocol), 1));
+        start(new SimCluster(setup(protocol)));
+    }
+
+    private static SimSetup setup(String protocol) {
+        return SimSetup.of(Quorate.with().protocol(protocol), 1);
+    }
+
+    private void start(SimCluster started) {
+        cluster = started;
         assertThat(cluster.runUntil(cluster::converged, PATIENCE_MILLIS)).isTrue();
         watch(30);
     }
@@ -101,7 +110,7 @@ class FaultAlertsTest {
         start(protocol);
         watch(80);
         assertThat(alerts()).isEmpty();
-        assertThat(AlertRule.read(ALERTS)).hasSize(8);
+        assertThat(AlertRule.read(ALERTS)).hasSize(9);
     }
 
     @Test
@@ -163,6 +172,35 @@ class FaultAlertsTest {
         cluster.crash(follower());
         watchIdle(310);
         assertThat(alerts()).containsExactly("QuorateNodeDown");
+    }
+
+    @Test
+    void aVoterThatPrometheusNoLongerKnows() throws IOException {
+        start("raft");
+        cluster.switchOff(follower());
+        watchIdle(590);
+        assertThat(alerts()).isEmpty();
+        watchIdle(20);
+        assertThat(alerts()).containsExactly("QuorateNoFailureTolerance");
+    }
+
+    @Test
+    void aVoterThatTheAutopilotReplacesCausesNone() throws IOException {
+        start(SimCluster.withAutopilot(setup("raft"), Optional.empty(), 300_000));
+        String lost = follower();
+        cluster.join("n4");
+        cluster.switchOff(lost);
+        watchIdle(610);
+        assertThat(alerts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aClusterThatIsSmallByDesignCausesNone(int voters) throws IOException {
+        start(new SimCluster(setup("raft").withNodes(voters)));
+        watchIdle(610);
+        assertThat(history.get("n1")).allMatch(sample -> sample.get("quorate_failure_tolerance") == 0);
+        assertThat(alerts()).isEmpty();
     }
 
     @Test
