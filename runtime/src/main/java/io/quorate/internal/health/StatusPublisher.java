@@ -33,6 +33,7 @@ public final class StatusPublisher {
     private final BooleanSupplier loopIsStalled;
     private final List<Listener<ReplicaStatus>> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder leaderChanges = new LongAdder();
+    private Optional<NodeId> lastLeader = Optional.empty();
     /** The newest status, except for its indexes. They change in almost every turn, and are rarely read. */
     private ReplicaStatus status;
 
@@ -215,11 +216,18 @@ public final class StatusPublisher {
                 health);
     }
 
+    /** While its disk hangs, a node names no leader. To find the same one afterwards is no change. */
+    private void countLeader(ReplicaStatus before, Optional<NodeId> leader) {
+        Optional<NodeId> known = before.health().state() == State.DISK_HANGS ? lastLeader : before.leader();
+        if (leader.isPresent() && !leader.equals(known)) {
+            leaderChanges.increment();
+            lastLeader = leader;
+        }
+    }
+
     private void show(ReplicaStatus next) {
         ReplicaStatus before = replace(next);
-        if (next.leader().isPresent() && !next.leader().equals(before.leader())) {
-            leaderChanges.increment();
-        }
+        countLeader(before, next.leader());
         log(before, next);
         boolean changed = before.role() != next.role()
                 || !before.leader().equals(next.leader())
