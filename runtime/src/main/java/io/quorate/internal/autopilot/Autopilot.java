@@ -132,7 +132,10 @@ public final class Autopilot implements Pilot {
     @Override
     public Health health(Health own, EpochRun run) {
         serves = own.state().canServe();
-        return readiness.of(own, run);
+        return own.state() == Health.State.REMOVED
+                ? new Health(
+                        own.state(), own.detail() + ". While this node runs, the autopilot adds it again as a standby")
+                : readiness.of(own, run);
     }
 
     @Override

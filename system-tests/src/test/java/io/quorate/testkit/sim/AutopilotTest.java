@@ -322,6 +322,13 @@ class AutopilotTest {
                 .change(new ChangeRequest.RemoveLearner(NodeId.of("n4")), progress -> told.add(progress.detail()));
 
         assertThat(told).anyMatch(text -> text.contains("will add [n4] again"));
+        within(
+                3_000,
+                () -> cluster.replicaStatus("n4")
+                        .orElseThrow()
+                        .health()
+                        .detail()
+                        .contains("autopilot adds it again"));
         within(15_000, () -> fleet.latest().id() > before && fleet.standbys().contains("n4") && fleet.isWhole(3));
     }
 
