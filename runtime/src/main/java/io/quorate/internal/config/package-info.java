@@ -4,7 +4,8 @@
  * <pre>
  *   file -> ConfigurationFiles (ConfigurationText, FileParser, ResolvedSize) -> Spellings
  *        -> KeyCheck (against the reference.conf of every jar) -> DoubtfulValues
- *        -> SectionReader (ReplicaSection, plugins) -> Wiring (one Guice injector per plugin) -> LocalReplica
+ *        -> SectionReader (ReplicaSection, MembershipSection, plugins)
+ *        -> Wiring (one Guice injector per plugin) -> LocalReplica
  * </pre>
  *
  * <p>An application gets a {@code ReplicaBuilder} from {@code Quorate.with}, or uses one through {@code QuorateBuilder}. For

@@ -95,10 +95,25 @@ final class AdminNodes implements AutoCloseable {
         start(node);
     }
 
+    /** Starts one of the first three nodes with the file of {@link #fileWith}. */
+    void startWith(String node, String settings) {
+        start(node, fileWith(node, settings));
+    }
+
     private void start(String node, String own, String more) {
-        running.put(
+        start(node, write(node, own, more));
+    }
+
+    private void start(String node, Path file) {
+        running.put(node, Quorate.start(file, StateMachine.of(Sum::new).command(1, Add.class)));
+    }
+
+    /** Writes a file that has the node's address and other settings, instead of the members and the protocol. */
+    Path fileWith(String node, String settings) {
+        return save(
                 node,
-                Quorate.start(write(node, own, more), StateMachine.of(Sum::new).command(1, Add.class)));
+                "quorate { cluster = " + cluster + ", node = " + node + ", address = \"" + address(node) + "\"\n"
+                        + "storage-file.directory = \"" + directory.resolve(node) + "\"\n" + settings + "\n}");
     }
 
     /** Writes the configuration file of one of the first three nodes. */
@@ -129,6 +144,10 @@ final class AdminNodes implements AutoCloseable {
                 more,
                 String.format(Locale.ROOT, tls, node),
                 directory.resolve(lost.contains(node) ? node + "-new" : node));
+        return save(node, text);
+    }
+
+    private Path save(String node, String text) {
         try {
             return Files.writeString(directory.resolve(node + ".conf"), text);
         } catch (IOException e) {
