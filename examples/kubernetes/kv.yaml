@@ -36,9 +36,12 @@ metadata:
   name: kv
 spec:
   serviceName: kv
+  # Three voters. Each further pod is a standby.
   replicas: 3
   # The first start needs all members. With the default, kv-1 would start only when kv-0 is ready, which never happens.
   podManagementPolicy: Parallel
+  # Replaces one pod at a time, and waits until it is ready. No additional pod starts beside the old one.
+  updateStrategy: { type: RollingUpdate }
   selector:
     matchLabels: { app: kv }
   template:
@@ -73,6 +76,7 @@ spec:
             failureThreshold: 60
           livenessProbe:
             httpGet: { path: /health/live, port: monitoring }
+          # A pod with a new volume is not ready while a voter is missing, so a roll-out never costs the quorum.
           readinessProbe:
             httpGet: { path: /health/ready, port: monitoring }
             periodSeconds: 5

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,11 +55,14 @@ class StatefulSetTest {
 
     private void start(String pod, String ip) throws IOException {
         assertThat(manifest("image: (\\S+)")).isEqualTo(Containers.IMAGE);
+        Path settings = Files.writeString(
+                root.resolve("node.conf"),
+                Repository.read(FILES.resolve("node.conf")) + "quorate.autopilot.replace-after = 5s\n");
         pods.start(
                 pod,
                 ip,
                 List.of(manifest("args: \\[(.*)]").split(", ", -1)),
-                Map.entry(manifest("name: conf, mountPath: (\\S+)") + "/node.conf", FILES.resolve("node.conf")));
+                Map.entry(manifest("name: conf, mountPath: (\\S+)") + "/node.conf", settings));
     }
 
     private void resolve(String pod, String ip) throws IOException {
@@ -91,6 +95,7 @@ class StatefulSetTest {
         assertThat(probe("startup", "127.74.0.10")).isEqualTo(200);
         assertThat(probe("liveness", "127.74.0.10")).isEqualTo(200);
         assertThat(probe("readiness", "127.74.0.10")).isEqualTo(503);
+        pods.resolve("kv", "127.74.0.12");
         resolve("kv-0", "127.74.0.10");
         resolve("kv-1", "127.74.0.11");
         resolve("kv-2", "127.74.0.12");
@@ -108,6 +113,17 @@ class StatefulSetTest {
                 + Duration.ofNanos(System.nanoTime() - begin).toMillis() + " ms");
         // The other two pods now need the moved one for a quorum.
         pods.get("kv-0").kill();
+        await().atMost(PATIENCE).until(() -> pods.serves("kv-2"));
+        aPodWithANewVolumeVotesWhenItIsReady();
+    }
+
+    private void aPodWithANewVolumeVotesWhenItIsReady() throws IOException {
+        FaultsTest.delete(root.resolve("kv-0"));
+        start("kv-0", "127.74.0.10");
+        await().atMost(PATIENCE)
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .until(() -> probe("readiness", "127.74.0.10") == 200);
+        pods.get("kv-1").kill();
         await().atMost(PATIENCE).until(() -> pods.serves("kv-2"));
     }
 }
