@@ -23,7 +23,7 @@ import java.util.Optional;
 public final class Autopilot implements Pilot {
     private static final GuardedLogger LOG = new GuardedLogger(Autopilot.class);
     private static final int PERIOD_TICKS = Ticks.ofMillis(250);
-    /** The time for a step to reach the log. A standby that dies at that moment would never catch up. */
+    /** The time for which a step that is not in the log may delay other steps. */
     private static final int PATIENCE_TICKS = Ticks.ofMillis(5_000);
 
     private final Hello me;
@@ -72,7 +72,7 @@ public final class Autopilot implements Pilot {
         }
         if (now % PERIOD_TICKS == 0) {
             watch.count(run.configuration(), serves ? PERIOD_TICKS : 0);
-            running.filter(this::isStuck).ifPresent(Change::cancel);
+            running.filter(change -> mustGiveWay(change, run)).ifPresent(Change::cancel);
             if (serves && run.isSettled() && changes.isIdle() && leads(run)) {
                 pauses.firstDue(Rules.steps(watch.situation(run.configuration(), me.node())), now)
                         .ifPresent(this::take);
@@ -88,10 +88,22 @@ public final class Autopilot implements Pilot {
         return run.status().leader().equals(Optional.of(me.node()));
     }
 
-    private boolean isStuck(Change change) {
-        Change.Progress.Step step = change.progress().step();
+    /**
+     * A large state takes long to catch up. That goes on while nothing else is to do, because no rule gives a vote back if
+     * enough voters are left.
+     */
+    private boolean mustGiveWay(Change change, EpochRun run) {
         return now - runningSince > PATIENCE_TICKS
-                && (step == Change.Progress.Step.PLANNING || step == Change.Progress.Step.CATCHING_UP);
+                && switch (change.progress().step()) {
+                    case PLANNING -> true;
+                    case CATCHING_UP -> serves && run.isSettled() && hasSteps(run);
+                    default -> false;
+                };
+    }
+
+    private boolean hasSteps(EpochRun run) {
+        NodeId leader = run.status().leader().orElse(me.node());
+        return !Rules.steps(watch.situation(run.configuration(), leader)).isEmpty();
     }
 
     private void take(Step step) {

@@ -77,7 +77,7 @@ record Rules(Situation now) {
 
     /**
      * 5. A node waits under the name or the address of a dead voter, and no voter is missing. This change first removes the
-     * voter. If it ends there, rules 4 and 1 do the rest.
+     * voter. If it ends there, rule 4 adds the node, and rule 1 promotes it if a voter is missing.
      */
     private Stream<Step> replaceInPlace() {
         return dead(now.voters())

@@ -126,9 +126,14 @@ final class FormationProtocol {
 
     /**
      * Notes a node at an address of {@code join}. It may have the name of a first member, and belong to a cluster that has
-     * moved. So no cluster forms until it has said that its directory is new.
+     * moved. So no cluster forms until it has said that its directory is new. One with the name of this node cannot be
+     * asked, so no cluster forms while it runs.
      */
     void found(Hello there) {
+        if (there.node().equals(self)) {
+            suspects.put(self, now);
+            return;
+        }
         if (!others.containsKey(there.node())) {
             speakers.put(there.node(), now);
         }
@@ -303,6 +308,11 @@ final class FormationProtocol {
     public String waitsFor() {
         if (earlier.isPresent()) {
             return barredBy(earlier.get());
+        }
+        if (suspects.containsKey(self)) {
+            return "finds another node named " + self + " at " + join
+                    + ". Give this node another name, or stop that one;"
+                    + " if it is a member, join must also lead to other members";
         }
         if (plan.members().isEmpty()) {
             return "looks for a member at " + join

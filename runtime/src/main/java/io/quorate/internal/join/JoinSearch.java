@@ -57,7 +57,7 @@ public final class JoinSearch {
     private void probe(String address) {
         connections.probe(address).whenComplete((there, failure) -> {
             asked.remove(address);
-            if (failure == null && !there.node().equals(me.node())) {
+            if (failure == null && !there.isSameDirectory(me)) {
                 found(there);
             }
         });
@@ -67,7 +67,7 @@ public final class JoinSearch {
         if (formation.others().isPresent()) {
             formation.found(there);
             formation.others().ifPresent(connections::dial);
-        } else if (formation.genesis().isPresent()) {
+        } else if (formation.genesis().isPresent() && !there.node().equals(me.node())) {
             contact(Optional.of(new Member(there.node(), there.incarnation(), there.address())));
         }
     }

@@ -11,8 +11,10 @@ import io.quorate.api.Quorums;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.setup.AutopilotSettings;
+import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
+import io.quorate.spi.support.Ticks;
 import io.quorate.testkit.toy.ToyFactory;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AutopilotTest {
     private static final long STEADY_MILLIS = 11_000;
     private static final long LATE_MILLIS = Fleet.REPLACE_AFTER_MILLIS + 5_000;
+    private static final Optional<AutopilotSettings> PATIENT =
+            Optional.of(new AutopilotSettings(3, Ticks.ofMillis(12_000), "", 1));
 
     private final Map<String, Optional<AutopilotSettings>> files = new HashMap<>();
     private Fleet fleet;
@@ -138,6 +142,35 @@ class AutopilotTest {
         assertThat(next.replicaStatus().orElseThrow().health().detail()).contains("autopilot.replace-after");
         within(6_000, () -> Fleet.serves(next));
         assertThat(fleet.voters()).containsExactlyInAnyOrder("n1", name, "n3");
+    }
+
+    /** No rule would promote the new directory later, because enough voters are left. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aNodeThatCatchesUpSlowlyGetsItsVoteBackAlsoAboveTheSetting(String protocol) {
+        Stream.of("n1", "n2", "n3", "n4", "n5").forEach(node -> files.put(node, PATIENT));
+        start(protocol, 5);
+        SimNode next = fleet.start("n2", NodeId.of("n2"));
+        within(20_000, () -> fleet.standbys().contains("n2"));
+
+        cluster.isolate("n2");
+        cluster.runFor(7_000);
+        cluster.heal();
+
+        within(10_000, () -> Fleet.serves(next) && fleet.isWhole(5));
+    }
+
+    @Test
+    void aNodeThatCatchesUpSlowlyDelaysNoOtherStep() {
+        Stream.of("n1", "n2", "n3").forEach(node -> files.put(node, PATIENT));
+        start("raft", 3);
+        fleet.start("n2", NodeId.of("n2"));
+        within(20_000, () -> fleet.standbys().contains("n2"));
+
+        fleet.start("n4");
+        cluster.isolate("n2");
+
+        within(9_000, () -> fleet.voters().contains("n4"));
     }
 
     /** Each machine is destroyed at the moment at which the last new one is ready. */
@@ -367,8 +400,8 @@ class AutopilotTest {
 
     /** The members have the names of the first ones, so they cannot dial those machines. Only join can tell them. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void firstMembersWithEmptyDisksFormNoSecondCluster(int first) {
+    @CsvSource({"1, false", "3, false", "1, true", "3, true"})
+    void firstMembersWithEmptyDisksFormNoSecondCluster(int first, boolean findOnlyTheFoundersNamesake) {
         start("raft", first, first == 1 ? new String[] {"n2", "n3"} : new String[0]);
         SortedMap<NodeId, String> file = new TreeMap<>();
         for (int i = 1; i <= first; i++) {
@@ -377,6 +410,11 @@ class AutopilotTest {
             SimNode next = fleet.start("n" + i);
             within(30_000, () -> Fleet.serves(next));
         }
+        if (findOnlyTheFoundersNamesake) {
+            String address =
+                    fleet.latest().member(NodeId.of("n1")).orElseThrow().address();
+            cluster.world.membership = node -> new MemberSettings(List.of(address), Fleet.settings(3, "", 1));
+        }
 
         List<SimNode> back = file.keySet().stream()
                 .map(name -> fleet.machines.start(name, name, file))
@@ -384,6 +422,10 @@ class AutopilotTest {
         cluster.runFor(20_000);
 
         assertThat(back).allMatch(SimMachines::isBlank);
+        if (findOnlyTheFoundersNamesake) {
+            assertThat(back.get(0).replicaStatus().orElseThrow().health().detail())
+                    .containsAnyOf("another node named n1", "already a member");
+        }
         assertThat(fleet.isWhole(3)).isTrue();
     }
 
