@@ -81,6 +81,9 @@ public record NodeDiagnostics(
                 ? "a node named " + node.id() + " is waiting, but its directory is not that of member " + node.id()
                         + ": bring that directory back. If it is lost, run "
                         + command(configuration, node.id(), "reconfigure --replace " + node.id())
+                        + (status.leader().isEmpty()
+                                ? ". That needs a quorum; if none can return, " + AdminHint.RECOVER
+                                : "")
                 : "a removed process named " + node.id() + " still runs at " + node.address() + ": stop it";
     }
 

@@ -177,11 +177,18 @@ public final class Autopilot implements Pilot {
         }
         Situation situation = watch.situation(configuration, leader.get());
         List<Member> waiting = reports.waiting().oneForEachName();
-        return new Outlook(situation, watch, settings.replaceAfterTicks(), waiting, pauses, now).text();
+        return new Outlook(situation, leads(run), watch, settings.replaceAfterTicks(), waiting, pauses, now).text();
     }
 
     @Override
     public Optional<String> warning(ChangeRequest request) {
+        if (request instanceof ChangeRequest.TransferLeadership transfer) {
+            return epoch.running().stream()
+                    .flatMap(run -> Rules.steps(watch.situation(run.configuration(), transfer.to())).stream())
+                    .filter(step -> step.request() instanceof ChangeRequest.TransferLeadership)
+                    .findFirst()
+                    .map(step -> "afterwards, the autopilot " + step + "; change autopilot.priority instead");
+        }
         List<NodeId> returning = epoch.running().stream()
                 .flatMap(run -> run.configuration().members().stream())
                 .filter(member ->
@@ -189,7 +196,8 @@ public final class Autopilot implements Pilot {
                 .map(Member::id)
                 .filter(node -> removes(request, node))
                 .toList();
-        return Optional.of("the autopilot will add " + returning + " again as standbys while they run; stop them")
+        return Optional.of("the autopilot will add " + returning
+                        + " again while they run, and may let them vote; stop them")
                 .filter(text -> !returning.isEmpty());
     }
 

@@ -7,17 +7,25 @@ import io.quorate.internal.autopilot.Situation.Node;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Tells operators what the autopilot does next, and when, or what keeps it from acting. It asks the {@link Rules}, so it
  * cannot promise what they would not do.
  *
+ * @param leads true on the leader, which alone knows of refusals
  * @param waiting all nodes that wait, also those without the autopilot
  * @param ticks the present time of {@code pauses}
  */
 record Outlook(
-        Situation now, MemberWatch watch, long replaceAfterTicks, List<Member> waiting, Pauses pauses, long ticks) {
+        Situation now,
+        boolean leads,
+        MemberWatch watch,
+        long replaceAfterTicks,
+        List<Member> waiting,
+        Pauses pauses,
+        long ticks) {
     String text() {
         List<String> lines = new ArrayList<>();
         Rules.steps(now).stream().limit(1).forEach(step -> lines.add(next(step)));
@@ -27,6 +35,11 @@ record Outlook(
         if (lines.isEmpty() && now.voters().size() < now.wanted()) {
             lines.add("there are only " + now.voters().size() + " of " + now.wanted() + " voters, and " + noStandby());
         }
+        now.standbys().stream()
+                .filter(standby -> standby.is(Condition.UNFIT) && watch.silentTicks(standby.member()) == 0)
+                .forEach(standby ->
+                        lines.add(standby.id() + " cannot take a vote now, because it does not serve, does not"
+                                + " reach all voters, or lacks the autopilot; ask for its status"));
         waiting.forEach(node -> obstacle(node, lines));
         if (!now.hasMajorities()) {
             lines.add("it changes no voters, because the quorums are no majorities");
@@ -38,7 +51,7 @@ record Outlook(
         return pauses.of(step)
                 .map(last -> "in " + seconds(Math.max(0, last.until() - ticks))
                         + ", it tries again what has failed: it " + step + ". The answer was: " + last.reason())
-                .orElse("it now " + step);
+                .orElse(leads ? "it now " + step : "it " + step + "; the status of the leader says if that is refused");
     }
 
     private String ofSilent(Node member) {
@@ -64,8 +77,13 @@ record Outlook(
     }
 
     private void obstacle(Member node, List<String> lines) {
-        if (now.waiting().stream().map(Node::member).noneMatch(node::equals)) {
+        Optional<Node> told =
+                now.waiting().stream().filter(one -> one.member().equals(node)).findFirst();
+        if (told.isEmpty()) {
             lines.add(node.id() + " is not added, because it has stopped or lacks the setting autopilot.voters");
+        } else if (told.get().priority() == 0 && now.voters().stream().anyMatch(told.get()::collidesWith)) {
+            lines.add(node.id()
+                    + " cannot replace a voter, because it has the priority 0; raise that, or start a standby");
         } else if (now.standbys().size() >= Rules.MOST_STANDBYS) {
             lines.add(node.id() + " is not added, because the limit is " + Rules.MOST_STANDBYS + " standbys");
         }

@@ -129,6 +129,10 @@ public final class ClusterFormation {
         forming.ifPresent(now -> now.found(there));
     }
 
+    void probed(String address) {
+        forming.ifPresent(now -> now.probed(address));
+    }
+
     public void blank(Hello from, Blank message) {
         forming.ifPresent(now -> now.blank(from, message));
         formIfPossible();

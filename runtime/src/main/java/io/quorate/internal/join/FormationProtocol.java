@@ -34,6 +34,8 @@ final class FormationProtocol {
     static final int LISTENING_TICKS = 2 * SecondCluster.PERIOD_TICKS;
     /** The same with {@code join}, where one name may stand for several nodes, which are probed in turn. */
     static final int SEARCHING_TICKS = Ticks.ofMillis(3_000);
+    /** The probes of each such address that must have ended. One can wait for seconds at the IP address of a dead node. */
+    static final int LEAST_PROBES = 3;
     /** The time after which a member that does not answer may have other causes than a late start. */
     private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
     /** The highest number of nodes that are neither in the settings nor in a configuration. */
@@ -60,6 +62,8 @@ final class FormationProtocol {
     private final Map<NodeId, Long> suspects = new TreeMap<>();
     /** The directories that have said that they are new. */
     private final Map<NodeId, UUID> cleared = new TreeMap<>();
+
+    private final Map<String, Integer> probes = new TreeMap<>();
 
     private long now;
 
@@ -141,6 +145,15 @@ final class FormationProtocol {
         if (!there.incarnation().equals(cleared.get(there.node()))) {
             suspects.put(there.node(), now);
         }
+    }
+
+    /** Notes the end of a probe at an address of {@code join}, after its result. */
+    void probed(String address) {
+        probes.merge(address, 1, (before, one) -> Math.min(before + one, LEAST_PROBES));
+    }
+
+    private boolean hasSearched() {
+        return join.stream().allMatch(address -> probes.getOrDefault(address, 0) == LEAST_PROBES);
     }
 
     private void forgetSilent() {
@@ -245,7 +258,7 @@ final class FormationProtocol {
     private boolean hasListened() {
         return join.isEmpty()
                 ? now >= LISTENING_TICKS || plan.members().size() == 1 || !plan.mayExist()
-                : now >= SEARCHING_TICKS && suspects.isEmpty();
+                : now >= SEARCHING_TICKS && hasSearched() && suspects.isEmpty();
     }
 
     /**

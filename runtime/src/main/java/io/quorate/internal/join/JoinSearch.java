@@ -60,6 +60,7 @@ public final class JoinSearch {
             if (failure == null && !there.isSameDirectory(me)) {
                 found(there);
             }
+            formation.probed(address);
         });
     }
 

@@ -55,6 +55,23 @@ class FormationProtocolTest {
     }
 
     @Test
+    void aFounderWaitsUntilSlowProbesOfJoinHaveEnded() {
+        FormationProtocol n1 = new FormationProtocol(
+                NodeId.of("n1"), incarnation("n1"), plan("raft", "n1"), List.of("slow:1"), (to, message) -> {});
+        for (int probe = 0; probe < FormationProtocol.LEAST_PROBES; probe++) {
+            for (int i = 0; i < FormationProtocol.SEARCHING_TICKS; i++) {
+                n1.tick();
+            }
+            assertThat(n1.formed()).isEmpty();
+            n1.probed("slow:1");
+        }
+
+        n1.tick();
+
+        assertThat(n1.formed()).isPresent();
+    }
+
+    @Test
     void theFounderFirstListensForAnEarlierCluster() {
         InitialCluster plan = plan("raft", "n1", "n2");
         FormationProtocol n1 = forming("n1", plan);

@@ -292,6 +292,22 @@ class AutopilotTest {
     }
 
     @Test
+    void theStatusNamesTheNodesThatCannotTakeAVote() throws IOException {
+        start("raft", 3, "n4");
+        String victim = follower();
+        cluster.cut("n4", victim);
+        cluster.runFor(4_000);
+        assertThat(status(leader())).contains("n4 cannot take a vote now");
+
+        fleet.machines.lose(cluster.node("n4"));
+        files.put(victim, Fleet.settings(3, "", 0));
+        fleet.start(victim, NodeId.of(victim));
+        cluster.runFor(LATE_MILLIS);
+
+        assertThat(status(leader())).contains(victim + " cannot replace a voter, because it has the priority 0");
+    }
+
+    @Test
     void aDeadStandbyIsRemoved() {
         start("omnipaxos", 3, "n4");
 
@@ -326,7 +342,7 @@ class AutopilotTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
-    void aPreferredVoterThatLacksALinkDoesNotLead(String protocol) {
+    void aPreferredVoterThatLacksALinkDoesNotLead(String protocol) throws IOException {
         start(protocol, 5);
         String preferred = follower();
         files.put(preferred, Fleet.settings(3, "", 2));
@@ -340,6 +356,11 @@ class AutopilotTest {
 
         cluster.heal();
         within(15_000, () -> cluster.leader().equals(Optional.of(preferred)));
+        cluster.runFor(STEADY_MILLIS);
+        List<String> told = new ArrayList<>();
+        SimOperator.at(cluster, preferred)
+                .change(new ChangeRequest.TransferLeadership(NodeId.of(follower())), step -> told.add(step.detail()));
+        assertThat(told).anyMatch(text -> text.contains("afterwards, the autopilot lets " + preferred + " lead"));
     }
 
     @Test
