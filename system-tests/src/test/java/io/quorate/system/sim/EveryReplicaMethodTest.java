@@ -27,6 +27,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -70,6 +71,7 @@ class EveryReplicaMethodTest {
             StateMachine.of(Empty::new).with(1, SUM).keepingResults();
     private static final Sum.Add ONE = new Sum.Add(1);
     private static final Sum.Total TOTAL = new Sum.Total();
+    private static final Set<Class<?>> ADDS = Set.of(Sum.Add.class);
     private static final NodeId N1 = NodeId.of("n1");
     private static final NodeId N3 = NodeId.of("n3");
 
@@ -87,8 +89,15 @@ class EveryReplicaMethodTest {
             entry("read(Function)", it -> isOne(it.replica.read(sum -> sum.value))),
             entry("read(Function, Consistency)", it -> isOne(it.replica.read(sum -> sum.value, Consistency.LOCAL))),
             entry("await(Function)", EveryReplicaMethodTest::awaits),
-            entry("subscribe(long, Subscriber)", EveryReplicaMethodTest::subscribes),
-            entry("subscribeWithResults(long, ResultSubscriber)", EveryReplicaMethodTest::subscribesWithResults),
+            entry("subscribe(long, Subscriber)", it -> subscribes(it, to -> it.replica.subscribe(0, to))),
+            entry("subscribe(long, Set, Subscriber)", it -> subscribes(it, to -> it.replica.subscribe(0, ADDS, to))),
+            entry(
+                    "subscribeWithResults(long, ResultSubscriber)",
+                    it -> subscribesWithResults(it, to -> it.replica.subscribeWithResults(0, to))),
+            entry(
+                    "subscribeWithResults(long, Set, ResultSubscriber)",
+                    it -> subscribesWithResults(it, to -> it.replica.subscribeWithResults(0, ADDS, to))),
+            entry("isAlive()", it -> assertThat(it.replica.isAlive()).isTrue()),
             entry(
                     "query(Query)",
                     it -> assertThat(done(it.replica.query(TOTAL)).orThrow()).contains(1L)),
@@ -210,9 +219,9 @@ class EveryReplicaMethodTest {
         assertThat(value).isOne();
     }
 
-    private static void subscribes(Subject it) {
+    private static void subscribes(Subject it, Consumer<Subscriber> subscribe) {
         List<Command<?, ?>> commands = new ArrayList<>();
-        it.replica.subscribe(0, new Subscriber() {
+        subscribe.accept(new Subscriber() {
             @Override
             public void applied(long index, Command<?, ?> command) {
                 commands.add(command);
@@ -227,9 +236,9 @@ class EveryReplicaMethodTest {
         assertThat(commands).containsExactly(ONE);
     }
 
-    private static void subscribesWithResults(Subject it) {
+    private static void subscribesWithResults(Subject it, Consumer<ResultSubscriber> subscribe) {
         List<Object> results = new ArrayList<>();
-        it.replica.subscribeWithResults(0, new ResultSubscriber() {
+        subscribe.accept(new ResultSubscriber() {
             @Override
             public void applied(long index, Command<?, ?> command, Object result) {
                 results.add(result);
