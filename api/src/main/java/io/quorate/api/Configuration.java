@@ -127,11 +127,16 @@ public record Configuration(
         if (leaving.isEmpty() && learners.isEmpty()) {
             return voters;
         }
-        Map<NodeId, Member> all = new TreeMap<>();
-        for (List<Member> list : List.of(learners, leaving, voters)) {
-            list.forEach(member -> all.put(member.id(), member));
+        List<Member> all = new ArrayList<>(voters.size() + leaving.size() + learners.size());
+        all.addAll(voters);
+        all.addAll(learners);
+        for (Member member : leaving) {
+            if (find(voters, member.id()) == null) {
+                all.add(member);
+            }
         }
-        return List.copyOf(all.values());
+        Collections.sort(all);
+        return Collections.unmodifiableList(all);
     }
 
     /**

@@ -282,6 +282,9 @@ public final class PeerReports {
      * @return a sentence with the progress of each; empty if enough other voters can be reached
      */
     public Optional<String> missingSnapshots(Configuration configuration, NodeId self) {
+        if (!anyoneFetches()) {
+            return Optional.empty();
+        }
         List<String> fetching = new ArrayList<>();
         for (Member member : configuration.members()) {
             progress(member)
@@ -296,6 +299,15 @@ public final class PeerReports {
                         && progress(voter).filter(CatchUpProgress::isFetching).isEmpty());
         return missing(configuration, configuration.quorums().accept(), helps)
                 .map(silent -> "nothing can be decided until a snapshot has arrived: " + String.join(", ", fetching));
+    }
+
+    private boolean anyoneFetches() {
+        for (Heard one : heard.values()) {
+            if (CatchUpProgress.of(one.standing).isFetching()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private Optional<CatchUpProgress> progress(Member member) {
