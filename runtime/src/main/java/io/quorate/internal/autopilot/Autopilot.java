@@ -146,7 +146,9 @@ public final class Autopilot implements Pilot {
         serves = own.state().canServe();
         return own.state() == Health.State.REMOVED
                 ? new Health(
-                        own.state(), own.detail() + ". While this node runs, the autopilot adds it again as a standby")
+                        own.state(),
+                        own.detail()
+                                + ". While this node runs, the autopilot adds it again as a standby, unless a member has its name or address")
                 : readiness.of(own, run);
     }
 

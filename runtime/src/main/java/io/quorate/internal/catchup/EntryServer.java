@@ -102,6 +102,10 @@ public final class EntryServer {
      * @param leadership the current leader, as far as this replica knows
      */
     public void turn(long held, long base, KnownLeader leadership) {
+        if (base > this.base && base > this.held && this.held > 0) {
+            // This replica has loaded a snapshot. Other donors have answered the waiting requests long ago.
+            wants.clear();
+        }
         this.held = held;
         this.base = base;
         this.leadership = leadership;

@@ -167,7 +167,7 @@ final class ReconfigureTask implements ChangeTask {
         removal = Optional.of(first);
         stage = () -> {
             change.at(Step.PLANNING, "waits for epoch " + reached.epoch() + " to begin here");
-            if (replica.epoch() == reached.epoch()) {
+            if (replica.epoch() >= reached.epoch()) {
                 stage = this::plan;
             }
         };

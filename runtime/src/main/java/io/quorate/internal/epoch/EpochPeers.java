@@ -155,7 +155,7 @@ final class EpochPeers {
         return before != isOvertaken;
     }
 
-    /** True if this node is a member by the newest configuration that it knows. */
+    /** True if a node is a member by the newest configuration that is known here. */
     boolean isMember(Hello me) {
         Optional<Configuration> later = ahead();
         return is(

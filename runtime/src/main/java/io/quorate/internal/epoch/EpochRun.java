@@ -247,6 +247,11 @@ public final class EpochRun {
         return peers.has(peer);
     }
 
+    /** True for a peer that the newest configuration lacks, once that is decided. */
+    public boolean hasRemoved(Hello peer) {
+        return isPeer(peer) && !peers.isMember(peer) && isMember() && isSettled();
+    }
+
     /** Returns the last index before the log. */
     public long compactedTo() {
         return executor.compactedTo();

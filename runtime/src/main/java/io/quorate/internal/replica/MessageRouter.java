@@ -266,6 +266,8 @@ final class MessageRouter {
             changes.received(from, ofChange);
         } else if (message instanceof RuntimeMessage.Profile profile) {
             pilot.heard(from, profile);
+            // A removed node remains a peer for a while, or for as long as a member misses the epoch.
+            epoch.running().filter(now -> now.hasRemoved(from)).ifPresent(now -> connections.stranger(from));
         } else {
             epoch.active().ifPresent(now -> receivedInEpoch(now, from, inEpoch, message));
         }

@@ -79,6 +79,17 @@ class EntryServerTest {
     }
 
     @Test
+    void aDonorThatLoadsASnapshotOffersItForNoRequestOfBefore() {
+        donor.want(A, new Want(5, 5));
+        donor.turn(3, 0, LED);
+        donor.turn(9, 9, LED);
+        assertThat(behind).isEmpty();
+        donor.want(A, new Want(5, 5));
+        donor.turn(9, 9, LED);
+        assertThat(behind).containsExactly(A);
+    }
+
+    @Test
     void nothingIsGivenThatIsNotDecidedAndOnDisk() {
         log(10);
         donor.want(A, new Want(1, 10));

@@ -227,6 +227,23 @@ class ChangeDriverTest {
     }
 
     @Test
+    void aReplacementEndsIfALaterEpochBeginsAfterItsFirstHalf() {
+        replica.stands("n2", 1);
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
+        reconfigure(replica.newest.withReplaced("n3").withProtocol("omnipaxos"));
+        Configuration sealed = replica.lastWish().next();
+        answer(Admission.ACCEPTED);
+        replica.inForce(sealed);
+        replica.epoch = 1;
+        ticks(5);
+        replica.inForce(sealed.withMembers(List.of(Nodes.member("n1")), List.of(), Quorums.majority(1))
+                .nextEpoch());
+        replica.epoch = 2;
+        ticks(1);
+        assertThat(refusal()).contains("[n3] removed; another change came first");
+    }
+
+    @Test
     void whoStillRunsIsNotReplaced() {
         replica.stands("n3", 5);
         replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);

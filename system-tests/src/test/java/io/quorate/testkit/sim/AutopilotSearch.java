@@ -194,6 +194,7 @@ final class AutopilotSearch extends RandomScenario {
 
     private void checkRest() {
         Configuration reached = fleet.latest();
+        machines.name(reached);
         Optional<String> leader = cluster.leader();
         Set<String> running = machines.all().stream().map(one -> one.id.text()).collect(Collectors.toSet());
         check(fleet.isWhole(wanted), "a member does not serve, or voters are missing");

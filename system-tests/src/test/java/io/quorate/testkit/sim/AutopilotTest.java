@@ -50,7 +50,9 @@ class AutopilotTest {
     }
 
     private void start(String protocol, int nodes, String... standbys) {
-        SimSetup setup = SimSetup.of(factory(protocol), 1).withNodes(nodes);
+        SimSetup setup = SimSetup.of(factory(protocol), 1)
+                .withNodes(nodes)
+                .withLater(0, factory(protocol.equals("raft") ? "omnipaxos" : "raft"));
         fleet = new Fleet(setup, node -> files.getOrDefault(node, Fleet.settings(3, "", 1)));
         cluster = fleet.cluster;
         List<SimNode> started = Stream.of(standbys).map(fleet::start).toList();
@@ -109,6 +111,26 @@ class AutopilotTest {
 
         within(2_000, () -> Fleet.serves(next));
         assertThat(fleet.standbys()).containsExactly("n4");
+    }
+
+    /** The members of the previous epoch remain peers while a voter is missing. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aRemovedStandbyReturnsToALaterEpochWhoseVoterIsDead(String protocol) {
+        start(protocol, 3);
+        cluster.crash(follower());
+        SimNode standby = fleet.start("n4");
+        within(4_000, () -> fleet.standbys().contains("n4"));
+        cluster.runFor(500);
+        standby.crash();
+        cluster.epochs().handOver(now -> now.withProtocol(protocol.equals("raft") ? "omnipaxos" : "raft"));
+        within(LATE_MILLIS, () -> fleet.standbys().isEmpty());
+        assertThat(fleet.latest().epoch()).isOne();
+        assertThat(fleet.voters()).doesNotContain("n4");
+
+        standby.start();
+
+        within(5_000, () -> fleet.latest().member(standby.id).isPresent());
     }
 
     @ParameterizedTest
