@@ -41,6 +41,11 @@ final class AnswerQueue {
         return heldBytes + answer.length <= budgetBytes / 2 && add(answer, budgetBytes / 4 * 3);
     }
 
+    /** Adds the answer to a greeting, which may describe all types. It has any size, but needs some room like the others. */
+    boolean offerWelcome(byte[] answer) {
+        return offer(answer) || add(answer, budgetBytes / 4 * 3 + answer.length + OVERHEAD);
+    }
+
     private boolean add(byte[] answer, long bound) {
         if (!budget.take(answer.length + OVERHEAD, bound)) {
             return false;

@@ -106,7 +106,11 @@ final class RemoteCaller {
         if (isNewer()) {
             send(new RemoteAnswer.Ancestry(RemoteAnswer.UNASKED, restoredFrom));
         }
-        send(welcome);
+        if (isFirst && !isGone && answers.offerWelcome(RemoteCodec.ANSWERS.encode(welcome))) {
+            askForFlush();
+        } else {
+            send(welcome);
+        }
         return isFirst;
     }
 

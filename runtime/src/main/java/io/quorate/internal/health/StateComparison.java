@@ -47,6 +47,7 @@ final class StateComparison {
     private final Set<NodeId> damaged = new TreeSet<>();
     private Optional<String> alarm = Optional.empty();
     private long now;
+    private long awaited = Long.MAX_VALUE;
 
     /**
      * The comparison with one other replica.
@@ -95,16 +96,22 @@ final class StateComparison {
         this.self = self;
     }
 
-    void tick() {
+    /** Advances time. The snapshots from an index on stay, because a check waits for them. */
+    void tick(long awaitedIndex) {
         now++;
+        awaited = awaitedIndex;
     }
 
     /** Notes a snapshot of a member or of this replica. */
     void has(NodeId node, Snapshot snapshot) {
         Map<NodeId, Snapshot> same = snapshots.computeIfAbsent(snapshot.mark().index(), index -> new TreeMap<>());
-        if (snapshot.equals(same.put(node, snapshot))) {
+        Snapshot known = same.get(node);
+        // A snapshot can end at the entry of a check.
+        if (snapshot.equals(known)
+                || (known != null && SnapshotScheduler.isDigest(known) && !SnapshotScheduler.isDigest(snapshot))) {
             return;
         }
+        same.put(node, snapshot);
         if (Digest.isDamaged(snapshot)) {
             damaged.add(node);
         } else {
@@ -118,7 +125,7 @@ final class StateComparison {
                     .filter(other -> same.get(other).mark().equals(own.mark()))
                     .forEach(other -> note(states, other, own.mark().index(), own.equals(same.get(other)), 0));
         }
-        if (snapshots.size() > REMEMBERED) {
+        while (snapshots.size() > REMEMBERED && snapshots.firstKey() < awaited) {
             snapshots.pollFirstEntry();
         }
     }

@@ -46,6 +46,14 @@ class StateComparisonTest {
     }
 
     @Test
+    void aSnapshotThatEndsAtTheEntryOfACheckHidesNoDigest() {
+        Snapshot digest = new Snapshot(new Mark(10, 0), 10, 0x2a);
+        comparison.has(N2, digest);
+        comparison.has(N2, snapshot(10, 5));
+        assertThat(comparison.at(digest.mark(), THREE)).containsEntry(N2, "0000002a");
+    }
+
+    @Test
     void equalStatesEndTheAlarm() {
         comparison.has(N1, snapshot(10, 5));
         comparison.has(N2, snapshot(10, 6));
@@ -176,7 +184,7 @@ class StateComparisonTest {
     }
 
     private void elapse(int millis) {
-        IntStream.range(0, Ticks.ofMillis(millis)).forEach(tick -> comparison.tick());
+        IntStream.range(0, Ticks.ofMillis(millis)).forEach(tick -> comparison.tick(Long.MAX_VALUE));
     }
 
     /** Returns true if this replica must no longer follow N2 after a report. */
