@@ -253,7 +253,13 @@ class AutopilotTest {
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void theTimeWithoutAQuorumEvictsNobody(String protocol) {
-        start(protocol, 3, "n4");
+        // The standby needs less than replace-after to get steady again, so only the silence decides.
+        fleet = new Fleet(
+                SimSetup.of(factory(protocol), 1),
+                node -> Optional.of(new AutopilotSettings(3, Ticks.ofMillis(20_000), "", 1)));
+        cluster = fleet.cluster;
+        fleet.start("n4");
+        within(LATE_MILLIS, () -> fleet.standbys().contains("n4") && fleet.isWhole(3));
         long before = fleet.latest().id();
         String leader = leader();
         List<String> others =
@@ -263,7 +269,7 @@ class AutopilotTest {
 
         cluster.restart(others.get(0));
         within(10_000, () -> Fleet.serves(cluster.node(leader)));
-        cluster.runFor(500);
+        cluster.runFor(14_000);
         cluster.restart(others.get(1));
 
         cluster.runFor(LATE_MILLIS);
