@@ -17,10 +17,25 @@ import java.util.stream.Stream;
  * after each batch of commands.
  */
 public final class OpenQuestions {
-    private record Question<A>(Supplier<Optional<A>> question, CompletableFuture<A> answer) {
+    private static final class Question<A> {
+        final Supplier<Optional<A>> question;
+        final CompletableFuture<A> answer;
+        /** False while the state may not be loaded yet. Only the applier's lane uses it. */
+        private boolean hasBegun;
+
+        Question(Supplier<Optional<A>> question, CompletableFuture<A> answer) {
+            this.question = question;
+            this.answer = answer;
+        }
+
+        void begin() {
+            hasBegun = true;
+            ask();
+        }
+
         /** Asks once. An exception reaches only the client of this question. */
         void ask() {
-            if (!answer.isDone()) {
+            if (hasBegun && !answer.isDone()) {
                 try {
                     question.get().ifPresent(answer::complete);
                 } catch (Throwable e) {
@@ -96,7 +111,7 @@ public final class OpenQuestions {
                 group.remove(number);
                 size.decrementAndGet();
             });
-            start.execute(() -> applier.execute(added::ask));
+            start.execute(() -> applier.execute(added::begin));
         }
     }
 

@@ -81,6 +81,21 @@ class VersionMigrationTest {
     }
 
     @Test
+    void aQuestionThatHasWaitedForAMigrationInVainSeesNoEmptyState() {
+        startWithData();
+        cluster.view("n1");
+        cluster.done(cluster.replica("n1").snapshot());
+        cluster.sim.isolate("n1");
+        cluster.upgrade("n1", second(Release.FIXED));
+
+        CompletableFuture<List<String>> watched = cluster.replica("n1").await(shop -> Optional.of(shop.view()));
+        cluster.sim.runFor(4_000);
+        cluster.sim.heal();
+
+        assertThat(cluster.done(watched).join()).containsExactly("created", "old");
+    }
+
+    @Test
     void aMigrationRunsOnceAtTheSwitchAndItsCommandsAndQueriesWaitForIt() {
         startWithData();
         roll(second(Release.FIXED), "n1", "n2");
