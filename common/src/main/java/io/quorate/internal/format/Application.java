@@ -448,7 +448,9 @@ public final class Application<S> {
         if (stored.isPresent()) {
             stored.get().load(in, isOfStore, beforeConversion);
         } else if (isOfStore) {
-            throw new MalformedException("it contains a database, but this release has its state in memory");
+            throw new MalformedException(
+                    "it contains a database, but this release has its state in memory; start the release with"
+                            + " StateMachine.stored on this node, and set state.directory");
         } else {
             loadOwn(in);
         }
