@@ -2,6 +2,7 @@ package io.quorate.testkit;
 
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.verdict.Fewest;
 import io.quorate.testkit.internal.verdict.Replay;
 import io.quorate.testkit.sim.Seeds;
 import io.quorate.testkit.sim.SimFailure;
@@ -9,7 +10,6 @@ import io.quorate.testkit.sim.SimReport;
 import io.quorate.testkit.sim.SimSetup;
 import io.quorate.testkit.sim.Simulation;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -30,8 +30,6 @@ import java.util.stream.Collectors;
  */
 public final class Simulator {
     private static final int STEPS = 10;
-    /** The most attempts to do without some faults. */
-    private static final int ATTEMPTS = 150;
 
     private final ProtocolFactory factory;
     private final PrintStream out;
@@ -162,32 +160,17 @@ public final class Simulator {
     private void tellFewest(long seed) {
         out.printf(Locale.ROOT, "%nsearches for the faults that are enough for a violation%n");
         out.flush();
-        List<Integer> needed = new ArrayList<>(
-                new Simulation(SimSetup.swarm(factory, seed)).faults().keySet());
-        int attempts = 0;
-        for (int size = needed.size(); size > 0; size /= 2) {
-            for (int from = 0; from < needed.size() && attempts < ATTEMPTS; attempts++) {
-                List<Integer> fewer = new ArrayList<>(needed);
-                fewer.subList(from, Math.min(from + size, needed.size())).clear();
-                if (fails(seed, fewer)) {
-                    needed = fewer;
-                } else {
-                    from += size;
-                }
-            }
-        }
+        List<Integer> needed =
+                Fewest.of(new Simulation(SimSetup.swarm(factory, seed)).faults().keySet(), fewer -> fails(seed, fewer));
         Simulation last = new Simulation(SimSetup.swarm(factory, seed), new TreeSet<>(needed));
         last.faults().forEach((number, fault) -> out.println("  " + number + ": " + fault));
         String list = needed.stream().map(String::valueOf).collect(Collectors.joining(","));
         out.println("see it with " + Replay.of(factory, seed, list));
     }
 
-    /** At least one fault must remain, because no faults stand for all of them. */
     private boolean fails(long seed, List<Integer> faults) {
         try {
-            if (!faults.isEmpty()) {
-                new Simulation(SimSetup.swarm(factory, seed), new TreeSet<>(faults)).run();
-            }
+            new Simulation(SimSetup.swarm(factory, seed), new TreeSet<>(faults)).run();
             return false;
         } catch (SimFailure e) {
             return true;

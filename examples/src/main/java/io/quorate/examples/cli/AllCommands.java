@@ -17,14 +17,12 @@ import io.quorate.examples.kv.KvNode;
 import io.quorate.examples.ranking.RankingExample;
 import io.quorate.examples.transfer.TransferExample;
 import io.quorate.spi.ProtocolFactory;
-import io.quorate.testkit.Simulator;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.BindException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -247,23 +245,9 @@ public final class AllCommands {
             name = "sim",
             description =
                     "Simulates clusters with faults in virtual time. The same seed gives the same run on every machine.")
-    static int sim(
-            @Mixin ProtocolOption protocol,
-            @Option(names = "--seeds", description = "The number of seeds, 1 or more. Default: 100.") Integer seeds,
-            @Option(names = "--from", description = "The first seed. Default: 1.") Long from,
-            @Option(names = "--seed", description = "Runs one seed, and shows its faults and last events.") Long seed,
-            @Option(names = "--faults", split = ",", description = "Only these faults of the seed happen.")
-                    Set<Integer> faults) {
-        UsageException.check(seeds == null || seeds >= 1, "--seeds must be 1 or more, not " + seeds);
-        UsageException.check(
-                seed == null || (seeds == null && from == null),
-                "--seed runs only one seed: remove --seeds and --from");
-        UsageException.check(faults == null || seed != null, "--faults needs the --seed of the faults");
-        Simulator run = new Simulator(Quorate.with().protocol(protocol.or("omnipaxos")), System.out);
-        boolean well = seed != null
-                ? run.one(seed, faults == null ? Set.of() : faults)
-                : run.many(from == null ? 1 : from, seeds == null ? 100 : seeds);
-        return well ? ExitCode.OK : ExitCode.FAILED;
+    static int sim(@Mixin ProtocolOption protocol, @Mixin SimOptions options) {
+        options.check();
+        return options.run(protocol.or("omnipaxos"), System.out) ? ExitCode.OK : ExitCode.FAILED;
     }
 
     /** Adds {@code bench} to the list of commands. The launcher runs the real command from the module {@code benchmarks}. */

@@ -51,6 +51,11 @@ class AllCommandsTest {
         "sim --sede 3, did you mean '--seed'?",
         "migrate --protocl=raft, did you mean '--protocol'?",
         "sim --protocol paxos, did you mean 'omnipaxos'?",
+        "sim --life member, no preset is named 'member'",
+        "sim --for 0, --for must be more than 0",
+        "sim --for soon, is not a duration",
+        "sim --for 1m --seed 3, remove --for",
+        "sim --life --seed 3 --faults 99, Its plan is",
         "migrate --state -1, --state is 0 to",
         "frobnicate, Unmatched argument",
     })

@@ -8,7 +8,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.Role;
 import io.quorate.internal.catchup.TransferSettings;
-import io.quorate.testkit.sim.HealthyMajority;
+import io.quorate.testkit.sim.LifeSearch;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimDirectories;
 import io.quorate.testkit.sim.SimRecovery;
@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 
 /**
  * Tests that a healthy majority serves after changes of the members, while all other nodes stay away or run under the
- * same names. {@link HealthyMajority} searches for further situations of this kind.
+ * same names. {@link LifeSearch} searches for further situations of this kind.
  */
 public abstract class MajorityScenarios extends ClusterScenarios {
     private static final int SECOND = 1_000;

@@ -11,7 +11,7 @@ import io.quorate.spi.Ready;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
-import io.quorate.testkit.sim.HealthyMajority;
+import io.quorate.testkit.sim.LifeSearch;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -411,12 +411,14 @@ public abstract class ProtocolContract extends ReconfigurationContract {
 
     /**
      * After many changes of the members, a smallest quorum of whole replicas serves and accepts a new node; see
-     * {@link HealthyMajority}. Runs one seed for each ten of {@code -Dcontract.seeds}.
+     * {@link LifeSearch}. Runs one seed for each ten of {@code -Dcontract.seeds}.
      */
     @Test
     public void aHealthyMajorityServes() {
         if (elects()) {
-            HealthyMajority.search(factory(), 1, Math.max(1, Integer.getInteger("contract.seeds", 80) / 10));
+            LifeSearch.of(factory())
+                    .preset("members")
+                    .run(1, Math.max(1, Integer.getInteger("contract.seeds", 80) / 10));
         }
     }
 }

@@ -6,7 +6,9 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.support.Invariant;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Checks that all state machines apply the same history, with each command once and no gaps. */
@@ -19,7 +21,7 @@ final class AppliedOracle {
     final TreeMap<Long, Command<?, ?>> commands = new TreeMap<>();
 
     private final Map<String, Long> places = new TreeMap<>();
-    private final Map<Mark, Snapshot> snapshots = new LinkedHashMap<>();
+    private final Map<Mark, Set<Snapshot>> snapshots = new LinkedHashMap<>();
     private boolean unequal;
     private boolean ended;
 
@@ -76,12 +78,15 @@ final class AppliedOracle {
         unequal = true;
     }
 
-    /** Checks that snapshots with the same mark have the same bytes on all nodes. */
-    void published(NodeId node, Snapshot made) {
-        Snapshot other = snapshots.putIfAbsent(made.mark(), made);
+    /** Checks that snapshots with the same mark have the same bytes on all nodes, in each of the forms that a state has. */
+    void published(NodeId node, Snapshot made, int forms) {
+        Set<Snapshot> all = snapshots.computeIfAbsent(made.mark(), mark -> new LinkedHashSet<>());
+        all.add(made);
         Invariant.check(
-                unequal || other == null || other.equals(made),
-                () -> node + " has the snapshot " + made + " where another node has " + other);
+                unequal || all.size() <= forms,
+                () -> "the states differ, so a command or the format of the state is not deterministic: " + node
+                        + " has the snapshot " + made + " where another node has "
+                        + all.iterator().next());
     }
 
     /** Returns the index of an applied command, or 0. */

@@ -67,12 +67,37 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         @Override
         public View apply(Ledger ledger, Context context) {
             ledger.oracle.commands.put(context.index(), this);
-            Invariant.check(context.version() >= 2, () -> text + " is applied before the switch to its version");
+            ledger.expect(2, context, text);
             return ledger.apply(context, text);
         }
     }
 
+    /** A command of version 3, with a type that earlier releases lack. */
+    record Newest(Note note) implements Command<Ledger, View> {
+        @Override
+        public View apply(Ledger ledger, Context context) {
+            ledger.oracle.commands.put(context.index(), this);
+            ledger.expect(3, context, note.text);
+            return ledger.apply(context, note.text);
+        }
+    }
+
+    record Note(String text) {}
+
+    /** A command that changes the state, sets a timer, and then throws in every release. */
+    record Faulty() implements Command<Ledger, View> {
+        @Override
+        public View apply(Ledger ledger, Context context) {
+            ledger.view = ledger.view.then("half a command");
+            context.after(Duration.ZERO, new Alarm(context.index()));
+            throw new ArithmeticException("the simulator lets this command throw");
+        }
+    }
+
     static Command<Ledger, View> command(String text) {
+        if (SimRelease.isOfThirdVersion(text)) {
+            return new Newest(new Note(text));
+        }
         return SimRelease.isOfSecondVersion(text) ? new Newer(text) : new Line(text);
     }
 
@@ -85,7 +110,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         @Override
         public Void apply(Ledger ledger, Context context) {
             ledger.oracle.commands.put(context.index(), this);
-            ledger.times.fired(ledger.node, by, context);
+            ledger.judge(() -> ledger.times.fired(ledger.node, by, context));
             ledger.apply(context, "timer of " + by);
             return null;
         }
@@ -114,58 +139,133 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     private final NodeId node;
     private final SimRelease release;
+    private final SimWorld world;
     private final AppliedOracle oracle;
     private final TimeOracle times;
     private final int ballast;
     private final boolean hasAlarms;
-    private final boolean isRemote;
-    private final Optional<StateMachine<?>> part;
+    /** The object by which the simulator observes the process. It shows the view of the states that follow it. */
+    private final Ledger observed;
+
     private View view = View.EMPTY;
+    /** The version of the last migration; 0 without migrations. */
+    private int schema;
+
     private boolean otherwise;
     /** True after a command that only the next release knows. */
     private boolean extended;
 
     Ledger(NodeId node, SimRelease release, SimWorld world) {
+        this(node, release, world, Optional.empty());
+    }
+
+    private Ledger(NodeId node, SimRelease release, SimWorld world, Optional<Ledger> observed) {
         this.node = node;
         this.release = release;
+        this.world = world;
         this.oracle = world.applied;
         this.times = world.times;
         this.ballast = world.setup.ballast();
-        this.hasAlarms = Randomness.of(world.setup.seed(), "alarms").chance(0.3);
-        this.isRemote = world.hasRemoteLedger;
-        this.part = world.setup.part();
+        this.hasAlarms = has(Ingredient.TIMERS)
+                || (world.features.isEmpty()
+                        && Randomness.of(world.setup.seed(), "alarms").chance(0.3));
+        this.observed = observed.orElse(this);
+    }
+
+    private boolean has(Ingredient feature) {
+        return world.features.contains(feature);
     }
 
     /** Describes the application. The simulator keeps this object to observe the state. */
     StateMachine<Ledger> machine() {
-        return describe(StateMachine.of(() -> this).snapshots(this));
+        return describe(StateMachine.of(this::empty).snapshots(this));
+    }
+
+    /** A replica undoes a command by a new state. */
+    private Ledger empty() {
+        return has(Ingredient.FAILING_COMMANDS) || has(Ingredient.MIGRATIONS)
+                ? new Ledger(node, release, world, Optional.of(this))
+                : this;
     }
 
     /** Describes the application with this object as the open transaction of a store. */
     StateMachine<Ledger> storedIn(Store.Opener<Ledger> store) {
-        return describe(StateMachine.stored(store));
+        StateMachine<Ledger> stored = StateMachine.stored(store);
+        if (!has(Ingredient.MOVE_TO_DATABASE)) {
+            return describe(stored);
+        }
+        StateMachine<Ledger> earlier =
+                StateMachine.of(() -> new Ledger(node, release, world)).snapshots(new Ledger(node, release, world));
+        return describe(stored.convertingFrom(earlier, (memory, database) -> {
+            database.view = memory.view;
+            database.schema = memory.schema;
+            database.extended = memory.extended;
+        }));
     }
 
     private StateMachine<Ledger> describe(StateMachine<Ledger> empty) {
-        StateMachine<Ledger> first = empty.command(1, Line.class, release.commands())
+        StateMachine<Ledger> first = migrating(empty, 1)
+                .command(1, Line.class, release.commands())
                 .value(2, View.class)
                 .command(3, Alarm.class);
-        StateMachine<Ledger> all = part.map(other -> first.with(5, other)).orElse(first);
-        if (isRemote) {
+        StateMachine<Ledger> all =
+                world.setup.part().map(other -> first.with(5, other)).orElse(first);
+        if (world.hasRemoteLedger) {
             all = all.query(7, Look.class).query(8, Reached.class).keepingResults();
         }
-        return release.hasSecondVersion()
-                ? all.version(2).command(4, Newer.class).with(6, ADDED)
+        if (has(Ingredient.FAILING_COMMANDS)) {
+            all = all.failingAlone().command(9, Faulty.class);
+        }
+        if (release.version() >= 2) {
+            all = migrating(all.version(2), 2).command(4, Newer.class).with(6, ADDED);
+        }
+        return release.version() >= 3
+                ? migrating(all.version(3), 3).value(10, Note.class).command(11, Newest.class)
                 : all;
     }
 
+    private StateMachine<Ledger> migrating(StateMachine<Ledger> machine, int version) {
+        return has(Ingredient.MIGRATIONS) ? machine.migration((ledger, context) -> ledger.migrate(version)) : machine;
+    }
+
+    private void migrate(int version) {
+        int before = schema;
+        judge(() -> Invariant.check(before == version - 1, () -> node + " migrates " + before + " to " + version));
+        schema = version;
+        if (version == 3 && has(Ingredient.FAILING_MIGRATION)) {
+            throw new ArithmeticException("the simulator lets this migration throw");
+        }
+    }
+
+    private void expect(int version, Context context, String command) {
+        judge(() -> Invariant.check(
+                context.version() >= version, () -> command + " is applied before the switch to its version"));
+    }
+
+    /** A violation must not pass for a command that fails alone. */
+    private void judge(Runnable check) {
+        if (world.features.isEmpty()) {
+            check.run();
+        } else {
+            world.checked(check);
+        }
+    }
+
     private View apply(Context context, String command) {
-        // Version 2 counts differently, so a replica without it would soon have another state.
-        boolean isSecond = release.hasSecondVersion() && context.version() == 2;
-        view = view.then(isSecond ? command + "!" : command);
+        // Each version counts differently, so a replica without it would soon have another state.
+        int version = Math.min(release.version(), context.version());
+        View before = view;
+        view = view.then(command + "!".repeat(version - 1));
+        observed.view = view;
         extended |= SimRelease.isOfNewType(command);
-        oracle.applied(node, context.index(), command, view);
-        times.applied(node, command, context);
+        judge(() -> {
+            Invariant.check(
+                    schema == (has(Ingredient.MIGRATIONS) ? version : 0),
+                    () -> node + " applies " + command + " of version " + version + " to the schema " + schema);
+            oracle.applied(node, context.index(), command, view);
+            oracle.read(context.index() - 1, before);
+            times.applied(node, command, context);
+        });
         return view;
     }
 
@@ -185,26 +285,37 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     @Override
     public void save(Ledger state, OutputStream out) throws IOException {
-        save(view, extended, out);
+        save(state.view, state.schema, state.extended, out);
     }
 
     /** Writes a state. The next release uses a negative count, which the current release never does. */
-    private void save(View now, boolean ofNextFormat, OutputStream out) throws IOException {
+    private void save(View now, int migrated, boolean ofNextFormat, OutputStream out) throws IOException {
         DataOutputStream data = new DataOutputStream(out);
         data.writeLong(ofNextFormat ? ~now.count : now.count);
         data.writeLong(now.digest);
+        if (has(Ingredient.MIGRATIONS)) {
+            data.writeByte(migrated);
+        }
         data.write(new byte[otherwise ? ballast + 1 : ballast]);
     }
 
     @Override
     public Ledger load(InputStream in) throws IOException {
+        Ledger next = empty();
+        next.replace(in);
+        return next;
+    }
+
+    /** Loads a snapshot into this object. */
+    void replace(InputStream in) throws IOException {
         read(in);
+        observed.view = view;
         oracle.restored(node, view);
-        return this;
     }
 
     void clear() {
         view = View.EMPTY;
+        schema = 0;
         extended = false;
     }
 
@@ -216,14 +327,16 @@ public final class Ledger implements SnapshotFormat<Ledger> {
             throw new SimRelease.UnknownFormatException("a state of an unknown format");
         }
         view = extended ? new View(~found.count, found.digest) : found;
+        schema = has(Ingredient.MIGRATIONS) ? data.readByte() : 0;
         in.skipNBytes(ballast);
     }
 
     @Override
     public Optional<Frozen> freeze(Ledger state) {
-        View now = view;
-        boolean ofNextFormat = extended;
-        return Optional.of(out -> save(now, ofNextFormat, out));
+        View now = state.view;
+        int migrated = state.schema;
+        boolean ofNextFormat = state.extended;
+        return Optional.of(out -> save(now, migrated, ofNextFormat, out));
     }
 
     /** Adds a byte to each later snapshot, so that it differs from those of other replicas. */

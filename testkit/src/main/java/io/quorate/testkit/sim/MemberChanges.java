@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class MemberChanges {
     private static final int MOST_VOTERS = 5;
     private static final int MOST_LEARNERS = 2;
+    private static final int ATTEMPTS = 4;
 
     /**
      * A change that is ready to be requested.
@@ -27,65 +28,65 @@ final class MemberChanges {
 
     private final SimCluster cluster;
     private final SimMachines machines;
-    private final Randomness random;
     /** The names that have been in use. */
     private final List<NodeId> names = new ArrayList<>();
 
     private List<SimNode> newcomers = new ArrayList<>();
     private Configuration now;
+    private Randomness random;
 
-    MemberChanges(SimCluster cluster, SimMachines machines, Randomness random) {
+    MemberChanges(SimCluster cluster, SimMachines machines) {
         this.cluster = cluster;
         this.machines = machines;
-        this.random = random;
         machines.all().forEach(machine -> names.add(machine.id));
     }
 
-    /** Returns a change of a configuration that is in force, and of which a quorum is present. */
-    Wish any(Configuration inForce) {
-        while (true) {
-            begin(inForce);
-            Optional<Wish> wish = forgottenMove().or(this::anyKind);
-            if (wish.isPresent()) {
-                return wish.get();
-            }
-        }
+    /** Returns a change of a configuration that is in force, and of which a quorum is present; empty if none is possible. */
+    Optional<Wish> of(Ingredient kind, Configuration inForce, Randomness choices) {
+        begin(inForce, choices);
+        return Stream.generate(() -> attempt(kind))
+                .limit(ATTEMPTS)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     /** Returns the addition of a new node as a learner. */
-    Wish newLearner(Configuration inForce) {
-        begin(inForce);
+    Wish newLearner(Configuration inForce, Randomness choices) {
+        begin(inForce, choices);
         return learner(newcomer(), true);
     }
 
-    private void begin(Configuration inForce) {
+    private void begin(Configuration inForce, Randomness choices) {
         now = inForce;
+        random = choices;
         newcomers = new ArrayList<>();
     }
 
-    private Optional<Wish> anyKind() {
-        return switch ((int) random.below(16)) {
+    private Optional<Wish> attempt(Ingredient kind) {
+        return switch (kind) {
+            case VOTERS -> otherVoters();
+            case REPLACEMENT -> replace();
+            case LEARNERS -> learners();
+            case ADDRESS -> move();
+            case QUORUMS -> quorums();
+            case PROTOCOL -> protocol();
+            case LEADER -> Optional.of(leader(random.any(machines.present(now.voters())).id));
+            default -> throw new IllegalArgumentException(kind + " is no change");
+        };
+    }
+
+    private Optional<Wish> otherVoters() {
+        return switch ((int) random.below(7)) {
             case 0, 1 -> grow();
             case 2 -> voters(without(anyVoter()), 0);
             case 3 -> voters(List.of(random.any(machines.present(now.voters())).id), 0);
             case 4, 5 -> exchange();
-            case 6 -> voters(List.of(), random.chance(0.2) ? 1 : 3);
-            case 7, 8 -> replace();
-            case 9, 10 -> protocol();
-            default -> withSameVoters();
+            default -> voters(List.of(), random.chance(0.2) ? 1 : 3);
         };
     }
 
-    private Optional<Wish> withSameVoters() {
-        return switch ((int) random.below(6)) {
-            case 0, 1 -> learners();
-            case 2, 3 -> move();
-            case 4 -> quorums();
-            default -> {
-                NodeId next = random.any(machines.present(now.voters())).id;
-                yield Optional.of(wish("leader " + next, replica -> replica.transferLeadership(next)));
-            }
-        };
+    private Wish leader(NodeId next) {
+        return wish("leader " + next, replica -> replica.transferLeadership(next));
     }
 
     // Voters
@@ -142,7 +143,7 @@ final class MemberChanges {
             if (isInPlace) {
                 machines.lose(machine);
             } else if (random.chance(0.3)) {
-                machine.crash();
+                machines.stop(List.of(machine));
             } else {
                 machines.cut(List.of(machine));
             }
@@ -217,7 +218,8 @@ final class MemberChanges {
     }
 
     /** Repeats the change of an address that a fault has interrupted. */
-    private Optional<Wish> forgottenMove() {
+    Optional<Wish> forgottenMove(Configuration inForce, Randomness choices) {
+        begin(inForce, choices);
         return machines.all().stream()
                 .filter(machine -> machines.isPresent(machine) && SimMachines.isIn(now, machine))
                 .filter(machine -> !now.members().contains(SimMachines.member(machine)))
@@ -279,7 +281,13 @@ final class MemberChanges {
 
     private NodeId newName() {
         names.add(NodeId.of("n" + (names.size() + 1)));
-        return names.get(names.size() - 1);
+        NodeId name = names.get(names.size() - 1);
+        // A restore may have given out the name.
+        return machines.all().stream().anyMatch(one -> one.id.equals(name))
+                        || now.member(name).isPresent()
+                        || !isFree(name)
+                ? newName()
+                : name;
     }
 
     private SimNode start(NodeId name, NodeId place) {

@@ -41,10 +41,18 @@ final class MemoryStore implements Store<Ledger>, Store.Pieces {
         this.ledger = ledger;
         this.disk = disk;
         this.committing = committing;
+        rollback();
+    }
+
+    @Override
+    public boolean rollback() throws IOException {
+        ledger.clear();
+        pieces.clear();
         if (disk.database.isPresent()) {
             ledger.read(new ByteArrayInputStream(disk.database.get().content));
             pieces.putAll(disk.database.get().pieces);
         }
+        return true;
     }
 
     @Override
@@ -126,7 +134,7 @@ final class MemoryStore implements Store<Ledger>, Store.Pieces {
 
     @Override
     public void load(InputStream in) throws IOException {
-        ledger.load(in);
+        ledger.replace(in);
         writeThrough();
     }
 

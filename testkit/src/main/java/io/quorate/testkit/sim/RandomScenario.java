@@ -67,6 +67,10 @@ abstract class RandomScenario {
         story.add(cluster.nowMillis() + ": " + step);
     }
 
+    final List<String> story() {
+        return List.copyOf(story);
+    }
+
     final String anyNode() {
         return random.any(cluster.names());
     }

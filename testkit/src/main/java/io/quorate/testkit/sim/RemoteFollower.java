@@ -5,18 +5,30 @@ import io.quorate.api.Outcome;
 import io.quorate.api.ResultSubscriber;
 import io.quorate.api.Subscriber;
 import io.quorate.spi.support.Invariant;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 
-/** The subscriber of a remote client. Checks that it gets every applied command once, in order, and with its result. */
+/**
+ * The subscriber of a remote client. Checks that it gets every applied command that its release knows once, in order, and with
+ * its result. After lost history, it must get {@code behind}.
+ */
 final class RemoteFollower implements Subscriber, ResultSubscriber {
     private static final long PAUSE_MICROS = 100_000;
+    private static final List<Class<?>> COMMANDS =
+            List.of(Ledger.Line.class, Ledger.Alarm.class, Ledger.Newer.class, Ledger.Newest.class);
 
     private final SimWorld world;
     private final RemoteHistory history;
     private final RemoteUser user;
     private final boolean withResults;
+    private final Set<Class<?>> wanted;
     private long position;
+    /** The losses of history before the present subscription. */
+    private int losses;
+
     private boolean isStopped;
 
     RemoteFollower(SimWorld world, RemoteHistory history, RemoteUser user, boolean withResults) {
@@ -24,14 +36,20 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
         this.history = history;
         this.user = user;
         this.withResults = withResults;
+        this.wanted = Set.copyOf(COMMANDS.subList(0, user.release.version() + 1));
     }
 
     /** Subscribes. The subscription ends with its client. */
     void begin() {
+        losses = history.losses;
+        boolean knowsAll = wanted.containsAll(COMMANDS);
         if (withResults) {
-            user.client.subscribeWithResults(position, this);
+            var unused = knowsAll
+                    ? user.client.subscribeWithResults(position, this)
+                    : user.client.subscribeWithResults(position, wanted, this);
         } else {
-            user.client.subscribe(position, this);
+            var unused =
+                    knowsAll ? user.client.subscribe(position, this) : user.client.subscribe(position, wanted, this);
         }
     }
 
@@ -40,48 +58,62 @@ final class RemoteFollower implements Subscriber, ResultSubscriber {
         isStopped = true;
     }
 
+    /** A command of a lost history may still be under way. The oracles do not know the commands of parts. */
+    private boolean isJudged(Command<?, ?> command) {
+        return losses == history.losses && command.getClass().getNestHost() == Ledger.class;
+    }
+
+    private Optional<Map.Entry<Long, Command<?, ?>>> next() {
+        return world.applied.commands.tailMap(position, false).entrySet().stream()
+                .filter(entry -> wanted.contains(entry.getValue().getClass()))
+                .findFirst();
+    }
+
     @Override
     public void applied(long index, Command<?, ?> command) {
-        Map.Entry<Long, Command<?, ?>> next = world.applied.commands.higherEntry(position);
-        world.checked(() -> Invariant.check(
-                Map.entry(index, command).equals(next),
-                () -> this + " gets " + command + " at " + index + " instead of " + next));
-        position = index;
-        user.saw(index);
-        history.count(withResults ? "delivered with result" : "delivered");
+        if (isJudged(command)) {
+            world.checked(() -> Invariant.check(
+                    next().equals(Optional.of(Map.entry(index, command))),
+                    () -> this + " gets " + command + " at " + index + " instead of " + next()));
+            position = index;
+            user.saw(index);
+            history.count(withResults ? "delivered with result" : "delivered");
+        }
     }
 
     @Override
     public void applied(long index, Command<?, ?> command, Object result) {
         Object expected = command instanceof Ledger.Alarm ? null : world.applied.viewAt(index);
         world.checked(() -> Invariant.check(
-                Objects.equals(result, expected),
+                !isJudged(command) || Objects.equals(result, expected),
                 () -> this + " gets the result " + result + " at " + index + " instead of " + expected));
         applied(index, command);
     }
 
     @Override
     public void behind(long index) {
-        world.checked(() -> Invariant.check(index > 0, () -> this + " is told of lost history"));
+        world.checked(() -> Invariant.check(index > 0 || history.losses > 0, () -> this + " is told of lost history"));
         history.count("behind");
-        readState(index);
+        readState(losses == history.losses ? index : 0);
     }
 
     private void readState(long index) {
-        if (!isStopped) {
-            history.expect("the state for " + this, user.query(index), outcome -> {
-                if (outcome instanceof Outcome.Decided<Ledger.View> state) {
-                    position = state.index();
-                    begin();
-                } else {
-                    world.scheduler.after(PAUSE_MICROS, () -> readState(index));
-                }
-            });
+        if (isStopped) {
+            return;
         }
+        int before = history.losses;
+        var unused = user.query(index).thenAccept(outcome -> {
+            if (outcome instanceof Outcome.Decided<Ledger.View> state && before == history.losses) {
+                position = state.index();
+                begin();
+            } else {
+                world.scheduler.after(PAUSE_MICROS, () -> readState(before == history.losses ? index : 0));
+            }
+        });
     }
 
     boolean hasAll() {
-        return world.applied.commands.higherKey(position) == null;
+        return isStopped || (losses == history.losses && next().isEmpty());
     }
 
     @Override

@@ -8,10 +8,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Records the calls of remote clients. {@link HistoryCheck} judges their outcomes, and this class their order and end. */
 final class RemoteHistory {
@@ -20,20 +21,23 @@ final class RemoteHistory {
     private final Map<CompletionStage<?>, String> open = new LinkedHashMap<>();
     private final List<Order> orders = new ArrayList<>();
     /** Counts the situations that this run has reached. */
-    final Map<String, Integer> counts = new TreeMap<>();
+    private final Consumer<String> counter;
     /** The highest index that any client has seen. */
     long highest;
+    /** How often the cluster has lost history. */
+    int losses;
 
     /** Commands that must be applied in this order. */
     private record Order(List<String> commands, boolean allowsGaps) {}
 
-    RemoteHistory(SimCluster cluster) {
+    RemoteHistory(SimCluster cluster, Consumer<String> counter) {
+        this.counter = counter;
         this.cluster = cluster;
         this.world = cluster.world;
     }
 
     void count(String situation) {
-        counts.merge(situation, 1, Integer::sum);
+        counter.accept(situation);
     }
 
     /** Returns a list for commands that must be applied in its order. */
@@ -57,16 +61,37 @@ final class RemoteHistory {
     }
 
     /** Expects that a future completes without a failure, and judges its value. */
-    <T> void expect(String what, CompletionStage<T> future, Consumer<T> judge) {
-        open.put(future, what + " of " + cluster.nowMillis() + " ms");
+    <T> void expect(String client, String what, CompletionStage<T> future, Consumer<T> judge) {
+        expect(client, what, future, failure -> false, judge);
+    }
+
+    /** Expects that a future completes. Its value is not judged if history is lost meanwhile, because it may be of either one. */
+    <T> void expect(
+            String client, String what, CompletionStage<T> future, Predicate<Throwable> mayFail, Consumer<T> judge) {
+        String call = client + ": " + what + " of " + cluster.nowMillis() + " ms";
+        int before = losses;
+        open.put(future, call);
         future.whenComplete((value, failure) -> {
-            open.remove(future);
-            if (failure == null) {
+            boolean counts = open.remove(future) != null;
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (counts && cause == null && before == losses) {
                 world.checked(() -> judge.accept(value));
-            } else if (!(failure instanceof CancellationException)) {
-                world.failed(what + " has failed: " + failure, failure);
+            } else if (counts && cause != null && !(cause instanceof CancellationException) && !mayFail.test(cause)) {
+                world.failed(call + " has failed: " + cause, cause);
             }
         });
+    }
+
+    /** Notes that the cluster has lost the entries after an index. Calls without an answer may get one of either history. */
+    void lost(long kept) {
+        losses++;
+        highest = Math.min(highest, kept);
+        cluster.operations.removeIf(operation -> operation.outcome().isEmpty() || operation.index() > kept);
+    }
+
+    /** Forgets the calls of a process that is killed. */
+    void killed(String client) {
+        open.values().removeIf(call -> call.startsWith(client + ": "));
     }
 
     /** Describes the futures that are not complete. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 final class RemoteJob {
     private final RemoteHistory history;
     private final boolean mayBeForgotten;
+    private final int losses;
     private final List<String> commands;
     /** The operation of each sequence, from 1. */
     private final List<Operation> operations = new ArrayList<>();
@@ -26,19 +27,20 @@ final class RemoteJob {
     RemoteJob(RemoteHistory history, RemoteUser user, boolean mayBeForgotten) {
         this.history = history;
         this.user = user;
+        this.losses = history.losses;
         this.mayBeForgotten = mayBeForgotten;
         this.commands = history.newOrder(false);
     }
 
     void open() {
-        history.expect("a session of " + user.process.name, user.client.session(), opened -> {
+        history.expect(user.process.name, "a session", user.client.session(), opened -> {
             session = Optional.of(opened);
             sendFrom(1);
         });
     }
 
     boolean isOver() {
-        return isOver;
+        return isOver || losses < history.losses;
     }
 
     void propose(String command) {
@@ -51,9 +53,15 @@ final class RemoteJob {
     void moveTo(RemoteUser next) {
         session.ifPresent(old -> {
             SessionToken token = old.token();
+            try {
+                session = Optional.of(next.client.session(token));
+            } catch (IllegalArgumentException e) {
+                Invariant.check(
+                        history.losses > 0, e::getMessage); // Only one of the clients has found the new cluster.
+                return;
+            }
             user = next;
             hasMoved = true;
-            session = Optional.of(next.client.session(token));
             old.close();
             history.count("session moved");
             sendFrom((int) token.next());
@@ -65,7 +73,8 @@ final class RemoteJob {
             for (int sequence = first; sequence <= operations.size(); sequence++) {
                 Operation operation = operations.get(sequence - 1);
                 history.expect(
-                        "a command in a session of " + user.process.name,
+                        user.process.name,
+                        "a command in a session",
                         used.propose(sequence, Ledger.command(commands.get(sequence - 1))),
                         answer -> {
                             if (session.orElseThrow().equals(used)) {

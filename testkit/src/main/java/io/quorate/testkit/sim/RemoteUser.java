@@ -1,7 +1,9 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Client;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.api.StateMachine;
 import io.quorate.spi.support.Invariant;
 import io.quorate.testkit.sim.Ledger.View;
 import java.util.List;
@@ -15,12 +17,22 @@ final class RemoteUser {
     private final SimCluster cluster;
     private final RemoteHistory history;
     private final List<String> proposed;
-    private long seen;
+    final SimRelease release;
+    /** The addresses that the client was given. */
+    final List<NodeId> seeds;
 
-    RemoteUser(SimCluster cluster, RemoteHistory history, SimClient<Ledger> process) {
+    private long seen;
+    /** The losses of history that the client has certainly noticed. */
+    private int noticed;
+
+    RemoteUser(SimCluster cluster, RemoteHistory history, SimRelease release, List<String> names) {
+        StateMachine<Ledger> machine = new Ledger(NodeId.of("client"), release, cluster.world).machine();
+        this.release = release;
+        this.seeds = names.stream().map(name -> cluster.node(name).place).toList();
+        this.noticed = history.losses;
         this.cluster = cluster;
         this.history = history;
-        this.process = process;
+        this.process = new SimClient<>(cluster, machine, names);
         this.client = process.client();
         this.proposed = history.newOrder(true);
     }
@@ -30,10 +42,14 @@ final class RemoteUser {
         history.highest = Math.max(history.highest, index);
     }
 
+    void lost(long kept) {
+        seen = Math.min(seen, kept);
+    }
+
     Operation propose(String command) {
         proposed.add(command);
         Operation operation = history.begin(process.name, Optional.of(command));
-        history.expect("a command of " + process.name, client.propose(Ledger.command(command)), outcome -> {
+        history.expect(process.name, "a command", client.propose(Ledger.command(command)), outcome -> {
             history.count("command " + outcome.getClass().getSimpleName());
             ended(operation, outcome);
         });
@@ -42,7 +58,7 @@ final class RemoteUser {
 
     void query() {
         Operation operation = history.begin(process.name, Optional.empty());
-        history.expect("a query of " + process.name, client.query(new Ledger.Look()), outcome -> {
+        history.expect(process.name, "a query", client.query(new Ledger.Look()), outcome -> {
             history.count("query " + outcome.getClass().getSimpleName());
             ended(operation, outcome);
         });
@@ -51,13 +67,14 @@ final class RemoteUser {
     void ended(Operation operation, Outcome<View> outcome) {
         history.end(operation, outcome);
         saw(operation.index());
+        noticed = operation.isDecided() ? history.losses : noticed;
     }
 
     /** Asks for a state that is at least as new as an index, which some client has seen. */
     CompletableFuture<Outcome<View>> query(long atLeast) {
         long floor = Math.max(seen, atLeast);
         CompletableFuture<Outcome<View>> answer = client.query(new Ledger.Look(), atLeast);
-        history.expect("a local query of " + process.name, answer, outcome -> {
+        history.expect(process.name, "a local query", answer, outcome -> {
             if (outcome instanceof Outcome.Decided<View> state) {
                 Invariant.check(
                         state.index() >= floor,
@@ -74,7 +91,8 @@ final class RemoteUser {
     CompletableFuture<View> watch(long more) {
         long known = cluster.world.applied.viewAt(seen).count();
         CompletableFuture<View> answer = client.watch(new Ledger.Reached(known + more));
-        history.expect("a watch of " + process.name, answer, view -> {
+        int before = noticed;
+        history.expect(process.name, "a watch", answer, failure -> before < history.losses, view -> {
             Invariant.check(
                     view.count() >= known + Math.max(0, more),
                     () -> process.name + " knew " + known + " commands and waited for " + more + " more, but got "

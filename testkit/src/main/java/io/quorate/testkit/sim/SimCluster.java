@@ -41,6 +41,9 @@ public final class SimCluster {
     final SimFaults faults;
     private final SimDirectories directories = new SimDirectories(this);
     private final InitialCluster plan;
+    /** The name of the cluster in the files of new nodes. */
+    String name = "sim";
+
     private int joined;
 
     /**
@@ -111,6 +114,7 @@ public final class SimCluster {
             SimNode node = new SimNode(world, id, file, id);
             nodes.put(id, node);
             world.add(node);
+            world.atSetUp.accept(node);
         }
         nodes.values().forEach(SimNode::start);
         faults = new SimFaults(this, world);
@@ -270,12 +274,19 @@ public final class SimCluster {
 
     /** Starts a new node at a place, with the members of its file. */
     SimNode join(NodeId id, NodeId place, SortedMap<NodeId, String> listed) {
-        InitialCluster settings = new InitialCluster("sim", plan.protocol(), listed, Quorums.majority(listed.size()));
+        SimNode node = setUp(id, place, listed);
+        node.start();
+        return node;
+    }
+
+    /** Creates a node in the same way, but does not start it. */
+    SimNode setUp(NodeId id, NodeId place, SortedMap<NodeId, String> listed) {
+        InitialCluster settings = new InitialCluster(name, plan.protocol(), listed, Quorums.majority(listed.size()));
         SimNode node = new SimNode(world, id, settings, place);
         node.isMachine("#" + ++joined);
         nodes.put(id, node);
         world.add(node);
-        node.start();
+        world.atSetUp.accept(node);
         return node;
     }
 

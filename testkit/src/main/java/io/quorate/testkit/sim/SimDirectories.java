@@ -116,9 +116,14 @@ public final class SimDirectories {
      * @param place the name of the machine where the copy runs
      */
     public void startCopy(String node, Image image, String place) {
-        SimNode copy = cluster.node(node).withImage(image.content.image(), NodeId.of(place));
-        copies.put(place, copy);
+        startImage(cluster.node(node), image, NodeId.of(place));
+    }
+
+    SimNode startImage(SimNode original, Image image, NodeId place) {
+        SimNode copy = original.withImage(image.content.image(), place);
+        copies.put(place.text(), copy);
         start(copy);
+        return copy;
     }
 
     /**

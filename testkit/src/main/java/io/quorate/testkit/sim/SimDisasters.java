@@ -46,9 +46,14 @@ public final class SimDisasters {
      * @return the last index that it contains
      */
     public long backUp(String node, Path file) {
+        return backUp(node, file, true);
+    }
+
+    /** Only a backup that is not local has all acknowledged writes. */
+    long backUp(String node, Path file, boolean isLocal) {
         try {
-            BackupFile backup =
-                    SimOperator.at(cluster, node).backup(new AdminRequest.Backup(true), file, true, (done, all) -> {});
+            BackupFile backup = SimOperator.at(cluster, node)
+                    .backup(new AdminRequest.Backup(isLocal), file, true, (done, all) -> {});
             fixTime(file, backup.time().toEpochMilli());
             return backup.snapshot().mark().index();
         } catch (IOException e) {
@@ -84,13 +89,18 @@ public final class SimDisasters {
         Randomness random = Randomness.of(cluster.world.setup.seed(), "restore " + cluster.nowMillis());
         for (String node : cluster.names()) {
             SimNode next = cluster.node(node).inCluster(name);
-            try (RestoredDirectory directory =
-                    new RestoredDirectory(next.directory(random), file, BackupFile.read(file))) {
-                directory.restore();
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
+            restore(file, next, random);
             start(next);
+        }
+    }
+
+    /** Restores a backup into the empty directory of one machine. */
+    static void restore(Path file, SimNode machine, Randomness random) {
+        try (RestoredDirectory directory =
+                new RestoredDirectory(machine.directory(random), file, BackupFile.read(file))) {
+            directory.restore();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

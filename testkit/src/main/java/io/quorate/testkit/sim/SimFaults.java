@@ -73,18 +73,25 @@ final class SimFaults {
 
     private void crash(List<String> targets, Fault fault) {
         targets.forEach(cluster::crash);
-        later(fault, () -> targets.forEach(cluster::restart));
+        later(fault, () -> targets.forEach(this::restart));
+    }
+
+    /** The node may have been switched off meanwhile. */
+    private void restart(String target) {
+        if (cluster.names().contains(target)) {
+            cluster.restart(target);
+        }
     }
 
     private void crashAtPromise(String target, Fault fault) {
         SimNode node = cluster.node(target);
         node.atNextPromise(() -> {
-            cluster.crash(target);
-            world.scheduler.after(fault.strength() * MICROS, () -> cluster.restart(target));
+            node.crash();
+            world.scheduler.after(fault.strength() * MICROS, () -> restart(target));
         });
         later(fault, () -> {
             node.atNextPromise(() -> {});
-            cluster.restart(target);
+            restart(target);
         });
     }
 

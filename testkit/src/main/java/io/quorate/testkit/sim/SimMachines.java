@@ -21,6 +21,10 @@ final class SimMachines {
     private final SimCluster cluster;
     private final List<SimNode> all = new ArrayList<>();
     private final Set<SimNode> cutOff = new LinkedHashSet<>();
+    private final Set<SimNode> stopped = new LinkedHashSet<>();
+    /** The links that {@link #cutOff} blocks. Faults may block others meanwhile. */
+    private final List<List<NodeId>> blocked = new ArrayList<>();
+
     private int places;
 
     SimMachines(SimCluster cluster) {
@@ -56,6 +60,10 @@ final class SimMachines {
                 .findFirst();
     }
 
+    List<SimNode> present() {
+        return all.stream().filter(this::isPresent).toList();
+    }
+
     boolean isPresent(SimNode machine) {
         return machine.running() && !cutOff.contains(machine);
     }
@@ -87,8 +95,15 @@ final class SimMachines {
 
     /** Starts a node in the same way, with any members in its file. */
     SimNode start(NodeId name, NodeId place, SortedMap<NodeId, String> listed) {
+        SimNode machine = setUp(name, place, listed);
+        machine.start();
+        return machine;
+    }
+
+    /** Creates such a node, but does not start it. */
+    SimNode setUp(NodeId name, NodeId place, SortedMap<NodeId, String> listed) {
         all().stream().filter(machine -> machine.place.equals(place)).forEach(this::lose);
-        SimNode machine = cluster.join(name, place, listed);
+        SimNode machine = cluster.setUp(name, place, listed);
         all.add(machine);
         link();
         return machine;
@@ -105,19 +120,33 @@ final class SimMachines {
     SimNode succeed(SimNode before) {
         SimNode next = cluster.node(before.id.text());
         all.set(all.indexOf(before), next);
+        before.destroy();
         cutOff.remove(before);
+        stopped.remove(before);
         link();
         return next;
     }
 
     /** Destroys a machine together with its directory. */
     void lose(SimNode machine) {
-        machine.crash();
+        machine.destroy();
         all.remove(machine);
+        stopped.remove(machine);
         cutOff.remove(machine);
         if (cluster.names().contains(machine.id.text()) && cluster.node(machine.id.text()) == machine) {
             cluster.switchOff(machine.id.text());
         }
+    }
+
+    /** Kills some processes until they are healed. */
+    void stop(List<SimNode> machines) {
+        machines.forEach(SimNode::crash);
+        stopped.addAll(machines);
+    }
+
+    /** Starts the processes that a fault has killed. */
+    void supervise() {
+        all().stream().filter(machine -> !stopped.contains(machine)).forEach(SimNode::start);
     }
 
     void cut(List<SimNode> machines) {
@@ -128,16 +157,20 @@ final class SimMachines {
     /** Makes machines present. */
     void heal(List<SimNode> machines) {
         machines.forEach(cutOff::remove);
+        machines.forEach(stopped::remove);
         link();
         machines.forEach(SimNode::start);
     }
 
     private void link() {
-        cluster.heal();
+        cluster.world.claims.disturbed();
+        blocked.forEach(link -> cluster.world.network.unblock(link.get(0), link.get(1)));
+        blocked.clear();
         for (SimNode one : all) {
             for (SimNode other : all) {
                 if (one != other && (cutOff.contains(one) || cutOff.contains(other))) {
                     cluster.world.network.block(one.place, other.place);
+                    blocked.add(List.of(one.place, other.place));
                 }
             }
         }

@@ -30,6 +30,9 @@ final class SimNetwork {
     /** A name for all running nodes. Each probe reaches one of them. */
     static final String ANY_NODE = "any-node:7400";
 
+    /** Longer than the largest delay of a late frame. */
+    static final long LATEST_MILLIS = 5_000;
+
     private static final long WAY_MICROS = 300;
     private static final long DIAL_MICROS = 30_000;
     /** The largest delay of a late frame, as a power of two of the usual time: several seconds. */

@@ -63,11 +63,14 @@ final class SimNode {
     final Optional<SimFiles> files;
 
     private boolean refused;
+    private boolean isDestroyed;
     /** True once a process of this machine has taken part in the cluster. */
     private boolean tookPart;
 
     private boolean otherwise;
     private SimRelease release = SimRelease.PRESENT;
+    /** True if the next start keeps the {@link Ledger} in a {@link MemoryStore}. */
+    private boolean isStored;
     /** The application of a user. If it is empty, the node runs the {@link Ledger}. */
     private Optional<StateMachine<?>> application;
 
@@ -127,7 +130,7 @@ final class SimNode {
         }
 
         private StateMachine<?> ofLedger() {
-            return world.hasStoredLedger
+            return isStored
                     ? ledger.storedIn(directory -> new MemoryStore(ledger, disk, this::committing))
                     : ledger.machine();
         }
@@ -210,7 +213,9 @@ final class SimNode {
 
         @Override
         public void degraded(Throwable cause) {
-            if (release.isOlderThan(cause) || disk.expectsFailure || world.expectsDegraded) {
+            boolean hasToMove = world.features.contains(Ingredient.MOVE_TO_DATABASE)
+                    && String.valueOf(cause.getMessage()).contains(SimRelease.NEEDS_STORE);
+            if (release.isOlderThan(cause) || hasToMove || disk.expectsFailure || world.expectsDegraded) {
                 world.trace.add(12, () -> id + " is degraded: " + cause.getMessage());
             } else {
                 world.failed(id + " is degraded: " + cause, cause);
@@ -252,6 +257,7 @@ final class SimNode {
         this.disk = image.orElseGet(MemoryStorage::new);
         this.isImage = image.isPresent();
         this.application = world.application;
+        this.isStored = world.hasStoredLedger;
         this.files = world.setup.files().map(real -> new SimFiles(real.maker(), disk));
         this.subscriber = new SimSubscriber(world, place, disk.snapshots::fetched);
     }
@@ -268,14 +274,14 @@ final class SimNode {
                 world.setup.sessions(),
                 release.maxVersion(),
                 clients,
-                world.hasStoredLedger ? Optional.of(Path.of("unused")) : application.flatMap(database::directoryFor),
+                isStored ? Optional.of(Path.of("unused")) : application.flatMap(database::directoryFor),
                 world.membership.apply(this));
     }
 
     /** Half of the runs with a stored state delete unused snapshots soon, because a run lasts about a minute. */
     private TransferSettings transfers() {
         TransferSettings usual = world.setup.transfers();
-        return world.hasStoredLedger && world.setup.seed() % 4 == 1
+        return isStored && world.setup.seed() % 4 == 1
                 ? new TransferSettings(
                         usual.chunkBytes(),
                         usual.windowBytes(),
@@ -305,7 +311,7 @@ final class SimNode {
     SimNode withImage(MemoryStorage image, NodeId where) {
         InitialCluster file = new InitialCluster(plan.cluster(), plan.protocol(), plan.members(), plan.quorums());
         SimNode other = new SimNode(world, id, file, where, Optional.of(image));
-        other.install(release);
+        other.installLike(this);
         return other;
     }
 
@@ -313,7 +319,7 @@ final class SimNode {
     SimNode inCluster(String name) {
         InitialCluster file = new InitialCluster(name, plan.protocol(), plan.members(), plan.quorums());
         SimNode other = new SimNode(world, id, file, place, Optional.of(new MemoryStorage()));
-        other.install(release);
+        other.installLike(this);
         return other;
     }
 
@@ -322,7 +328,7 @@ final class SimNode {
         InitialCluster file =
                 new InitialCluster(plan.cluster(), plan.protocol(), members, Quorums.majority(members.size()));
         SimNode other = new SimNode(world, id, file, where, Optional.of(image));
-        other.install(release);
+        other.installLike(this);
         other.isFileFixed = true;
         return other;
     }
@@ -347,7 +353,7 @@ final class SimNode {
     }
 
     void start() {
-        if (life.isEmpty() && !refused) {
+        if (life.isEmpty() && !refused && !isDestroyed) {
             starts++;
             world.claims.disturbed();
             world.trace.add(3, () -> id + " starts, time " + starts);
@@ -426,6 +432,35 @@ final class SimNode {
         release = next;
     }
 
+    /** Moves the {@link Ledger} to a database at the next start. */
+    void installStore() {
+        isStored = true;
+    }
+
+    boolean isStored() {
+        return isStored;
+    }
+
+    Optional<StateMachine<?>> application() {
+        return application;
+    }
+
+    SimRelease release() {
+        return release;
+    }
+
+    private void installLike(SimNode other) {
+        release = other.release;
+        application = other.application;
+        isStored = other.isStored;
+    }
+
+    /** Kills the process, and lets no other one start. */
+    void destroy() {
+        crash();
+        isDestroyed = true;
+    }
+
     void crash() {
         life.ifPresent(now -> {
             world.trace.add(4, () -> id + " crashes");
@@ -498,7 +533,8 @@ final class SimNode {
         long newest = disk.committed();
         for (SnapshotStore.Published one : disk.snapshots.published()) {
             if (!world.expectsDegraded) {
-                world.applied.published(id, one.snapshot());
+                world.applied.published(
+                        id, one.snapshot(), world.features.contains(Ingredient.MOVE_TO_DATABASE) ? 2 : 1);
             }
             newest = Math.max(newest, one.snapshot().mark().index());
         }

@@ -5,6 +5,7 @@ import io.quorate.internal.admin.AdminClient;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.plugin.Dialer;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -14,22 +15,33 @@ import java.util.Queue;
 /** The connection of an operator to a simulated node. The cluster runs while it waits for an answer. */
 final class SimOperator implements Dialer.Conversation, Reception.Visitor {
     private final SimCluster cluster;
+    private final NodeId place;
+    private final SimTransport listener;
     private final Reception reception;
     private final Queue<ByteBuffer> answers = new ArrayDeque<>();
 
-    private SimOperator(SimCluster cluster, String node) {
+    private SimOperator(SimCluster cluster, String node) throws IOException {
         this.cluster = cluster;
-        this.reception =
-                cluster.world.network.listener(NodeId.of(node)).orElseThrow().reception();
+        this.place = NodeId.of(node);
+        this.listener = cluster.world.network.listener(place).orElseThrow(() -> new IOException(node + " is down"));
+        this.reception = listener.reception();
+    }
+
+    private boolean isBroken() {
+        return !cluster.world.network.listener(place).equals(Optional.of(listener));
     }
 
     static AdminClient at(SimCluster cluster, String node) {
-        return new AdminClient((address, patience) -> new SimOperator(cluster, address), node, Duration.ofMinutes(6));
+        return at(cluster, node, Duration.ofMinutes(6));
+    }
+
+    static AdminClient at(SimCluster cluster, String node, Duration limit) {
+        return new AdminClient((address, patience) -> new SimOperator(cluster, address), node, limit);
     }
 
     @Override
     public Hello host() {
-        throw new AssertionError("the node has not answered" + cluster.statuses());
+        return listener.hello();
     }
 
     @Override
@@ -38,14 +50,19 @@ final class SimOperator implements Dialer.Conversation, Reception.Visitor {
     }
 
     @Override
-    public Optional<ByteBuffer> hear(Duration patience) {
-        cluster.runUntil(() -> !answers.isEmpty(), patience.toMillis());
+    public Optional<ByteBuffer> hear(Duration patience) throws IOException {
+        cluster.runUntil(() -> !answers.isEmpty() || isBroken(), patience.toMillis());
+        if (answers.isEmpty() && isBroken()) {
+            throw new IOException("the connection to " + place + " has ended");
+        }
         return Optional.ofNullable(answers.poll());
     }
 
     @Override
     public void close() {
-        reception.left(this);
+        if (!isBroken()) {
+            reception.left(this);
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.api.Codec;
 import io.quorate.spi.Transport;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /** The release that a simulated node runs. */
 public enum SimRelease {
@@ -20,10 +21,16 @@ public enum SimRelease {
      */
     SECOND_VERSION,
     /** The same release, with the setting that holds the switch to version 2 back. */
-    SECOND_VERSION_HELD;
+    SECOND_VERSION_HELD,
+    /** Version 3 of the application, which has another new command. Its build uses the next format, like {@link #NEXT}. */
+    THIRD_VERSION;
+
+    /** A node cannot load the snapshot of one that has moved to a database. */
+    static final String NEEDS_STORE = "but this release has its state in memory";
 
     private static final String NEW_TYPE = "new ";
     private static final String OF_SECOND = "second ";
+    private static final String OF_THIRD = "third ";
 
     /** Thrown by the application of the current release for unknown data. */
     static final class UnknownFormatException extends IllegalArgumentException {
@@ -56,8 +63,26 @@ public enum SimRelease {
         return command.startsWith(OF_SECOND);
     }
 
-    boolean hasSecondVersion() {
-        return this == SECOND_VERSION || this == SECOND_VERSION_HELD;
+    /** Returns a command of the newest version that this release has. */
+    String ofOwnVersion(String command) {
+        return List.of("", OF_SECOND, OF_THIRD).get(version() - 1) + command;
+    }
+
+    static boolean isOfThirdVersion(String command) {
+        return command.startsWith(OF_THIRD);
+    }
+
+    /** Returns the newest version of the application that this release has. */
+    int version() {
+        return switch (this) {
+            case PRESENT, NEXT -> 1;
+            case SECOND_VERSION, SECOND_VERSION_HELD -> 2;
+            case THIRD_VERSION -> 3;
+        };
+    }
+
+    static SimRelease of(int version) {
+        return List.of(PRESENT, SECOND_VERSION, THIRD_VERSION).get(version - 1);
     }
 
     /** Returns the setting {@code max-application-version}. */
@@ -68,11 +93,11 @@ public enum SimRelease {
     /** True if this release may meet data that it cannot read. */
     boolean isOlderThan(Throwable cause) {
         return cause instanceof UnknownFormatException
-                || (!hasSecondVersion() && String.valueOf(cause.getMessage()).contains("the cluster uses version 2"));
+                || String.valueOf(cause.getMessage()).contains(", but this release has version " + version());
     }
 
     Transport around(Transport transport) {
-        return this == NEXT ? new NextRelease(transport) : transport;
+        return this == NEXT || this == THIRD_VERSION ? new NextRelease(transport) : transport;
     }
 
     static boolean isOfNewType(String command) {

@@ -96,7 +96,11 @@ final class SimSession {
 
     private void enter(Session<Ledger> entered) {
         session = Optional.of(entered);
-        List.copyOf(open.keySet()).forEach(sequence -> propose(sequence, open.get(sequence)));
+        for (long sequence : List.copyOf(open.keySet())) {
+            if (session.isPresent() && open.containsKey(sequence)) { // A replica may refuse at once.
+                propose(sequence, open.get(sequence));
+            }
+        }
     }
 
     private void propose(long sequence, String command) {

@@ -14,6 +14,7 @@ public final class SimSessions {
     private final Randomness random;
     private final List<SimSession> clients = new ArrayList<>();
     private boolean more = true;
+    private boolean isStopped;
     private int steps;
 
     /**
@@ -23,7 +24,12 @@ public final class SimSessions {
      * @param cluster the cluster that the clients use
      */
     SimSessions(SimCluster cluster) {
-        this(cluster, isForgetful(cluster) ? 4 : 2, isForgetful(cluster));
+        this(cluster, "s");
+    }
+
+    /** Creates such clients, whose commands begin with a prefix. */
+    SimSessions(SimCluster cluster, String prefix) {
+        this(cluster, prefix, isForgetful(cluster) ? 4 : 2, isForgetful(cluster));
     }
 
     private static boolean isForgetful(SimCluster cluster) {
@@ -38,20 +44,31 @@ public final class SimSessions {
      * @param mayBeForgotten true if the limits are so small that the cluster may forget active sessions
      */
     public SimSessions(SimCluster cluster, int count, boolean mayBeForgotten) {
+        this(cluster, "s", count, mayBeForgotten);
+    }
+
+    private SimSessions(SimCluster cluster, String prefix, int count, boolean mayBeForgotten) {
         this.cluster = cluster;
         this.random = Randomness.of(cluster.world.setup.seed(), "sessions");
         for (int i = 1; i <= count; i++) {
             clients.add(new SimSession(
-                    cluster, "s" + i, mayBeForgotten, Randomness.of(cluster.world.setup.seed(), "session " + i)));
+                    cluster, prefix + i, mayBeForgotten, Randomness.of(cluster.world.setup.seed(), "session " + i)));
         }
         later();
     }
 
     private void later() {
         cluster.at(cluster.nowMillis() + random.between(20, 500), () -> {
-            clients.get(steps++ % clients.size()).step(more);
-            later();
+            if (!isStopped) {
+                clients.get(steps++ % clients.size()).step(more);
+                later();
+            }
         });
+    }
+
+    /** Ends the clients at once. */
+    void stop() {
+        isStopped = true;
     }
 
     /** Ends new commands. The clients only wait for the open answers. */

@@ -14,6 +14,7 @@ import io.quorate.testkit.internal.oracle.TimeOracle;
 import io.quorate.testkit.model.CoreWatch;
 import io.quorate.testkit.model.WatchedFactory;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -53,6 +54,11 @@ final class SimWorld {
 
     /** Returns the settings {@code join} and {@code autopilot} for the next start of a machine. */
     Function<SimNode, MemberSettings> membership = node -> MemberSettings.BY_HAND;
+
+    /** Gets each new machine before its first start. */
+    Consumer<SimNode> atSetUp = node -> {};
+    /** The features of the {@link Ledger} in a {@link Life}; empty in other simulations. */
+    Set<Ingredient> features = Set.of();
 
     private Optional<SimFailure> failure = Optional.empty();
     private boolean losesData;

@@ -12,6 +12,7 @@ import io.quorate.spi.support.Nearest;
 import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -91,6 +92,7 @@ public final class Main extends CommandGroup {
         CommandLine line = new CommandLine(main);
         line.getCommandSpec().version("quorate " + Release.PRESENT.version());
         List.of(more).forEach(line::addSubcommand);
+        line.registerConverter(Duration.class, new TypedDuration.Seconds());
         line.setExpandAtFiles(false);
         return line.setExecutionExceptionHandler((e, failed, parsed) -> e instanceof UsageException
                         ? refuse(failed, e.getMessage(), parsed.originalArgs())

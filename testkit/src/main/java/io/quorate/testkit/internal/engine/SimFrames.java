@@ -6,13 +6,17 @@ import io.quorate.internal.wire.RuntimeCodec;
 import io.quorate.spi.Channel;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.spi.Release;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 
 /** Shows frames as text, for traces. */
 public record SimFrames(Collection<ProtocolFactory> protocols) {
-    /** True if a frame contains a runtime message of the given kind. */
+    /** True if a frame of a present format contains a runtime message of the given kind. */
     public static boolean holds(ByteBuffer bytes, Class<?> kind) {
+        if (!Release.PRESENT.knows(bytes.get(bytes.position()))) {
+            return false;
+        }
         Frame.Reader frame = new Frame.Reader(bytes.duplicate());
         return frame.channel() == Channel.RUNTIME
                 && frame.messages(RuntimeCodec.CODEC).stream().anyMatch(kind::isInstance);

@@ -1,0 +1,79 @@
+package io.quorate.examples.cli;
+
+import io.quorate.Quorate;
+import io.quorate.cli.UsageException;
+import io.quorate.examples.life.ServiceLife;
+import io.quorate.testkit.Simulator;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import picocli.CommandLine.Option;
+
+/** The options of {@code ./quorate sim}, which select one of two searches and its seeds. */
+final class SimOptions {
+    private static final int USUAL_SEEDS = 100;
+    private static final String WHOLE_LIFE = "all";
+
+    @Option(names = "--seeds", description = "The number of seeds, 1 or more. Default: 100.")
+    private Integer seeds;
+
+    @Option(names = "--from", description = "The first seed. Default: 1.")
+    private Long from;
+
+    @Option(names = "--seed", description = "Runs one seed, and shows its faults and last events.")
+    private Long seed;
+
+    @Option(
+            names = "--faults",
+            split = ",",
+            description = "Only these faults of the seed happen, or these items of its life.")
+    private Set<Integer> faults;
+
+    @Option(
+            names = "--life",
+            arity = "0..1",
+            fallbackValue = WHOLE_LIFE,
+            paramLabel = "PRESET",
+            description = "Searches the life of a service, with its users, releases and operations. A preset has fewer"
+                    + " of them: members, clients or autopilot.")
+    private String life;
+
+    @Option(
+            names = "--for",
+            paramLabel = "TIME",
+            description = "Searches the life of a service for this time, such as 10m.")
+    private Duration time;
+
+    void check() {
+        UsageException.check(seeds == null || seeds >= 1, "--seeds must be 1 or more, not " + seeds);
+        UsageException.check(
+                seed == null || (seeds == null && from == null),
+                "--seed runs only one seed: remove --seeds and --from");
+        UsageException.check(faults == null || seed != null, "--faults needs the --seed of the faults");
+        if (time != null) {
+            UsageException.check(seed == null, "--seed runs only one seed: remove --for");
+            UsageException.check(time.compareTo(Duration.ZERO) > 0, "--for must be more than 0, such as 10m");
+        }
+    }
+
+    /** Returns true if no seed has found a violation. */
+    boolean run(String protocol, PrintStream out) {
+        Set<Integer> only = Objects.requireNonNullElse(faults, Set.of());
+        long first = Objects.requireNonNullElse(from, 1L);
+        int count = Objects.requireNonNullElse(seeds, time == null ? USUAL_SEEDS : Integer.MAX_VALUE);
+        if (life == null && time == null) {
+            Simulator faultsOnly = new Simulator(Quorate.with().protocol(protocol), out);
+            return seed == null ? faultsOnly.many(first, count) : faultsOnly.one(seed, only);
+        }
+        try {
+            ServiceLife search = new ServiceLife(protocol, Objects.requireNonNullElse(life, WHOLE_LIFE));
+            return seed == null
+                    ? search.many(first, count, Optional.ofNullable(time), out)
+                    : search.one(seed, only, out);
+        } catch (IllegalArgumentException e) {
+            throw new UsageException(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.testkit.sim;
+
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** All that can meet in the {@link Life} of a service. */
+enum Ingredient {
+    STORED_STATE(Kind.FEATURE),
+    MIGRATIONS(Kind.FEATURE),
+    /** The migration of the third release throws. */
+    FAILING_MIGRATION(Kind.FEATURE),
+    FAILING_COMMANDS(Kind.FEATURE),
+    TIMERS(Kind.FEATURE),
+    /** Another state machine shares the log, and has users of its own. */
+    PART(Kind.FEATURE),
+    AUTOPILOT(Kind.FEATURE),
+    REMOTE_CLIENTS(Kind.FEATURE),
+    SESSIONS(Kind.FEATURE),
+    SLOW_QUERIES(Kind.FEATURE),
+    WATCHES(Kind.FEATURE),
+    SUBSCRIBERS(Kind.FEATURE),
+    /** Short deadlines, and little room for commands. */
+    TIGHT_LIMITS(Kind.FEATURE),
+    /** Machines stay down or cut off through several operations. */
+    ABSENCES(Kind.FEATURE),
+
+    VOTERS(Kind.CHANGE),
+    REPLACEMENT(Kind.CHANGE),
+    LEARNERS(Kind.CHANGE),
+    ADDRESS(Kind.CHANGE),
+    QUORUMS(Kind.CHANGE),
+    PROTOCOL(Kind.CHANGE),
+    LEADER(Kind.CHANGE),
+
+    UPGRADE(Kind.OPERATION),
+    ROLLBACK(Kind.OPERATION),
+    MOVE_TO_DATABASE(Kind.OPERATION),
+    RESTORE(Kind.OPERATION),
+    RECOVERY(Kind.OPERATION),
+    /** A change to voters that need one which has just died. */
+    DEAD_VOTER(Kind.OPERATION),
+    /** A leader that is cut off appends a configuration. */
+    UNDECIDED_CHANGE(Kind.OPERATION),
+    /** The operator only waits. */
+    PAUSE(Kind.OPERATION),
+
+    BACKUP(Kind.CHORE),
+    /** A directory is restored from an older image, or copied. */
+    OLD_DIRECTORY(Kind.CHORE),
+    /** Machines and disks are lost and replaced, and only the autopilot repairs that. */
+    CHURN(Kind.CHORE),
+
+    /** Faults of processes, disks, links and connections of clients. */
+    FAULTS(Kind.TROUBLE),
+    /** Some machines are absent for up to a minute. */
+    INTERRUPTION(Kind.TROUBLE),
+    /** Another operator asks for a change. */
+    RIVAL(Kind.TROUBLE),
+    CANCELLATION(Kind.TROUBLE),
+    /** All machines fail, and only a smallest quorum returns. */
+    SMALLEST_QUORUM(Kind.TROUBLE);
+
+    enum Kind {
+        /** Lasts for the whole run. */
+        FEATURE,
+        /** A step that changes the configuration or the leader. */
+        CHANGE,
+        /** Another step in which any trouble can happen. */
+        OPERATION,
+        /** A step that runs the cluster itself, so that no second procedure can happen within it. */
+        CHORE,
+        /** Happens in the middle of a step. */
+        TROUBLE
+    }
+
+    final Kind kind;
+
+    Ingredient(Kind kind) {
+        this.kind = kind;
+    }
+
+    boolean isStep() {
+        return kind != Kind.FEATURE && kind != Kind.TROUBLE;
+    }
+
+    /** Returns the feature without which this one does nothing. */
+    Optional<Ingredient> needs() {
+        return Optional.ofNullable(
+                switch (this) {
+                    case FAILING_MIGRATION -> MIGRATIONS;
+                    case SLOW_QUERIES, WATCHES, SUBSCRIBERS -> REMOTE_CLIENTS;
+                    case CHURN -> AUTOPILOT;
+                    default -> null;
+                });
+    }
+
+    /** True if a run with some features can have this, too. */
+    boolean fits(Set<Ingredient> features) {
+        return features.stream().allMatch(this::canMeet)
+                && needs().map(features::contains).orElse(true);
+    }
+
+    /** True if both can happen in one run. A trouble meets a step only if it happens during that step. */
+    boolean canMeet(Ingredient other) {
+        return this != other && !excludes(other) && !other.excludes(this);
+    }
+
+    private boolean excludes(Ingredient other) {
+        if (kind == Kind.CHORE && other.kind == Kind.TROUBLE) {
+            return this != BACKUP || (other != FAULTS && other != RIVAL);
+        }
+        return (this == CANCELLATION && other.kind == Kind.OPERATION)
+                || (this == STORED_STATE && other == MOVE_TO_DATABASE);
+    }
+
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
+    }
+}

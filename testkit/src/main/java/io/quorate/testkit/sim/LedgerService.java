@@ -1,0 +1,318 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Client;
+import io.quorate.api.CommandFailedException;
+import io.quorate.api.Outcome;
+import io.quorate.internal.session.SessionBounds;
+import io.quorate.spi.support.Randomness;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** The three releases of the {@link Ledger} in a {@link Life}, with local users, and remote users of each release. */
+final class LedgerService implements LifeService {
+    private static final int CLIENTS = 3;
+    private static final int LARGE_COMMAND_BYTES = 2_000;
+    private static final long SLOW_QUERY_MICROS = 2_500_000;
+    /** A client that was given no address of a present member gets this time to find one. */
+    private static final long SEARCH_MILLIS = 5_000;
+
+    private static final long RECOVERY_MILLIS = 60_000;
+
+    private final Life life;
+    private final SimCluster cluster;
+    private final Randomness random;
+    private final RemoteHistory history;
+    private final Optional<PartUsers> partUsers;
+    private final List<RemoteUser> users = new ArrayList<>();
+    private final Map<RemoteUser, RemoteFollower> followers = new LinkedHashMap<>();
+    private Optional<RemoteJob> job = Optional.empty();
+    private Optional<SimSessions> sessions = Optional.empty();
+    private boolean isCalm;
+
+    LedgerService(Life life, Optional<Supplier<LifeSearch.Part>> part) {
+        this.life = life;
+        this.cluster = life.cluster;
+        this.random = Randomness.of(life.setup().seed(), "users");
+        this.history = new RemoteHistory(cluster, life.reach::count);
+        this.partUsers = part.filter(any -> has(Ingredient.PART)).map(one -> new PartUsers(life, one.get()));
+        cluster.world.atStart = new LocalReads(cluster.world)::started;
+    }
+
+    private boolean has(Ingredient feature) {
+        return life.plan.has(feature);
+    }
+
+    @Override
+    public int releases() {
+        return 3;
+    }
+
+    @Override
+    public void install(SimNode machine, int release) {
+        machine.install(SimRelease.of(release));
+    }
+
+    @Override
+    public int releaseOf(SimNode machine) {
+        return machine.release().version();
+    }
+
+    @Override
+    public int versionOf(int release) {
+        return release == 3 && has(Ingredient.FAILING_MIGRATION) ? 1 : release;
+    }
+
+    @Override
+    public void begin() {
+        if (has(Ingredient.SESSIONS) && life.setup().limits().forward()) {
+            sessions = Optional.of(new SimSessions(cluster, life.command("s") + "-"));
+        }
+        if (has(Ingredient.REMOTE_CLIENTS) && users.isEmpty()) {
+            IntStream.range(0, CLIENTS).forEach(any -> connect(SimRelease.of((int) random.between(1, releases()))));
+            users.forEach(this::awaitDecision);
+        }
+    }
+
+    private void connect(SimRelease release) {
+        List<String> members = life.members().stream().map(one -> one.id.text()).toList();
+        RemoteUser user =
+                new RemoteUser(cluster, history, release, random.chance(0.7) ? members : List.of(random.any(members)));
+        users.add(user);
+        partUsers.ifPresent(part -> part.add(user.client, () -> users.contains(user)));
+        if (has(Ingredient.SUBSCRIBERS) && (followers.isEmpty() || random.chance(0.5))) {
+            followers.put(user, new RemoteFollower(cluster.world, history, user, random.chance(0.5)));
+            followers.get(user).begin();
+        }
+    }
+
+    @Override
+    public Operation propose(String node) {
+        return cluster.propose(node, life.command("p"));
+    }
+
+    // The load
+
+    @Override
+    public void work() {
+        String node = random.any(cluster.names());
+        Optional<RemoteUser> user =
+                users.isEmpty() || random.chance(0.4) ? Optional.empty() : Optional.of(random.any(users));
+        boolean usesSession = has(Ingredient.SESSIONS) && random.chance(0.25);
+        for (long left = burst(); left > 0; left--) {
+            user.ifPresentOrElse(usesSession ? this::useSession : this::call, () -> call(node));
+        }
+        if (has(Ingredient.FAILING_COMMANDS) && !isCalm && random.chance(0.08)) {
+            user.map(one -> one.client).or(() -> cluster.replica(node)).ifPresent(this::proposeFaulty);
+        }
+        partUsers.ifPresent(PartUsers::work);
+    }
+
+    private long burst() {
+        return random.chance(0.7) ? 1 : random.between(2, random.chance(0.3) ? 12 : 3);
+    }
+
+    private void call(String node) {
+        SimRelease release = cluster.node(node).release();
+        if (random.chance(0.2)) {
+            cluster.read(node);
+        } else if (release.version() > 1 && cluster.isUp(node) && random.chance(0.3)) {
+            // Nodes refuse such a command until its version is in force, although they serve.
+            String command = release.ofOwnVersion(life.command("c"));
+            Operation operation = history.begin(node, Optional.of(command));
+            var unused = cluster.replica(node)
+                    .orElseThrow()
+                    .propose(Ledger.command(command))
+                    .thenAccept(outcome -> history.end(operation, outcome));
+        } else {
+            cluster.propose(node, life.command("c"));
+        }
+    }
+
+    private void proposeFaulty(Client<Ledger> client) {
+        cluster.world.claims.disturbed();
+        var unused = client.propose(new Ledger.Faulty()).whenComplete((outcome, failure) -> {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+            if (cause instanceof CommandFailedException) {
+                life.reach.saw(Ingredient.FAILING_COMMANDS);
+            } else if (cause != null || outcome instanceof Outcome.Decided) {
+                cluster.world.failed("a command that throws ends as " + (cause == null ? outcome : cause), cause);
+            }
+        });
+    }
+
+    private void call(RemoteUser user) {
+        long kind = random.below(100);
+        if (kind < 2 && has(Ingredient.SLOW_QUERIES) && !isCalm) {
+            slowQuery(user);
+        } else if (kind < 20) {
+            user.query();
+        } else if (kind < 40) {
+            var unused = user.query(random.chance(0.7) ? 0 : history.highest);
+        } else if (kind < 50 && has(Ingredient.WATCHES)) {
+            CompletableFuture<?> answer = user.watch(random.between(-20, 4));
+            if (random.chance(0.2)) {
+                cluster.at(cluster.nowMillis() + random.below(200), () -> answer.cancel(false));
+            }
+        } else {
+            user.propose(anyCommand(user));
+        }
+    }
+
+    /** The state machine of the client's node is busy for seconds with the query. */
+    private void slowQuery(RemoteUser user) {
+        Optional<String> place = user.process.node();
+        for (SimNode machine : life.machines.all()) {
+            if (place.equals(Optional.of(machine.place.text()))) {
+                life.reach.saw(Ingredient.SLOW_QUERIES);
+                cluster.world.claims.stormBegins();
+                cluster.world.scheduler.after(SLOW_QUERY_MICROS, cluster.world.claims::stormEnds);
+                machine.hang(lanes -> List.of(lanes.applier()), SLOW_QUERY_MICROS);
+            }
+        }
+        user.query();
+    }
+
+    private void useSession(RemoteUser user) {
+        if (job.filter(open -> !open.isOver()).isEmpty()) {
+            job = Optional.of(
+                    new RemoteJob(history, user, !life.setup().sessions().equals(SessionBounds.DEFAULT)));
+            job.get().open();
+        }
+        job.get().propose(life.command("j") + padding());
+        if (random.chance(0.1)) {
+            job.get().moveTo(user);
+        }
+    }
+
+    private String anyCommand(RemoteUser user) {
+        String text = life.command("c") + padding();
+        return random.chance(0.1) ? user.release.ofOwnVersion(text) : text;
+    }
+
+    /** Nodes with tight limits refuse some commands. */
+    private String padding() {
+        return "x".repeat(random.chance(0.05) ? (int) random.below(LARGE_COMMAND_BYTES) : 0);
+    }
+
+    @Override
+    public void disturb(long millis) {
+        users.forEach(user -> user.process.disturb(millis));
+        if (!users.isEmpty() && random.chance(0.3)) {
+            random.any(users).process.pause(random.below(3_000));
+        }
+    }
+
+    @Override
+    public void calm() {
+        isCalm = true;
+    }
+
+    // Lost history
+
+    @Override
+    public void stopped() {
+        sessions.ifPresent(SimSessions::stop);
+        sessions.ifPresent(this::check);
+    }
+
+    private void check(SimSessions ended) {
+        ended.check();
+        if (ended.answered() > 0) {
+            life.reach.saw(Ingredient.SESSIONS);
+        }
+    }
+
+    @Override
+    public void lost(long kept) {
+        history.lost(kept);
+        users.forEach(user -> user.lost(kept));
+        partUsers.ifPresent(PartUsers::lost);
+    }
+
+    // The end
+
+    @Override
+    public void finish() {
+        partUsers.ifPresent(PartUsers::stop);
+        sessions.ifPresent(SimSessions::finish);
+        List.copyOf(users).forEach(this::restartIfLeftBehind);
+        for (int round = 0; round < 2; round++) { // The new commands are enough to end all watches.
+            users.forEach(this::awaitDecision);
+        }
+        life.must(
+                () -> "the end of " + history.open() + " and " + sessions + ", and all commands for "
+                        + followers.values(),
+                () -> history.open().isEmpty()
+                        && sessions.map(SimSessions::isSettled).orElse(true)
+                        && followers.values().stream().allMatch(RemoteFollower::hasAll)
+                        && life.members().stream().allMatch(SimNode::isFollowed),
+                RECOVERY_MILLIS);
+        life.must(() -> "all timers fire: " + cluster.world.times, () -> cluster.world.times.isQuiet(false));
+        sessions.ifPresent(this::check);
+        cluster.world.checked(history::checkOrders);
+        closeClients();
+        noteReach();
+    }
+
+    /** The manual asks the operator to restart a client that has none of the present addresses. */
+    private void restartIfLeftBehind(RemoteUser user) {
+        boolean hasAddress = life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
+        if (!hasAddress && !life.waitFor(() -> user.process.node().isPresent(), SEARCH_MILLIS)) {
+            life.tell(user.process.name + " is restarted with the present addresses");
+            user.process.kill();
+            history.killed(user.process.name);
+            users.remove(user);
+            Optional.ofNullable(followers.remove(user)).ifPresent(RemoteFollower::stop);
+            connect(user.release);
+        }
+    }
+
+    private void awaitDecision(RemoteUser user) {
+        Operation[] last = {user.propose(life.command("fresh"))};
+        life.must(
+                () -> "service for " + last[0] + ", " + user.client.health(),
+                () -> {
+                    if (last[0].outcome().isPresent() && !last[0].isDecided()) {
+                        last[0] = user.propose(life.command("fresh"));
+                    }
+                    return last[0].isDecided();
+                },
+                RECOVERY_MILLIS);
+    }
+
+    private void closeClients() {
+        followers.values().forEach(RemoteFollower::stop);
+        users.forEach(user -> user.client.close());
+        life.must(
+                () -> "the nodes release all memory of their clients",
+                () -> life.machines.all().stream()
+                        .flatMap(machine -> cluster.world.network.listener(machine.place).stream())
+                        .noneMatch(SimTransport::holdsClients),
+                RECOVERY_MILLIS);
+    }
+
+    private void noteReach() {
+        Map<String, Integer> counts = life.reach.situations;
+        int newest = life.members().stream().mapToInt(this::releaseOf).min().orElse(1);
+        Map.of(
+                        Ingredient.REMOTE_CLIENTS, counts.containsKey("command Decided"),
+                        Ingredient.WATCHES, counts.containsKey("watch"),
+                        Ingredient.SUBSCRIBERS,
+                                counts.containsKey("delivered") || counts.containsKey("delivered with result"),
+                        Ingredient.TIMERS, cluster.world.times.hasTimers(),
+                        Ingredient.MIGRATIONS, has(Ingredient.MIGRATIONS),
+                        Ingredient.FAILING_MIGRATION, has(Ingredient.FAILING_MIGRATION) && newest == 3)
+                .forEach((feature, hasHappened) -> {
+                    if (hasHappened) {
+                        life.reach.saw(feature);
+                    }
+                });
+    }
+}

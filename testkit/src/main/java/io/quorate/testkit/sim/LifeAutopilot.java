@@ -1,0 +1,230 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import io.quorate.internal.setup.AutopilotSettings;
+import io.quorate.internal.setup.MemberSettings;
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
+import io.quorate.testkit.sim.Fault.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Lets the autopilot of a {@link Life} work among faults on both sides of {@code replace-after}, lost disks and machines, replaced
+ * processes that survive, and an operator. Nobody waits for the cluster in between.
+ */
+final class LifeAutopilot {
+    static final long REPLACE_AFTER_MILLIS = 5_000;
+    private static final long CALM_MILLIS = 30_000;
+    /** Longer than the time in which a member gets steady. */
+    private static final long REST_MILLIS = 11_000;
+
+    private final Life life;
+    private final SimMachines machines;
+    private final int wanted;
+    /** The machines whose names have passed to others. They count as lost, although they may return. */
+    private final List<SimNode> survivors = new ArrayList<>();
+
+    private int names;
+    private boolean isChurning;
+
+    LifeAutopilot(Life life) {
+        this.life = life;
+        this.machines = life.machines;
+        this.wanted = wanted(life.setup());
+    }
+
+    private static int wanted(SimSetup setup) {
+        return Math.max(3, setup.nodes());
+    }
+
+    /** Returns the settings of each machine. Its zone and priority follow from its name. */
+    static Function<SimNode, MemberSettings> settings(SimSetup setup) {
+        Randomness random = Randomness.of(setup.seed(), "autopilot");
+        long zones = random.between(1, 3);
+        long priorities = random.between(1, 2);
+        return machine -> {
+            Randomness own = Randomness.of(setup.seed(), "autopilot of " + machine.id);
+            return new MemberSettings(
+                    List.of(SimNetwork.ANY_NODE),
+                    Optional.of(new AutopilotSettings(
+                            wanted(setup), Ticks.ofMillis(REPLACE_AFTER_MILLIS), "zone" + own.below(zones), (int)
+                                    own.between(1, priorities))));
+        };
+    }
+
+    /** The voters never fall by more than one. */
+    boolean churn() {
+        Randomness random = life.choices;
+        grow(wanted + (int) random.below(3));
+        isChurning = true;
+        int grown = life.decided().size();
+        for (long left = random.between(3, 8); left > 0; left--) {
+            life.pass(random.below(random.any(List.of(300L, 3_000L, 7_000L))));
+            happen(random);
+        }
+        life.pass(random.below(3_000));
+        machines.heal(machines.all());
+        survivors.clear();
+        isChurning = false;
+        life.check(
+                life.decided().stream().skip(grown).allMatch(one -> one.voters().size() >= wanted - 1),
+                () -> "voters were given up");
+        return true;
+    }
+
+    /** Gives the autopilot what it needs: machines, and majorities as quorums. */
+    private void grow(int count) {
+        machines.heal(machines.all());
+        life.must(() -> "majorities as quorums", () -> hasMajorities() || askForMajorities());
+        while (lacksMachines(count)) {
+            start(newName());
+        }
+        life.must(
+                () -> "enough voters that run",
+                () -> !life.latest().isJoint()
+                        && life.latest().voters().size() >= wanted
+                        && life.latest().members().stream()
+                                .allMatch(member -> machines.of(member).isPresent()),
+                2 * CALM_MILLIS);
+    }
+
+    /** The autopilot never gives up a voter, even if an operator has added more than it wants. */
+    private boolean lacksMachines(int count) {
+        return machines.all().stream().map(machine -> machine.id).distinct().count()
+                < Math.max(count, life.latest().voters().size());
+    }
+
+    private boolean hasMajorities() {
+        return life.latest()
+                .quorums()
+                .equals(Quorums.majority(life.latest().voters().size()));
+    }
+
+    private boolean askForMajorities() {
+        life.majority.allServe();
+        Configuration now = life.latest();
+        var unused = life.choices
+                .any(life.members())
+                .replica()
+                .orElseThrow()
+                .reconfigure(now.withQuorums(Quorums.majority(now.voters().size())));
+        life.cluster.world.claims.disturbed();
+        return life.waitFor(this::hasMajorities, 3_000);
+    }
+
+    private NodeId newName() {
+        return NodeId.of("m" + ++names);
+    }
+
+    private SimNode start(NodeId name) {
+        return machines.start(name, machines.newPlace(name), new TreeMap<>());
+    }
+
+    private void happen(Randomness random) {
+        long kind = random.below(100);
+        if (kind < 40) {
+            lose(random.any(machines.all()), random);
+        } else if (kind < 65) {
+            strike(random.chance(0.15) ? machines.all() : List.of(random.any(machines.all())));
+        } else if (kind < 80) {
+            List<Kind> kinds = List.of(Kind.LOSS, Kind.DELAY, Kind.PAUSE, Kind.HANG_DISK, Kind.DEAF, Kind.CUT_LINK);
+            List<String> two = List.of(random.any(life.cluster.names()), random.any(life.cluster.names()));
+            life.trouble.begin(new Fault(0, random.any(kinds), duration(), two, (int) random.between(2, 30)));
+        } else if (kind < 92
+                || !survivors.isEmpty()
+                || life.members().size() < life.latest().members().size()) {
+            life.changes.rival();
+        } else {
+            life.changes.askFor(random.some(life.members(), wanted), random.chance(0.5));
+        }
+    }
+
+    private long duration() {
+        return life.choices.between(50, life.choices.chance(0.5) ? 2_000 : 2 * REPLACE_AFTER_MILLIS);
+    }
+
+    private void strike(List<SimNode> victims) {
+        long millis = duration();
+        life.trouble.takeAway(victims);
+        for (SimNode victim : victims) { // After a power cut, some return later than others.
+            life.cluster.at(life.cluster.nowMillis() + millis + life.choices.below(millis / 4 + 1), () -> {
+                if (machines.absent().contains(victim) && isChurning) {
+                    life.tell(victim.place + " is back");
+                    machines.heal(List.of(victim));
+                }
+            });
+        }
+    }
+
+    /** Loses a directory, unless a majority could be lost for good. A successor starts. */
+    private void lose(SimNode machine, Randomness random) {
+        Configuration now = life.latest();
+        long lost = now.members().stream()
+                .filter(member -> machines.of(member)
+                        .filter(one -> !survivors.contains(one))
+                        .isEmpty())
+                .count();
+        if (now.isJoint() || now.voters().size() < wanted || lost >= wanted / 2 || survivors.contains(machine)) {
+            return;
+        }
+        boolean survives = random.chance(0.25);
+        if (survives) {
+            survivors.add(machine);
+            strike(List.of(machine));
+        } else {
+            machines.lose(machine);
+        }
+        NodeId name = random.chance(0.6) ? machine.id : newName();
+        SimNode next =
+                survives || random.chance(0.5) ? start(name) : machines.start(name, machine.place, new TreeMap<>());
+        life.tell(name + " at " + next.place + " succeeds " + machine.place + (survives ? ", which survives" : ""));
+    }
+
+    /**
+     * After 30 calm seconds, each running name is a member that serves, no voter is missing, and nothing changes any more.
+     *
+     * @param mayEndEarly true if a rest that begins sooner is enough, which saves most of the time
+     */
+    void comesToRest(boolean mayEndEarly) {
+        life.service.calm();
+        if (!hasMajorities() || lacksMachines(wanted)) {
+            grow(wanted);
+        }
+        long end = life.cluster.nowMillis() + CALM_MILLIS;
+        while (life.waitFor(() -> mayEndEarly && isWhole(), end - life.cluster.nowMillis())
+                && life.cluster.nowMillis() < end) {
+            if (rests()) {
+                return;
+            }
+        }
+        String reached = SimMachines.text(life.latest()) + " under " + life.cluster.leader();
+        life.check(isWhole(), () -> "a member does not serve, or a voter or a running name is missing in " + reached);
+        life.check(rests(), () -> "the members or the leader change after " + reached);
+    }
+
+    private boolean isWhole() {
+        Configuration now = life.latest();
+        machines.name(now);
+        long serving = life.members().stream()
+                .filter(machine -> machine.replicaStatus().orElseThrow().canServe())
+                .count();
+        return !now.isJoint()
+                && now.voters().size() >= wanted
+                && serving == now.members().size()
+                && machines.all().stream()
+                        .allMatch(machine -> now.member(machine.id).isPresent());
+    }
+
+    private boolean rests() {
+        Configuration reached = life.latest();
+        Optional<String> leader = life.cluster.leader();
+        return !life.waitFor(
+                () -> !life.latest().equals(reached) || !life.cluster.leader().equals(leader), REST_MILLIS);
+    }
+}

@@ -1,0 +1,54 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.StateMachine;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The application of a {@link Life}, and its users. */
+interface LifeService {
+    /**
+     * Makes the service of each run.
+     *
+     * @param application the first release of a user's application; empty for the {@link Ledger}
+     * @param part the state machine for {@link Ingredient#PART}
+     */
+    record Maker(
+            Optional<StateMachine<?>> application,
+            Optional<StateMachine<?>> part,
+            Function<Life, LifeService> service) {}
+
+    /** Returns the number of releases. */
+    int releases();
+
+    /** Sets the release of a machine for its next start. They count from 1. */
+    void install(SimNode machine, int release);
+
+    int releaseOf(SimNode machine);
+
+    /** Returns the version that must come into force if all members have a release. */
+    int versionOf(int release);
+
+    /** Starts the users. */
+    default void begin() {}
+
+    /** Lets some users make calls. */
+    void work();
+
+    /** Lets the connections of the users fail at random for some time. */
+    default void disturb(long millis) {}
+
+    /** Ends the calls that keep a replica from serving: slow queries, and commands that throw. */
+    default void calm() {}
+
+    /** Proposes a command that every release knows. */
+    Operation propose(String node);
+
+    /** Notes that all nodes are down, and that entries are about to be lost. */
+    default void stopped() {}
+
+    /** Notes that the cluster has lost the entries after an index. */
+    default void lost(long kept) {}
+
+    /** Checks after all faults that each user is served, and that each call ends. */
+    default void finish() {}
+}
