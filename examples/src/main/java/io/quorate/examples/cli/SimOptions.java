@@ -37,13 +37,13 @@ final class SimOptions {
             fallbackValue = WHOLE_LIFE,
             paramLabel = "PRESET",
             description = "Searches the life of a service, with its users, releases and operations. A preset has fewer"
-                    + " of them: members, clients or autopilot.")
+                    + " of them: members, clients or autopilot. Default: all.")
     private String life;
 
     @Option(
             names = "--for",
             paramLabel = "TIME",
-            description = "Searches the life of a service for this time, such as 10m.")
+            description = "Searches the life of a service for this time, such as 10m, or 600 for seconds.")
     private Duration time;
 
     void check() {

@@ -61,6 +61,7 @@ public final class ServiceLife {
         return told(out, () -> {
             Reach reach = search.run(from, count, progress);
             out.println("all well: " + progress.line(reach));
+            out.println("outcomes of calls and changes, and rare situations:");
             reach.situations().forEach((what, times) -> out.printf(Locale.ROOT, "  %-24s %,d%n", what, times));
             if (!reach.missing().isEmpty() && reach.missing().size() <= MOST_NAMED_PAIRS) {
                 out.println("never met: " + String.join(", ", reach.missing()));

@@ -1,6 +1,6 @@
 package io.quorate.examples.life;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
 import io.quorate.api.Command;
@@ -34,7 +34,7 @@ class StockLifeTest {
     }
 
     static Command<Stock, ?> anyCommand(int release, Random random) {
-        return release == 2 ? new Halve() : new Add(random.nextInt(100));
+        return release == 2 && random.nextBoolean() ? new Halve() : new Add(random.nextInt(100));
     }
 
     @Test
@@ -42,6 +42,7 @@ class StockLifeTest {
         int seeds = Integer.getInteger("simulator.seeds", 2);
         LifeSearch search = LifeSearch.of(Quorate.with().protocol("raft"))
                 .running(List.of(FIRST, SECOND), StockLifeTest::anyCommand);
-        assertEquals(seeds, search.run(1, seeds).seeds()); // A violation throws SimFailure.
+        LifeSearch.Reach reach = search.run(1, seeds); // Begins with seed 1. A violation throws SimFailure.
+        assertTrue(reach.situations().containsKey("Halve Decided"), reach.toString());
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.system.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.quorate.Quorate;
@@ -72,16 +73,31 @@ class LifeSearchTest {
     }
 
     @Test
-    void aFailureShrinksToItsUpgradeAndSaysHowToRepeatIt() {
+    void aMigrationThatThrowsIsFound() {
+        StateMachine<Stock> second = FIRST.version(2).migration((stock, context) -> {
+            throw new ArithmeticException("a mistake of the migration");
+        });
+        LifeSearch search = search().running(List.of(FIRST, second), (release, random) -> new Add(1));
+
+        assertThat(catchThrowableOfType(SimFailure.class, () -> search.repeat(1, Set.of())))
+                .hasMessageContaining("a mistake of the migration");
+    }
+
+    @Test
+    void aFailureShrinksToOneItemAndSaysHowToRepeatIt() {
         LifeSearch search = search().running(
                         List.of(FIRST, FIRST.version(2).command(2, Broken.class)),
                         (release, random) -> release == 2 ? new Broken() : new Add(1))
                 .repeatedBy((seed, items) -> "items " + items);
+        assertThat(catchThrowableOfType(SimFailure.class, () -> search.repeat(1, Set.of()))
+                        .getMessage())
+                .containsPattern("items \\d+,\\d+,");
 
-        SimFailure failure = catchThrowableOfType(SimFailure.class, () -> search.run(1, 100));
+        SimFailure failure = catchThrowableOfType(SimFailure.class, () -> search.run(1, 1));
 
-        assertThat(failure).hasMessageContaining("a mistake of the second release");
-        assertThat(failure.getMessage()).containsPattern("the plan: ([^,\n]+, )?\\d+ upgrade(, [^,\n]+)?\n");
+        assertThat(failure.getMessage())
+                .contains("a mistake of the second release")
+                .containsPattern("items \\d+$");
         Set<Integer> items = Arrays.stream(failure.getMessage()
                         .replaceAll("(?s).*replay it with items ", "")
                         .split(","))
@@ -93,6 +109,33 @@ class LifeSearchTest {
     }
 
     @Test
+    void anAssertionOfTheUserKeepsItsSeedAndAnItemToRepeat() {
+        LifeSearch search = search().running(List.of(FIRST), (release, random) -> {
+            throw new AssertionError("mine");
+        });
+
+        assertThat(catchThrowableOfType(SimFailure.class, () -> search.run(1, 1))
+                        .getMessage())
+                .contains("mine")
+                .containsPattern("repeat\\(1L, Set.of\\(\\d+\\)\\)");
+    }
+
+    @Test
+    void aListenerThatThrowsEndsAllThreads() {
+        AtomicLong calls = new AtomicLong();
+        LifeSearch search = search().running(List.of(FIRST), (release, random) -> new Add(1));
+
+        assertThatIllegalStateException()
+                .isThrownBy(() -> search.run(1, Integer.MAX_VALUE, reach -> {
+                    assertThat(reach.pairs().keySet()).noneMatch(pair -> pair.contains("upgrade"));
+                    if (calls.incrementAndGet() == 1) {
+                        throw new IllegalStateException();
+                    }
+                    return true;
+                }));
+    }
+
+    @Test
     void wrongArgumentsAreRefusedWithAdvice() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> search().preset("member"))
@@ -100,6 +143,10 @@ class LifeSearchTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> search().running(List.of(), (release, random) -> new Add(1)))
                 .withMessageContaining("at least one release");
+        assertThatIllegalStateException()
+                .isThrownBy(() -> search().running(List.of(FIRST), (release, random) -> new Add(1))
+                        .sharing(() -> null))
+                .withMessageContaining("StateMachine.with");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> search().repeat(1, Set.of(99)))
                 .withMessageContaining("Its plan is: 1 ");

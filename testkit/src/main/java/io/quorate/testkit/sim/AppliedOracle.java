@@ -84,9 +84,11 @@ final class AppliedOracle {
         all.add(made);
         Invariant.check(
                 unequal || all.size() <= forms,
-                () -> "the states differ, so a command or the format of the state is not deterministic: " + node
-                        + " has the snapshot " + made + " where another node has "
-                        + all.iterator().next());
+                () ->
+                        "the states differ. A command or the format of the state is not deterministic, or a release has changed an"
+                                + " effect without asking context.version(): " + node
+                                + " has the snapshot " + made + " where another node has "
+                                + all.iterator().next());
     }
 
     /** Returns the index of an applied command, or 0. */

@@ -32,7 +32,9 @@ record HealthyMajority(Life life) {
      */
     void smallestQuorumServes(long failureMillis) {
         SimMachines machines = life.machines;
+        Optional<SimNode> leader = life.cluster.leader().map(life.cluster::node).filter(life.members()::contains);
         machines.cut(machines.all());
+        leader.filter(any -> life.choices.chance(0.4)).ifPresent(life.changes::changeAlone);
         boolean isPowerCut = life.choices.chance(0.25);
         List<SimNode> down = machines.all().stream()
                 .filter(any -> isPowerCut || life.choices.chance(0.5))

@@ -50,11 +50,6 @@ final class LedgerService implements LifeService {
     }
 
     @Override
-    public int releases() {
-        return 3;
-    }
-
-    @Override
     public void install(SimNode machine, int release) {
         machine.install(SimRelease.of(release));
     }
@@ -75,9 +70,15 @@ final class LedgerService implements LifeService {
             sessions = Optional.of(new SimSessions(cluster, life.command("s") + "-"));
         }
         if (has(Ingredient.REMOTE_CLIENTS) && users.isEmpty()) {
-            IntStream.range(0, CLIENTS).forEach(any -> connect(SimRelease.of((int) random.between(1, releases()))));
+            IntStream.range(0, CLIENTS)
+                    .forEach(any -> connect(SimRelease.of((int) random.between(1, SimRelease.VERSIONS))));
             users.forEach(this::awaitDecision);
         }
+    }
+
+    @Override
+    public boolean beginsWithUpgrade() {
+        return has(Ingredient.FAILING_MIGRATION) && life.random.chance(0.6);
     }
 
     private void connect(SimRelease release) {
@@ -95,6 +96,15 @@ final class LedgerService implements LifeService {
     @Override
     public Operation propose(String node) {
         return cluster.propose(node, life.command("p"));
+    }
+
+    @Override
+    public long acknowledged() {
+        return cluster.operations.stream()
+                .filter(operation -> operation.command().isPresent())
+                .mapToLong(Operation::index)
+                .max()
+                .orElse(0);
     }
 
     // The load

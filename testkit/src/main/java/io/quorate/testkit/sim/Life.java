@@ -50,7 +50,7 @@ final class Life extends RandomScenario {
         machines = new SimMachines(cluster);
         changes = new LifeChanges(this);
         service = maker.service().apply(this);
-        releases = new LifeReleases(this);
+        releases = new LifeReleases(this, maker.releases());
         autopilot = new LifeAutopilot(this);
     }
 
@@ -118,8 +118,8 @@ final class Life extends RandomScenario {
                 .forEach(reach::saw);
         service.begin();
         loadLater();
-        if (plan.has(Ingredient.FAILING_MIGRATION) && random.chance(0.6)) {
-            releases.upgradeToTheLast(); // Few plans have two upgrades before their other steps.
+        if (service.beginsWithUpgrade()) {
+            releases.upgradeToTheLast();
         }
     }
 
@@ -142,6 +142,8 @@ final class Life extends RandomScenario {
         if (perform(step.what())) {
             reach.saw(step.what());
             trouble.happened().ifPresent(what -> reach.saw(what, step.what()));
+        } else if (plan.troubleOf(step).equals(Optional.of(Ingredient.SMALLEST_QUORUM))) {
+            trouble.strike(); // It is a check, too.
         }
         trouble.end();
         majority.allServe();

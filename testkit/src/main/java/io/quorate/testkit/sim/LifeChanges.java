@@ -41,8 +41,20 @@ final class LifeChanges {
             life.trouble.strike();
         } else {
             wish.ifPresent(this::succeed);
+            wish.filter(any -> life.choices.chance(0.5)).ifPresent(this::letANewcomerLead);
         }
         return wish.isPresent();
+    }
+
+    /** Then the absent nodes do not know the leader. */
+    private void letANewcomerLead(Wish done) {
+        done.newcomers().stream()
+                .filter(machine -> life.machines.present(life.latest().voters()).contains(machine))
+                .findFirst()
+                .ifPresent(machine -> {
+                    life.majority.allServe();
+                    succeed(new Wish("leader " + machine.id, List.of(), node -> node.transferLeadership(machine.id)));
+                });
     }
 
     void repeatForgottenMove() {
@@ -185,11 +197,16 @@ final class LifeChanges {
     /** Lets the leader append a configuration that no other node gets. */
     boolean leaveOneUndecided() {
         SimNode leader = life.cluster.node(life.cluster.leader().orElseThrow());
-        life.tell(leader.place + " is cut off, and changes the metadata");
         life.machines.cut(List.of(leader));
-        follow(leader, replica -> replica.reconfigure(noted(life.latest())));
-        life.pass(50);
+        changeAlone(leader);
         life.trouble.strikeWithout(leader);
         return true;
+    }
+
+    /** Asks a leader that is cut off for a change. */
+    void changeAlone(SimNode leader) {
+        life.tell(leader.place + " is cut off, and changes the metadata");
+        follow(leader, replica -> replica.reconfigure(noted(life.latest())));
+        life.pass(50);
     }
 }

@@ -67,11 +67,7 @@ final class LifeDisasters {
         Path file = newFile();
         SimNode node = life.choices.any(life.members());
         boolean isLocal = life.choices.chance(0.3) || !life.majority.askable().contains(node);
-        long acknowledged = life.cluster.operations.stream()
-                .filter(operation -> !isLocal && operation.command().isPresent())
-                .mapToLong(Operation::index)
-                .max()
-                .orElse(0);
+        long acknowledged = isLocal ? 0 : life.service.acknowledged();
         try {
             long index = new SimDisasters(life.cluster).backUp(node.place.text(), file, isLocal);
             life.tell("takes a backup of " + node.place + ", up to " + index);

@@ -19,6 +19,8 @@ final class LifeReleases {
     private static final long PATIENCE_MILLIS = 5_000;
 
     private final Life life;
+    /** The last release that exists. */
+    private final int last;
     /** The release of new machines. */
     private int wanted = 1;
 
@@ -26,7 +28,8 @@ final class LifeReleases {
     private boolean isStored;
     private long lastAdvice = -1;
 
-    LifeReleases(Life life) {
+    LifeReleases(Life life, int last) {
+        this.last = last;
         this.life = life;
         life.cluster.world.atSetUp = this::setUp;
     }
@@ -41,11 +44,11 @@ final class LifeReleases {
     /** Upgrades all machines, or the first few. Some upgrades skip a release. */
     boolean upgrade() {
         boolean isUneven = life.machines.all().stream().anyMatch(machine -> releaseOf(machine) < wanted);
-        if (wanted == life.service.releases() && !isUneven) {
+        if (wanted == last && !isUneven) {
             return false;
         }
         if (!isUneven) {
-            wanted = Math.min(wanted + (life.choices.chance(0.2) ? 2 : 1), life.service.releases());
+            wanted = Math.min(wanted + (life.choices.chance(0.2) ? 2 : 1), last);
         }
         List<SimNode> older = machines(machine -> releaseOf(machine) < wanted);
         boolean isWhole = life.choices.chance(0.75);
@@ -57,17 +60,29 @@ final class LifeReleases {
     }
 
     void upgradeToTheLast() {
-        wanted = life.service.releases();
-        rollOut(machines(any -> true), "release " + wanted, this::install);
+        wanted = last;
+        rollOut(machines(machine -> releaseOf(machine) < last), "release " + wanted, this::install);
         life.majority.allServe();
     }
 
     /** A member that is absent delays the switch. One that has failed has used up the versions before its own, too. */
-    private void awaitVersion() {
+    void awaitVersion() {
         int version = Math.min(life.service.versionOf(wanted), life.service.versionOf(newest));
         life.must(
-                () -> "version " + version + " comes into force",
+                () -> "version " + version + " comes into force; " + notes(),
                 () -> life.members().size() < life.latest().members().size() || inForce() >= version);
+    }
+
+    private String notes() {
+        try {
+            return String.join(
+                    "; ",
+                    SimOperator.at(life.cluster, life.members().get(0).place.text())
+                            .status()
+                            .notes());
+        } catch (IOException e) {
+            return e.getMessage();
+        }
     }
 
     private int inForce() {
@@ -84,12 +99,12 @@ final class LifeReleases {
             return rollBackTooLate();
         }
         int earlier = oldestPossible();
-        if (earlier == life.service.releases() || life.latest().members().size() < 2) {
+        if (earlier == last || life.latest().members().size() < 2) {
             return false;
         }
         if (machines(machine -> releaseOf(machine) > earlier).isEmpty()) {
             wanted = earlier + 1;
-            restart(life.choices.any(life.members()), "release " + wanted, this::install);
+            restart(life.choices.any(life.members()), "release " + wanted + " for a while", this::install);
             life.majority.allServe();
         }
         wanted = earlier;

@@ -15,11 +15,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -87,6 +87,12 @@ public final class LifeSearch {
             return pairs.keySet().stream().filter(pair -> pairs.get(pair) == 0).toList();
         }
 
+        @Override
+        public String toString() {
+            return "seeds: " + seeds + ", pairs that have met: "
+                    + (pairs.size() - missing().size()) + " of " + pairs.size() + ", " + situations;
+        }
+
         private Reach plus(LifeReach run) {
             SortedMap<String, Integer> met = new TreeMap<>(pairs);
             run.pairs().forEach(pair -> met.computeIfPresent(pair.toString(), (name, runs) -> runs + 1));
@@ -124,20 +130,25 @@ public final class LifeSearch {
 
     private static LifeService.Maker ledger(Optional<Supplier<Part>> part) {
         return new LifeService.Maker(
-                Optional.empty(), part.map(one -> one.get().machine()), life -> new LedgerService(life, part));
+                SimRelease.VERSIONS,
+                Optional.empty(),
+                part.map(one -> one.get().machine()),
+                life -> new LedgerService(life, part));
     }
 
     /**
      * Returns this search with your application. It gets all faults and operations, except the move to a database. The search
-     * fails if a release is refused, a replica is degraded or does not serve, or the states differ.
+     * fails if a release is refused, its version does not come into force, a replica is degraded or does not serve, or the states differ.
      *
      * @param releases the releases in their order, each with its state in memory
-     * @param commands returns a command of a release, which counts from 1, and uses only the given random numbers
+     * @param commands returns any command that a node with a release may propose, also an earlier one. The releases count
+     *     from 1. Uses only the given random numbers
      * @param <S> the type of the state
      * @return a new search
      * @throws IllegalArgumentException if there is no release, or one has a store
      */
     public <S> LifeSearch running(List<StateMachine<S>> releases, BiFunction<Integer, Random, Command<S, ?>> commands) {
+        checkNotBoth(maker.part());
         List<StateMachine<S>> all = List.copyOf(releases);
         if (all.isEmpty() || all.stream().anyMatch(release -> release.store().isPresent())) {
             throw new IllegalArgumentException("the search needs at least one release, and each must have its state in"
@@ -147,7 +158,10 @@ public final class LifeSearch {
                 protocols,
                 preset,
                 new LifeService.Maker(
-                        Optional.of(all.get(0)), Optional.empty(), life -> new OwnService<>(life, all, commands)),
+                        all.size(),
+                        Optional.of(all.get(0)),
+                        Optional.empty(),
+                        life -> new OwnService<>(life, all, commands)),
                 replay);
     }
 
@@ -158,7 +172,16 @@ public final class LifeSearch {
      * @return a new search
      */
     public LifeSearch sharing(Supplier<Part> part) {
+        checkNotBoth(maker.application());
         return new LifeSearch(protocols, preset, ledger(Optional.of(part)), replay);
+    }
+
+    private static void checkNotBoth(Optional<StateMachine<?>> other) {
+        if (other.isPresent()) {
+            throw new IllegalStateException(
+                    "a search is either running your releases, or sharing the application of the"
+                            + " simulator with a part; add the part to your releases with StateMachine.with");
+        }
     }
 
     /**
@@ -195,6 +218,9 @@ public final class LifeSearch {
         if (protocols.size() == 1) {
             impossible.add(Ingredient.PROTOCOL);
         }
+        if (maker.releases() == 1) {
+            impossible.addAll(List.of(Ingredient.UPGRADE, Ingredient.ROLLBACK));
+        }
         if (maker.application().isPresent()) {
             impossible.addAll(OF_LEDGER);
             impossible.addAll(OF_ITS_USERS);
@@ -227,21 +253,28 @@ public final class LifeSearch {
     public Reach run(long from, int count, Predicate<Reach> goesOn) {
         AtomicReference<Reach> total = new AtomicReference<>(nothing());
         AtomicLong next = new AtomicLong();
-        AtomicBoolean isOver = new AtomicBoolean();
         NavigableSet<Long> failed = new ConcurrentSkipListSet<>();
+        LongPredicate goesOnAfter = seed -> {
+            try {
+                LifeReach run = life(seed, plan(seed)).run();
+                synchronized (total) {
+                    return goesOn.test(total.updateAndGet(sum -> sum.plus(run)));
+                }
+            } catch (SimFailure e) {
+                failed.add(seed);
+                return false;
+            }
+        };
         IntStream.range(0, Runtime.getRuntime().availableProcessors())
                 .parallel()
                 .forEach(thread -> {
-                    for (long done; !isOver.get() && (done = next.getAndIncrement()) < count; ) {
-                        try {
-                            LifeReach run = life(from + done, plan(from + done)).run();
-                            synchronized (total) {
-                                isOver.compareAndSet(false, !goesOn.test(total.updateAndGet(sum -> sum.plus(run))));
-                            }
-                        } catch (SimFailure e) {
-                            failed.add(from + done);
-                            isOver.set(true);
+                    try {
+                        long done = next.getAndIncrement();
+                        while (done < count && goesOnAfter.test(from + done)) {
+                            done = next.getAndIncrement();
                         }
+                    } finally {
+                        next.set(count); // Whatever ends one thread, the others begin no further seed.
                     }
                 });
         if (!failed.isEmpty()) {
@@ -294,7 +327,8 @@ public final class LifeSearch {
                 items -> Seeds.failure(() -> life(seed, whole.only(items)).run());
         Optional<String> kind = failure.apply(whole.numbers()).map(LifeSearch::kindOf);
         Predicate<List<Integer>> failsAlike =
-                items -> failure.apply(items).map(LifeSearch::kindOf).equals(kind);
+                items -> whole.only(items).numbers().size() == items.size()
+                        && failure.apply(items).map(LifeSearch::kindOf).equals(kind);
         return failure.apply(Fewest.of(whole.numbers(), failsAlike))
                 .orElseGet(
                         () -> new SimFailure("seed " + seed + " failed only once, so it is not deterministic", null));

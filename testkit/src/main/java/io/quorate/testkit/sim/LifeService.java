@@ -9,16 +9,15 @@ interface LifeService {
     /**
      * Makes the service of each run.
      *
+     * @param releases the number of its releases
      * @param application the first release of a user's application; empty for the {@link Ledger}
      * @param part the state machine for {@link Ingredient#PART}
      */
     record Maker(
+            int releases,
             Optional<StateMachine<?>> application,
             Optional<StateMachine<?>> part,
             Function<Life, LifeService> service) {}
-
-    /** Returns the number of releases. */
-    int releases();
 
     /** Sets the release of a machine for its next start. They count from 1. */
     void install(SimNode machine, int release);
@@ -31,6 +30,9 @@ interface LifeService {
     /** Starts the users. */
     default void begin() {}
 
+    /** Decides if the last release comes before the first step. Few plans have enough upgrades before their other steps. */
+    boolean beginsWithUpgrade();
+
     /** Lets some users make calls. */
     void work();
 
@@ -40,8 +42,11 @@ interface LifeService {
     /** Ends the calls that keep a replica from serving: slow queries, and commands that throw. */
     default void calm() {}
 
-    /** Proposes a command that every release knows. */
+    /** Makes a write that every release can apply. */
     Operation propose(String node);
+
+    /** Returns the index of the last command that a user knows to be decided. */
+    long acknowledged();
 
     /** Notes that all nodes are down, and that entries are about to be lost. */
     default void stopped() {}

@@ -40,8 +40,8 @@ abstract class RandomScenario {
             return result;
         } catch (SimFailure e) {
             throw told(e);
-        } catch (RuntimeException e) {
-            throw told(new SimFailure("the test itself failed: " + e, e));
+        } catch (RuntimeException | AssertionError | StackOverflowError e) {
+            throw told(new SimFailure("an exception ends the run: " + e, e));
         }
     }
 

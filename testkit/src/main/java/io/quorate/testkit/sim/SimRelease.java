@@ -25,6 +25,8 @@ public enum SimRelease {
     /** Version 3 of the application, which has another new command. Its build uses the next format, like {@link #NEXT}. */
     THIRD_VERSION;
 
+    static final int VERSIONS = 3;
+
     /** A node cannot load the snapshot of one that has moved to a database. */
     static final String NEEDS_STORE = "but this release has its state in memory";
 
