@@ -42,8 +42,9 @@ record HealthyMajority(Life life) {
         machines.stop(down);
         life.tell("all are cut off, and " + SimMachines.places(down) + " down");
         life.pass(failureMillis);
-        List<SimNode> quorum = new SmallestQuorum(life.decided())
-                .among(machines.all(), life.choices)
+        SmallestQuorum smallest = new SmallestQuorum(life.decided());
+        List<SimNode> quorum = smallest.ofStrangers(machines.all())
+                .or(() -> smallest.among(machines.all(), life.choices))
                 .orElseThrow(NoQuorumLeft::new);
         life.tell("heals only " + SimMachines.places(quorum) + " for " + SimMachines.text(life.latest()));
         machines.heal(quorum);

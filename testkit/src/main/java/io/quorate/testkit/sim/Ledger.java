@@ -233,6 +233,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         judge(() -> Invariant.check(before == version - 1, () -> node + " migrates " + before + " to " + version));
         schema = version;
         if (version == 3 && has(Ingredient.FAILING_MIGRATION)) {
+            world.hasFailedMigration = true;
             throw new ArithmeticException("the simulator lets this migration throw");
         }
     }

@@ -310,7 +310,6 @@ final class LedgerService implements LifeService {
 
     private void noteReach() {
         Map<String, Integer> counts = life.reach.situations;
-        int newest = life.members().stream().mapToInt(this::releaseOf).min().orElse(1);
         Map.of(
                         Ingredient.REMOTE_CLIENTS, counts.containsKey("command Decided"),
                         Ingredient.WATCHES, counts.containsKey("watch"),
@@ -318,7 +317,7 @@ final class LedgerService implements LifeService {
                                 counts.containsKey("delivered") || counts.containsKey("delivered with result"),
                         Ingredient.TIMERS, cluster.world.times.hasTimers(),
                         Ingredient.MIGRATIONS, has(Ingredient.MIGRATIONS),
-                        Ingredient.FAILING_MIGRATION, has(Ingredient.FAILING_MIGRATION) && newest == 3)
+                        Ingredient.FAILING_MIGRATION, cluster.world.hasFailedMigration)
                 .forEach((feature, hasHappened) -> {
                     if (hasHappened) {
                         life.reach.saw(feature);

@@ -142,7 +142,7 @@ final class Life extends RandomScenario {
         if (perform(step.what())) {
             reach.saw(step.what());
             trouble.happened().ifPresent(what -> reach.saw(what, step.what()));
-        } else if (plan.troubleOf(step).equals(Optional.of(Ingredient.SMALLEST_QUORUM))) {
+        } else if (trouble.expects(Ingredient.SMALLEST_QUORUM)) {
             trouble.strike(); // It is a check, too.
         }
         trouble.end();

@@ -37,7 +37,11 @@ final class LifeChanges {
     boolean make(Ingredient kind) {
         Optional<Wish> wish = wishes.of(kind, life.latest(), life.choices);
         if (wish.isPresent() && life.trouble.isExpected()) {
-            runUntilAnyStep(ask(wish.get()));
+            Asked asked = ask(wish.get());
+            // Many changes are too short to be cancelled later.
+            if (!life.trouble.expects(Ingredient.CANCELLATION) || life.choices.chance(0.5)) {
+                runUntilAnyStep(asked);
+            }
             life.trouble.strike();
         } else {
             wish.ifPresent(this::succeed);

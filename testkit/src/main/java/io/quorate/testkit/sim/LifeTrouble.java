@@ -12,6 +12,7 @@ final class LifeTrouble {
     private static final int MOST_FORMER_MACHINES = 2;
     private static final int MOST_MACHINES = 7;
     private static final int MOST_FAULTS = 8;
+    private static final int MANY_WRITES = 70;
 
     private final Life life;
     /** The trouble of the present step, until it has begun. */
@@ -63,8 +64,20 @@ final class LifeTrouble {
         if (life.choices.chance(0.45) && canSpare(victim)) {
             life.reach.saw(Ingredient.ABSENCES);
             takeAway(List.of(victim));
+            if (life.choices.chance(0.5)) {
+                outrunTheLog();
+            }
         } else if (life.choices.chance(0.15)) {
             interrupt(life.machines.present());
+        }
+    }
+
+    /** Writes more than most logs keep, so that an absent member needs a snapshot. */
+    private void outrunTheLog() {
+        life.majority.allServe();
+        for (int left = MANY_WRITES; left > 0; left--) {
+            life.majority.askable().stream().findFirst().ifPresent(member -> life.service.propose(member.id.text()));
+            life.pass(1);
         }
     }
 
@@ -110,6 +123,10 @@ final class LifeTrouble {
         return expected.isPresent();
     }
 
+    boolean expects(Ingredient trouble) {
+        return expected.equals(Optional.of(trouble));
+    }
+
     Optional<Ingredient> happened() {
         return happened;
     }
@@ -125,7 +142,7 @@ final class LifeTrouble {
 
     /** Begins the trouble while a machine is absent that a quorum may need. */
     void strikeWithout(SimNode machine) {
-        boolean isHealedByTrouble = expected.equals(Optional.of(Ingredient.SMALLEST_QUORUM));
+        boolean isHealedByTrouble = expects(Ingredient.SMALLEST_QUORUM);
         strike();
         if (!isHealedByTrouble) {
             life.pass(duration());

@@ -31,6 +31,8 @@ final class SimWorld {
     /** True if a scenario judges degraded replicas itself, and compares the states: one may differ until it is degraded. */
     boolean expectsDegraded;
 
+    boolean hasFailedMigration;
+
     /** True if the {@link Ledger} is in a {@link MemoryStore}. */
     final boolean hasStoredLedger;
 

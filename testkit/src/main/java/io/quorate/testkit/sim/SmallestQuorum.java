@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Finds a smallest set of machines with which any Raft or Paxos could go on. It contains a quorum of:
@@ -44,6 +45,27 @@ record SmallestQuorum(List<Configuration> decided) {
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns the hardest set, if there is one: a machine that lags, and only such others as it has never heard of. */
+    Optional<List<SimNode>> ofStrangers(List<SimNode> machines) {
+        return machines.stream()
+                .filter(laggard -> !SimMachines.isBlank(laggard))
+                .map(laggard -> machines.stream()
+                        .filter(one -> one == laggard || !knows(laggard, one))
+                        .toList())
+                .filter(this::suffice)
+                .map(this::withoutSurplus)
+                .filter(set -> set.stream().anyMatch(one -> !set.stream().allMatch(other -> knows(one, other))))
+                .findFirst();
+    }
+
+    private static boolean knows(SimNode machine, SimNode other) {
+        return SimMachines.isBlank(machine)
+                || Stream.concat(
+                                Stream.of(machine.disk.epoch().configuration()),
+                                machine.disk.configurationsAfter(0).stream())
+                        .anyMatch(configuration -> SimMachines.isIn(configuration, other));
     }
 
     private List<SimNode> withoutSurplus(List<SimNode> chosen) {
