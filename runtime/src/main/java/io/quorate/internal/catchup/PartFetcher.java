@@ -298,6 +298,8 @@ class PartFetcher<T> {
                 break;
             }
             parts.pollFirstEntry();
+            // Otherwise a dead node would be asked first after each snapshot, until the log has passed this one again.
+            part.donor.flatMap(this::source).filter(Source::isUntried).ifPresent(source -> source.silences++);
             if (part.content.isPresent() && part.end > next) {
                 ordered.add(part.content.get());
                 next = part.end;

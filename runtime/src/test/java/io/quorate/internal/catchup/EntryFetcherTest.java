@@ -59,6 +59,18 @@ class EntryFetcherTest {
     }
 
     @Test
+    void aDeadNodeIsNotAskedFirstAgainAfterASnapshot() {
+        NodeId dead = NodeId.of("dead");
+        pulls.sources(List.of(A, dead));
+        pulls.follow(Optional.of(A));
+        assertThat(ask(1, 0)).extracting(Asked::donor).containsExactly(dead);
+
+        pulls.inOrder(500);
+
+        assertThat(ask(501, 0)).extracting(Asked::donor).containsOnly(A);
+    }
+
+    @Test
     void whatComesOutOfOrderWaitsForWhatIsMissing() {
         ask(1, 0);
         comes(B, 65, 64, 1);
