@@ -21,6 +21,7 @@ record HealthyMajority(Life life) {
     /** Longer than the time for which the runtime trusts a new leader. */
     private static final long LATER_MILLIS = 4_000;
 
+    private static final long UNNOTICED_MILLIS = 200;
     private static final int MOST_CHECKS = 5;
 
     /** Ends a run whose machines cannot form a quorum under any protocol. */
@@ -42,17 +43,29 @@ record HealthyMajority(Life life) {
         machines.stop(down);
         life.tell("all are cut off, and " + SimMachines.places(down) + " down");
         life.pass(failureMillis);
+        List<SimNode> quorum = healAQuorum();
+        // A leader cannot know at once that a voter is gone, and may just append a change that needs that one.
+        if (failureMillis < UNNOTICED_MILLIS
+                && !life.waitFor(this::agree, UNNOTICED_MILLIS)
+                && !new SmallestQuorum(life.decided()).suffice(quorum)) {
+            healAQuorum();
+        }
+        allServe();
+        life.pass(LATER_MILLIS);
+        allServe();
+        life.changes.addALearner();
+        allServe();
+    }
+
+    private List<SimNode> healAQuorum() {
+        SimMachines machines = life.machines;
         SmallestQuorum smallest = new SmallestQuorum(life.decided());
         List<SimNode> quorum = smallest.ofStrangers(machines.all())
                 .or(() -> smallest.among(machines.all(), life.choices))
                 .orElseThrow(NoQuorumLeft::new);
         life.tell("heals only " + SimMachines.places(quorum) + " for " + SimMachines.text(life.latest()));
         machines.heal(quorum);
-        allServe();
-        life.pass(LATER_MILLIS);
-        allServe();
-        life.changes.addALearner();
-        allServe();
+        return quorum;
     }
 
     /** Waits until the present members have ended their changes, each of them decides a command, and one answers a read. */

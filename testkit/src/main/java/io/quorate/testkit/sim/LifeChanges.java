@@ -17,6 +17,7 @@ import java.util.function.Function;
 /** The changes of a {@link Life}. One that meets no trouble and no autopilot must succeed, and each one must end. */
 final class LifeChanges {
     private static final long CHANGE_MILLIS = 90_000;
+    private static final int MOST_ATTEMPTS = 10;
 
     private final Life life;
     private final MemberChanges wishes;
@@ -62,10 +63,12 @@ final class LifeChanges {
     }
 
     void repeatForgottenMove() {
-        wishes.forgottenMove(life.latest(), life.choices).ifPresent(wish -> {
-            succeed(wish);
-            life.majority.allServe();
-        });
+        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) { // A change of the autopilot may come first.
+            wishes.forgottenMove(life.latest(), life.choices).ifPresent(wish -> {
+                succeed(wish);
+                life.majority.allServe();
+            });
+        }
     }
 
     /** Starts a new node, which must become a member. */

@@ -352,7 +352,7 @@ final class SimNetwork {
     }
 
     /**
-     * Returns the arrival of a frame. A later process at the place gets it, too, unless it has a format of the next
+     * Returns the arrival of a frame. A later process at the place of the same cluster gets it, too, unless it has a format of the next
      * release: the sender has agreed on that with one process only.
      */
     private Runnable arrival(Link link, Hello sender, ByteBuffer frame) {
@@ -360,7 +360,10 @@ final class SimNetwork {
         boolean isForAny = !frame.hasRemaining() || frame.get(frame.position()) != NextRelease.NEXT;
         return () -> {
             SimTransport receiver = up.get(link.to);
-            if (receiver != null && !isBlocked(link) && (isForAny || receiver == meant)) {
+            if (receiver != null
+                    && !isBlocked(link)
+                    && (receiver == meant
+                            || (isForAny && receiver.hello().cluster().equals(sender.cluster())))) {
                 receiver.received(sender, frame);
             }
         };

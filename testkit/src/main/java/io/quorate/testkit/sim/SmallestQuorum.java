@@ -79,7 +79,7 @@ record SmallestQuorum(List<Configuration> decided) {
         return chosen;
     }
 
-    private boolean suffice(List<SimNode> machines) {
+    boolean suffice(List<SimNode> machines) {
         Configuration latest = decided.get(decided.size() - 1);
         List<SimNode> formed =
                 machines.stream().filter(one -> !SimMachines.isBlank(one)).toList();
