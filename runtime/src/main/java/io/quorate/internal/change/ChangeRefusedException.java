@@ -46,9 +46,9 @@ final class ChangeRefusedException extends Exception {
         return new ChangeRefusedException(reason, false, HEARING_TICKS);
     }
 
-    /** Creates a refusal for a member that must not run. It may have stopped since its last message. */
+    /** Creates a refusal for a member that must not run. It may have stopped, while its last messages are under way. */
     static ChangeRefusedException stillHeard(String reason) {
-        return new ChangeRefusedException(reason, false, (int) PeerReports.REACHABLE_TICKS + 1);
+        return new ChangeRefusedException(reason, false, 2 * (int) PeerReports.REACHABLE_TICKS + 1);
     }
 
     /**

@@ -38,7 +38,12 @@ final class AnswerQueue {
         if (answer.length <= SMALL_BYTES) {
             return add(answer, Long.MAX_VALUE);
         }
-        return heldBytes + answer.length <= budgetBytes / 2 && add(answer, budgetBytes / 4 * 3);
+        return heldBytes + answer.length <= largest() && add(answer, budgetBytes / 4 * 3);
+    }
+
+    /** Returns the size of the largest answer that can ever fit. Any thread may call this. */
+    long largest() {
+        return Math.max(SMALL_BYTES, budgetBytes / 2);
     }
 
     /** Adds the answer to a greeting, which may describe all types. It has any size, but needs some room like the others. */

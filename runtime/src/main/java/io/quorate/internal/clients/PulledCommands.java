@@ -19,6 +19,7 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
     private static final int OVERHEAD = 24;
 
     private final long id;
+    private final long room;
     private final Optional<AppliedResults> results;
     private final CompletableFuture<RemoteAnswer> answer;
     private final List<Applied> commands = new ArrayList<>();
@@ -26,9 +27,14 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
     /** The index of the first command that is left out; 0 if there is none. */
     private long end;
 
-    /** Creates a receiver for one request. Without {@code results}, the answer has none. */
-    PulledCommands(long id, Optional<AppliedResults> results, CompletableFuture<RemoteAnswer> answer) {
+    /**
+     * Creates a receiver for one request. Without {@code results}, the answer has none.
+     *
+     * @param room the largest answer that the node can hold for a client. A larger one would be repeated for ever
+     */
+    PulledCommands(long id, long room, Optional<AppliedResults> results, CompletableFuture<RemoteAnswer> answer) {
         this.id = id;
+        this.room = room - OVERHEAD;
         this.results = results;
         this.answer = answer;
     }
@@ -49,13 +55,19 @@ final class PulledCommands implements Subscriptions.Puller, AppliedCommands.Rece
         bytes += OVERHEAD
                 + command.remaining()
                 + result.map(ByteBuffer::remaining).orElse(0);
-        boolean fits = bytes <= (commands.isEmpty() ? RemoteLimits.VALUE_BYTES : RemoteLimits.FRAME_BYTES);
-        if (!fits || result.isPresent() != results.isPresent()) {
+        if (bytes > most() || result.isPresent() != results.isPresent()) {
             end = index;
             return false;
         }
         commands.add(new Applied(index, ByteBuffer.wrap(Codec.bytes().decode(command)), result));
         return true;
+    }
+
+    /** Several commands take only a share of the room, which they have in common with the requests that wait. */
+    private long most() {
+        return commands.isEmpty()
+                ? Math.min(room, RemoteLimits.VALUE_BYTES)
+                : Math.min(room / 4, RemoteLimits.FRAME_BYTES);
     }
 
     @Override

@@ -118,6 +118,10 @@ final class RemoteCaller {
         return isGone;
     }
 
+    long largestAnswer() {
+        return answers.largest();
+    }
+
     /** Counts a request, or answers that a limit is reached. */
     synchronized Optional<Ticket> admit(RemoteRequest request) {
         Optional<Overloaded> refusal = excess(request);

@@ -332,8 +332,11 @@ public final class RequestHandler {
             throw new Refusal(settings.node() + " keeps no results: add .keepingResults() to its state machine");
         }
         answerAfterWait(ticket);
-        PulledCommands receiver =
-                new PulledCommands(pull.id(), applier.results().filter(results -> pull.withResults()), ticket.wait);
+        PulledCommands receiver = new PulledCommands(
+                pull.id(),
+                ticket.caller().largestAnswer(),
+                applier.results().filter(results -> pull.withResults()),
+                ticket.wait);
         var subscription = subscriptions.pull(pull.after(), RemoteLimits.FRAME_BYTES, receiver);
         CompletionStage<RemoteAnswer> end = ticket.wait;
         end.whenComplete((answer, failure) -> subscription.close());

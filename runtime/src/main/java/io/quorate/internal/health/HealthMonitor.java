@@ -110,8 +110,13 @@ public final class HealthMonitor {
                 .member(from)
                 .filter(member -> reports.isUnheardBy(member)
                         || reports.hasResigned(member)
-                        || (!isNew && !reports.reaches(member)))
+                        || (!isNew && !isReachedBy(member, configuration)))
                 .isPresent();
+    }
+
+    /** A node that has moved gets replies on its own connections, but no entries while the leader dials its old address. */
+    private boolean isReachedBy(Member leader, Configuration configuration) {
+        return reports.reaches(leader) && (oldAddress(configuration).isEmpty() || reports.isDialledBy(leader));
     }
 
     /** True if entries have waited for seconds. Voters may report to a leader although they do not accept its entries. */
@@ -211,7 +216,7 @@ public final class HealthMonitor {
             case REMOVED -> facts.departed.orElse("");
             case STATE_MACHINE_BUSY -> facts.busy.orElse("");
             case FETCHING_SNAPSHOT -> facts.fetching;
-            case NO_LEADER -> "the voters have not elected a leader yet";
+            case NO_LEADER -> "the voters have not elected a leader yet" + movedHere(epoch.configuration());
             case NO_QUORUM -> withoutQuorum(epoch.configuration(), facts);
             case CATCHING_UP -> epoch.learning().isEmpty() ? lag(facts.applied) : epoch.learning();
             default -> facts.alarm;
@@ -240,12 +245,13 @@ public final class HealthMonitor {
                 : "waits until the leader reports how many entries are decided";
     }
 
+    private Optional<String> oldAddress(Configuration configuration) {
+        return configuration.member(self).map(Member::address).filter(known -> !known.equals(address));
+    }
+
     /** Other members dial the address in the configuration, so they cannot reach a node that listens at another one. */
     private String movedHere(Configuration configuration) {
-        return configuration
-                .member(self)
-                .map(Member::address)
-                .filter(known -> !known.equals(address))
+        return oldAddress(configuration)
                 .map(known -> ". The other members dial " + self + " at " + known + ", but it listens at " + address
                         + ". If most members have moved, write all new addresses into the files of all nodes, and"
                         + " restart them. Otherwise run "

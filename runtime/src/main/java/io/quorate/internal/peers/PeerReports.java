@@ -210,6 +210,11 @@ public final class PeerReports {
         reports.remove(DirectoryId.of(leader));
     }
 
+    /** True if a leader has reported its state since its election. It does so only on the connections that it dials. */
+    public boolean isDialledBy(Member leader) {
+        return report(leader).isPresent();
+    }
+
     /**
      * True if a leader no longer leads, for instance because it has lost its quorum.
      *

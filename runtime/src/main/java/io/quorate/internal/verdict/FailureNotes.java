@@ -1,5 +1,6 @@
 package io.quorate.internal.verdict;
 
+import io.quorate.api.NodeId;
 import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.epoch.CurrentEpoch;
@@ -94,10 +95,17 @@ public final class FailureNotes {
         return "applies nothing until the cluster has a verdict on " + thrown.getMessage() + ". "
                 + (missing.isEmpty()
                         ? "It waits until the leader, a majority of the voters and the nodes with later commands have tried it; their status names the reason"
+                                + lagging(thrown.index())
                         : "It waits for " + names(missing)
                                 + ", which may have acknowledged it. A new start of that node cannot tell. "
                                 + cutOff(missing) + "If that process has ended, run "
                                 + AdminHint.at(address, "skip " + thrown.index()));
+    }
+
+    private String lagging(long index) {
+        List<NodeId> nodes =
+                epoch.running().map(now -> verdicts.lagging(index, now)).orElse(List.of());
+        return nodes.isEmpty() ? "" : ". These have later commands, and have not tried it: " + nodes;
     }
 
     /** A node of which no process is heard may still run, and serve its clients from its decided entries. */

@@ -218,6 +218,15 @@ public final class VerdictExchange {
                 .toList();
     }
 
+    /** Returns the other nodes that run, and whose reports on an entry are missing. */
+    List<NodeId> lagging(long index, EpochRun epoch) {
+        Set<Origin> running = processes(epoch).keySet();
+        return jury.missing(index, log.originsFrom(index)).stream()
+                .filter(running::contains)
+                .map(Origin::node)
+                .toList();
+    }
+
     /**
      * Lets the entries that the log has now fail without the reports of the origins that have ended. That includes those whose
      * reports this replica has, because the leader may have started after them. Returns these origins.

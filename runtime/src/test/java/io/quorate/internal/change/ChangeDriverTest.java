@@ -248,10 +248,28 @@ class ChangeDriverTest {
         replica.stands("n3", 5);
         replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
         reconfigure(replica.newest.withReplaced("n3"));
-        ticks(A_WHILE);
+        ticks(2 * A_WHILE);
         assertThat(refusal()).contains("n3 still runs with its directory as a member; stop it");
         assertThat(((Result.Refused) result()).retry()).isFalse();
         assertThat(replica.wishes).isEmpty();
+    }
+
+    @Test
+    void aLateMessageOfAStoppedMemberOnlyDelaysItsReplacement() {
+        replica.stands("n3", 5);
+        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
+        reconfigure(replica.newest.withReplaced("n3"));
+        for (int tick = 0; tick < A_WHILE; tick++) {
+            if (tick == 50) {
+                replica.stands("n3", 5);
+            }
+            replica.stands("n2", 5);
+            replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n3", 7)), true);
+            replica.peerReports.tick();
+            ticks(1);
+        }
+        assertThat(result()).isNull();
+        assertThat(replica.lastWish().next().voterIds()).doesNotContain(NodeId.of("n3"));
     }
 
     @Test

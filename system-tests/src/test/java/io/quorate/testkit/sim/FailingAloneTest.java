@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
@@ -9,6 +10,7 @@ import io.quorate.api.Command;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Consistency;
 import io.quorate.api.Metric;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
@@ -26,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -237,6 +240,45 @@ class FailingAloneTest {
         cluster.sim.heal();
         cluster.sim.runFor(5_000);
         assertThat(cluster.health(leader).detail()).doesNotContain("cut off", "skip");
+    }
+
+    /** The members answer a node that has missed a change on its own connections, so it hears them, and gets no entries. */
+    private void moveAfterAMissedChange() {
+        cluster.sim.node(third).close();
+        cluster.sim.runFor(500);
+        Replica<Shop> asked = cluster.replica(leader);
+        cluster.done(
+                asked.reconfigure(asked.status().configuration().orElseThrow().withMetadata(Map.of("a", "b")))
+                        .result()
+                        .toCompletableFuture());
+        cluster.sim.directories().move(third, "elsewhere");
+    }
+
+    @Test
+    void aMovedNodeThatNobodyDialsAsksForItsAddressAndDelaysNoVerdict() {
+        moveAfterAMissedChange();
+        cluster.sim.runFor(10_000);
+        assertThat(cluster.health(third).detail()).endsWith("update-address " + third + " elsewhere:7400");
+
+        var unused = propose(third, "bug");
+        cluster.sim.runFor(100);
+        put(follower, "after");
+        assertViews(List.of(leader, follower), "created", "first", "after");
+    }
+
+    @Test
+    void aMovedOriginThatDelaysAVerdictIsNamedAndItsAddressEndsTheWait() {
+        assumeTrue(protocol.equals("omnipaxos"), "a node of Raft forwards nothing until its leader has reached it");
+        moveAfterAMissedChange();
+        cluster.until("a leader", () -> cluster.replica(third).status().leader().isPresent());
+        var unused = propose(third, "bug");
+        cluster.until("the wait", () -> cluster.is(leader, State.STATE_MACHINE_BUSY));
+        cluster.sim.runFor(5_000);
+
+        assertThat(cluster.health(leader).detail()).endsWith("have not tried it: [" + third + "]");
+        var unusedChange = cluster.replica(leader).updateAddress(NodeId.of(third), "elsewhere:7400");
+        cluster.untilAllServe();
+        assertViews(cluster.sim.names(), "created", "first");
     }
 
     @Test

@@ -168,6 +168,7 @@ final class LifeAutopilot {
         long lost = now.members().stream()
                 .filter(member -> machines.of(member)
                         .filter(one -> !survivors.contains(one))
+                        .filter(one -> SimMachines.member(one).equals(member)) // Nobody dials one that has moved.
                         .isEmpty())
                 .count();
         if (now.isJoint() || now.voters().size() < wanted || lost >= wanted / 2 || survivors.contains(machine)) {

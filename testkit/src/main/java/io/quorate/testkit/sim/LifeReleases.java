@@ -189,7 +189,7 @@ final class LifeReleases {
 
     // Advice
 
-    /** Does what the health of each node asks for: it upgrades the node, or skips a command that throws in every release. */
+    /** Does what the health of each node asks for: it upgrades the node, or ends the wait for a verdict. */
     void followAdvice() {
         for (SimNode machine : life.machines.all()) {
             Optional<Health> health = machine.replicaStatus().map(ReplicaStatus::health);
@@ -212,6 +212,8 @@ final class LifeReleases {
                 Matcher advice = SKIP.matcher(health.get().detail());
                 if (advice.find()) {
                     skip(machine, Long.parseLong(advice.group(1)));
+                } else if (health.get().detail().contains("have not tried it")) {
+                    life.changes.followAdviceOfMovedNodes(machine);
                 }
             }
         }
