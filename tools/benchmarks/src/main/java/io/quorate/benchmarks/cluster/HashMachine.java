@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cluster;
 import io.quorate.api.Codec;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Query;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.benchmarks.trial.HashState;
@@ -40,6 +41,14 @@ public final class HashMachine implements SnapshotFormat<HashMachine> {
         public Void apply(HashMachine machine, Context context) {
             machine.state.apply(checksum);
             return null;
+        }
+    }
+
+    /** Asks for the number of applied commands. A remote client can read only through a query. */
+    public record Applied() implements Query<HashMachine, Long> {
+        @Override
+        public Long ask(HashMachine machine) {
+            return machine.state().applied();
         }
     }
 
@@ -84,7 +93,10 @@ public final class HashMachine implements SnapshotFormat<HashMachine> {
 
     /** Describes the application. The benchmark keeps this object to compare the states. */
     public StateMachine<HashMachine> machine() {
-        return StateMachine.of(() -> this).command(1, Hashed.class, CODEC).snapshots(this);
+        return StateMachine.of(() -> this)
+                .command(1, Hashed.class, CODEC)
+                .query(2, Applied.class)
+                .snapshots(this);
     }
 
     @Override

@@ -33,6 +33,11 @@ public record QuorateVariant(String name, Function<NodeSpec, Node> starter) impl
         return new QuorateVariant(protocol + "-cached", with(protocol, "storage-file.direct-writes", false)::start);
     }
 
+    /** Returns the variant that gets its commands and reads at a follower, which forwards them to the leader. */
+    public static QuorateVariant atFollower(String protocol) {
+        return new QuorateVariant(protocol + FOLLOWER, new Quorates(protocol)::start);
+    }
+
     /** Returns the variant that passes its metrics to Micrometer, where they are read every second. */
     public static QuorateVariant monitored(String protocol) {
         return new QuorateVariant(protocol + "-metrics", spec -> {

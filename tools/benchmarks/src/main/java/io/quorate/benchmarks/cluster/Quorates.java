@@ -104,13 +104,15 @@ public record Quorates(String name, Config settings) implements Candidate {
               members { %s }
               storage-file.directory = "%s"
               snapshots { %s }
+              transport-tcp.bind = "%s"
             }\
             """,
                 spec.number(),
                 name,
                 members,
                 spec.directory().resolve("log"),
-                spec.durable() ? "" : MemoryLog.SNAPSHOTS);
+                spec.durable() ? "" : MemoryLog.SNAPSHOTS,
+                spec.delay().isZero() ? "" : spec.bindAddress());
         return ConfigFactory.parseString(text).withFallback(settings);
     }
 }

@@ -26,7 +26,7 @@ public record RemoteQuorate(String protocol) implements Candidate {
 
     @Override
     public Node start(NodeSpec spec) {
-        return new Quorates(protocol, ConfigFactory.parseString("quorate.clients.allow.anonymous = [Hashed]"))
+        return new Quorates(protocol, ConfigFactory.parseString("quorate.clients.allow.anonymous = [Hashed, Applied]"))
                 .start(spec);
     }
 
@@ -41,6 +41,16 @@ public record RemoteQuorate(String protocol) implements Candidate {
         @Override
         public void submit(byte[] command, Completion completion) {
             QuorateNode.complete(completion, client.propose(HashMachine.Hashed.of(command)));
+        }
+
+        @Override
+        public boolean answersReads() {
+            return true;
+        }
+
+        @Override
+        public void read(Completion completion) {
+            QuorateNode.complete(completion, client.query(new HashMachine.Applied()));
         }
 
         @Override

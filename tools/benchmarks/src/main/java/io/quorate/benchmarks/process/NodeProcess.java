@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Runs a replica in its own process, for a {@link RemoteNode}. Standard input contains commands, each after its length,
- * and negative numbers, which are requests. Standard output contains the number of newly completed commands, which is
+ * and negative numbers, which are requests. Standard output contains the number of newly completed commands and reads, which is
  * negative if one of them failed. The answer to a request comes after a zero.
  */
 public final class NodeProcess {
@@ -24,6 +24,8 @@ public final class NodeProcess {
     static final int LEADS = -2;
     static final int STATE = -3;
     static final int COUNTS = -4;
+    static final int ANSWERS_READS = -5;
+    static final int READ = -6;
 
     private static final int BUFFER = 1 << 20;
 
@@ -64,6 +66,8 @@ public final class NodeProcess {
             int number = in.readInt();
             switch (number) {
                 case FLUSH -> node.flush();
+                case READ -> node.read(this::done);
+                case ANSWERS_READS -> answer(node.answersReads());
                 case LEADS -> answer(node.leads());
                 case STATE -> answer(node.state().applied() + " " + node.state().hash());
                 case COUNTS -> answer(Meters.plus(Meters.plus(meters.read(), node.counts()), Meters.peakMemory()));

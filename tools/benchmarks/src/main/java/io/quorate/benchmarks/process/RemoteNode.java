@@ -71,7 +71,7 @@ public final class RemoteNode implements Node {
         try {
             commands.writeInt(number);
             commands.write(command);
-            if (number < 0) {
+            if (number < 0 && number != NodeProcess.READ) {
                 commands.flush();
             }
         } catch (IOException e) {
@@ -99,6 +99,17 @@ public final class RemoteNode implements Node {
     public void submit(byte[] command, Completion completion) {
         waiting.add(completion);
         send(command.length, command);
+    }
+
+    @Override
+    public boolean answersReads() {
+        return ask(NodeProcess.ANSWERS_READS).equals("true");
+    }
+
+    @Override
+    public void read(Completion completion) {
+        waiting.add(completion);
+        send(NodeProcess.READ, new byte[0]);
     }
 
     @Override

@@ -1,18 +1,22 @@
 package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.ideal.Ideal;
+import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Load;
 import io.quorate.cli.Main;
 import io.quorate.cli.UsageException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Runs the benchmark in rounds and writes the reports. */
 @Command(
@@ -46,7 +50,7 @@ public final class BenchCommand implements Callable<Integer> {
             names = "--only",
             split = ",",
             description =
-                    "The candidates to measure; 'ideal' is always added. By default, all but the variants with -tls, -metrics, -cached and -remote.")
+                    "The candidates to measure; 'ideal' is always added. By default, all but the variants with -tls, -metrics, -cached, -follower and -remote.")
     private List<String> only = List.of();
 
     @Option(names = "--rounds", description = "Number of rounds; 9 by default, 3 with --quick.")
@@ -81,6 +85,14 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Number of replicas; 3 by default. 3,5,7 compares these sizes.")
     private List<Integer> replicas = List.of(Cell.BASE.replicas());
 
+    @Option(
+            names = "--delay",
+            split = ",",
+            converter = DelayOption.class,
+            description = "One-way delay of every link, between replicas and to a remote client: 0.1ms to 1s, or 0 for"
+                    + " none (the default). 0.5ms,20ms measures round trips of 1 ms and of 40 ms.")
+    private List<Duration> delays = List.of(Duration.ZERO);
+
     @Option(names = "--memory", description = "Keeps the logs in memory instead of on disk.")
     private boolean memory;
 
@@ -103,6 +115,9 @@ public final class BenchCommand implements Callable<Integer> {
             description = "Directory for results.csv, results.md and results.html. ${DEFAULT-VALUE} by default.",
             defaultValue = "benchmarks/target/bench")
     private Path out;
+
+    @Spec
+    private CommandSpec spec;
 
     /**
      * Starts {@code ./quorate bench}.
@@ -167,17 +182,38 @@ public final class BenchCommand implements Callable<Integer> {
         for (String name : chosen) {
             Optional<String> obstacle = Candidates.named(name).obstacle();
             UsageException.check(obstacle.isEmpty(), name + " cannot run: " + obstacle.orElse(""));
+            UsageException.check(
+                    !name.endsWith(Candidate.FOLLOWER) || !replicas.contains(1),
+                    name + " cannot run: a single replica has no follower; choose --replicas of 2 or more");
+        }
+        if (!delays.stream().allMatch(Duration::isZero)) {
+            chosen.removeIf(name -> !runsWithDelay(name) && !delays.contains(Duration.ZERO));
         }
         chosen.remove(Ideal.NAME);
         chosen.add(Ideal.NAME);
         return chosen;
     }
 
+    /** Refuses a named candidate that cannot run with a delay. Of the others, says that they are left out. */
+    private boolean runsWithDelay(String name) {
+        Optional<String> obstacle = Candidates.named(name).delayObstacle();
+        obstacle.ifPresent(reason -> {
+            UsageException.check(
+                    only.isEmpty(),
+                    name + " cannot run with a delay: " + reason + "; leave out this candidate or --delay");
+            spec.commandLine().getOut().println("left out with a delay: " + name + ", because " + reason);
+        });
+        return obstacle.isEmpty();
+    }
+
     private List<Runner.Work> cells() {
         List<Load> loads = loads();
         List<Runner.Work> work = new ArrayList<>();
-        for (int count : replicas) {
-            payloads.forEach(bytes -> work.add(new Runner.Work(new Cell(processes, count, !memory, bytes), loads)));
+        for (Duration delay : delays.stream().distinct().toList()) {
+            for (int count : replicas) {
+                payloads.forEach(
+                        bytes -> work.add(new Runner.Work(new Cell(processes, count, !memory, bytes, delay), loads)));
+            }
         }
         if (full) {
             work.addAll(others(work.get(0).cell(), loads));
@@ -190,15 +226,16 @@ public final class BenchCommand implements Callable<Integer> {
         List<Load> few = List.of(Load.closed(1), Load.closed(256));
         boolean apart = first.processes();
         boolean durable = first.durable();
+        Duration delay = first.delay();
         List<Runner.Work> work = new ArrayList<>();
         for (int bytes : new int[] {16, 1 << 10, 64 << 10}) {
-            work.add(new Runner.Work(new Cell(apart, first.replicas(), durable, bytes), few));
+            work.add(new Runner.Work(new Cell(apart, first.replicas(), durable, bytes, delay), few));
         }
         for (int count : new int[] {5, 7}) {
-            work.add(new Runner.Work(new Cell(apart, count, durable, first.payload()), few));
+            work.add(new Runner.Work(new Cell(apart, count, durable, first.payload(), delay), few));
         }
-        work.add(new Runner.Work(new Cell(apart, first.replicas(), !durable, first.payload()), loads));
-        work.add(new Runner.Work(new Cell(!apart, first.replicas(), durable, first.payload()), loads));
+        work.add(new Runner.Work(new Cell(apart, first.replicas(), !durable, first.payload(), delay), loads));
+        work.add(new Runner.Work(new Cell(!apart, first.replicas(), durable, first.payload(), delay), loads));
         return work;
     }
 

@@ -23,6 +23,8 @@ final class Candidates {
             QuorateVariant.monitored("raft"),
             QuorateVariant.cached("omnipaxos"),
             QuorateVariant.cached("raft"),
+            QuorateVariant.atFollower("omnipaxos"),
+            QuorateVariant.atFollower("raft"),
             new RemoteQuorate("omnipaxos"),
             new RemoteQuorate("raft"),
             new Ideal());

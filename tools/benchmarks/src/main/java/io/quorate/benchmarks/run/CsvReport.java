@@ -12,7 +12,9 @@ final class CsvReport {
         Set<String> figures = new LinkedHashSet<>();
         summary.rounds()
                 .forEach(round -> figures.addAll(round.measurement().figures().keySet()));
+        boolean delayed = summary.cells().stream().anyMatch(Cell::isDelayed);
         StringBuilder text = new StringBuilder("round,candidate,layout,replicas,mode,payload,load,")
+                .append(delayed ? "delay_ms," : "")
                 .append(String.join(",", figures))
                 .append('\n');
         for (Round round : summary.rounds()) {
@@ -25,6 +27,9 @@ final class CsvReport {
                     .add(cell.durable() ? "durable" : "memory")
                     .add("" + cell.payload())
                     .add(round.measurement().load().toString());
+            if (delayed) {
+                line.add(DelayOption.millis(cell.delay()));
+            }
             for (String figure : figures) {
                 double value = round.measurement().figure(figure);
                 line.add(Double.isNaN(value) ? "" : "" + value);

@@ -27,7 +27,7 @@ final class HtmlReport {
                             chart(summary, cell, "Latency: median, in microseconds", Measurement.P50),
                             chart(summary, cell, "Latency: 99.9th percentile, in microseconds", Measurement.P999),
                             chart(summary, cell, "Bytes allocated per command", Measurement.ALLOCATED)))
-                    .table(Table.HEAD, Table.rows(summary, cell));
+                    .table(Table.head(cell), Table.rows(summary, cell));
             Table.comparisons(summary, cell).forEach(page::paragraph);
         }
         voids.forEach(reason -> page.paragraph("Void: " + reason));

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.trial.NodeSpec;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -48,10 +49,16 @@ final class Jvm {
         return command;
     }
 
+    static String delay(Duration delay) {
+        return "--delay=" + DelayOption.millis(delay) + "ms";
+    }
+
     /** Returns the command line of one replica. */
     static List<String> node(String heap, String candidate, NodeSpec spec) {
         List<String> command = trial(heap, candidate, spec.directory(), spec.durable());
         command.add("--node=" + spec.number());
+        command.add("--port=" + spec.port());
+        command.add(delay(spec.delay()));
         command.add("--ports=" + spec.ports().stream().map(String::valueOf).collect(Collectors.joining(",")));
         return command;
     }

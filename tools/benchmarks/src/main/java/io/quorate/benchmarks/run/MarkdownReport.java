@@ -10,8 +10,8 @@ final class MarkdownReport {
         StringBuilder text = new StringBuilder();
         for (Cell cell : summary.cells()) {
             text.append("### ").append(cell).append("\n\n");
-            line(text, Table.HEAD);
-            line(text, Table.HEAD.stream().map(name -> "---").toList());
+            line(text, Table.head(cell));
+            line(text, Table.head(cell).stream().map(name -> "---").toList());
             Table.rows(summary, cell).forEach(row -> line(text, row));
             text.append('\n');
             Table.comparisons(summary, cell).forEach(line -> text.append(line).append("\n\n"));

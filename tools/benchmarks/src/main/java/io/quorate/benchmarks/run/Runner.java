@@ -62,11 +62,12 @@ final class Runner {
     }
 
     Summary run(List<Work> works) throws IOException {
-        checkSyncs(works.get(0).cell);
-        progress = new Progress(settings.rounds * works.size() * candidates.size());
+        checkSyncs(works.get(0).cell.withDelay(Duration.ZERO));
+        progress = new Progress(settings.rounds
+                * works.stream().mapToInt(work -> able(work.cell).size()).sum());
         for (int number = 1; number <= settings.rounds; number++) {
             for (Work work : works) {
-                List<String> turn = new ArrayList<>(candidates);
+                List<String> turn = new ArrayList<>(able(work.cell));
                 Collections.shuffle(turn, order);
                 for (String candidate : turn) {
                     trial(number, work, candidate);
@@ -75,6 +76,13 @@ final class Runner {
             }
         }
         return new Summary(rounds);
+    }
+
+    private List<String> able(Cell cell) {
+        return candidates.stream()
+                .filter(name -> !cell.isDelayed()
+                        || Candidates.named(name).delayObstacle().isEmpty())
+                .toList();
     }
 
     /** Returns the void trials and loads, each with its reason. */
@@ -87,7 +95,9 @@ final class Runner {
         progress.begin(what);
         TrialProcess trial =
                 TrialProcess.run(command(work, candidate), place(), settings.limits(work.loads.size()), progress::load);
-        trial.measured().forEach(measurement -> rounds.add(new Round(number, work.cell, candidate, measurement)));
+        trial.measured().stream()
+                .map(measurement -> Distance.withShare(work.cell, candidate, measurement))
+                .forEach(measurement -> rounds.add(new Round(number, work.cell, candidate, measurement)));
         trial.voids().forEach(reason -> voids.add(what + ", " + reason));
         progress.end(trial.voids());
     }
@@ -125,6 +135,7 @@ final class Runner {
         command.addAll(List.of(
                 "--replicas=" + cell.replicas(),
                 "--payload=" + cell.payload(),
+                Jvm.delay(cell.delay()),
                 "--heap=" + settings.heap,
                 "--millis=" + settings.millis,
                 "--warmup-millis=" + settings.warmupMillis,

@@ -96,10 +96,20 @@ public record Summary(List<Round> rounds) {
      * @return the median; empty if the figure is unknown
      */
     public OptionalDouble median(Cell cell, Key key, String figure) {
-        double[] values = values(cell, key, figure).values().stream()
+        double[] values = numbers(cell, key, figure);
+        return values.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(Statistics.median(values));
+    }
+
+    /** Returns the median of a figure with its interval; empty if the figure is unknown. */
+    Optional<Interval> interval(Cell cell, Key key, String figure) {
+        double[] values = numbers(cell, key, figure);
+        return values.length == 0 ? Optional.empty() : Optional.of(Statistics.interval(values));
+    }
+
+    private double[] numbers(Cell cell, Key key, String figure) {
+        return values(cell, key, figure).values().stream()
                 .mapToDouble(Double::doubleValue)
                 .toArray();
-        return values.length == 0 ? OptionalDouble.empty() : OptionalDouble.of(Statistics.median(values));
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** Formats the rows of a cell, for Markdown and HTML. */
 final class Table {
-    static final List<String> HEAD = List.of(
+    private static final List<String> HEAD = List.of(
             "load",
             "candidate",
             "ops/s",
@@ -30,15 +30,27 @@ final class Table {
             "frames / 1,000",
             "socket writes / 1,000",
             "B allocated / op",
+            "B allocated / op, with client",
             "MiB buffered",
             "MiB resident");
 
+    /** The position of the column that only a cell with a delay has. */
+    private static final int SHARE_COLUMN = HEAD.indexOf("ops/s") + 1;
+
     private Table() {}
+
+    static List<String> head(Cell cell) {
+        List<String> head = new ArrayList<>(HEAD);
+        if (cell.isDelayed()) {
+            head.add(SHARE_COLUMN, "share of what the distance allows");
+        }
+        return head;
+    }
 
     static List<List<String>> rows(Summary summary, Cell cell) {
         List<List<String>> rows = new ArrayList<>();
         for (Summary.Key key : summary.keys(cell)) {
-            rows.add(List.of(
+            List<String> row = new ArrayList<>(List.of(
                     key.load().label(),
                     key.candidate(),
                     number(summary.median(cell, key, Measurement.OPS)),
@@ -53,15 +65,30 @@ final class Table {
                     number(summary.median(cell, key, Measurement.MESSAGES)),
                     number(summary.median(cell, key, Measurement.SOCKET_WRITES)),
                     number(summary.median(cell, key, Measurement.ALLOCATED)),
+                    number(summary.median(cell, key, Measurement.ALLOCATED_WITH_CLIENT)),
                     mebibytes(summary.median(cell, key, Measurement.BUFFERED)),
                     mebibytes(summary.median(cell, key, Measurement.RSS))));
+            if (cell.isDelayed()) {
+                row.add(
+                        SHARE_COLUMN,
+                        summary.interval(cell, key, Distance.SHARE)
+                                .map(Table::text)
+                                .orElse(""));
+            }
+            rows.add(row);
         }
         return rows;
     }
 
     /** Returns the sentences below the table. */
     static List<String> comparisons(Summary summary, Cell cell) {
-        return Stream.of(variants(summary, cell), clients(summary, cell), reads(summary, cell), growth(summary, cell))
+        List<String> legend = cell.isDelayed() ? List.of(Distance.EXPLANATION) : List.of();
+        return Stream.of(
+                        legend,
+                        variants(summary, cell),
+                        clients(summary, cell),
+                        reads(summary, cell),
+                        growth(summary, cell))
                 .flatMap(List::stream)
                 .toList();
     }

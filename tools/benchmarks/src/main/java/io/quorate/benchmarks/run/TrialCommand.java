@@ -10,6 +10,7 @@ import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.benchmarks.trial.Trial;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -65,6 +66,12 @@ final class TrialCommand implements Callable<Integer> {
     @Option(names = "--ports", split = ",")
     private List<Integer> ports = List.of();
 
+    @Option(names = "--port", description = "the port on which this replica listens")
+    private int port;
+
+    @Option(names = "--delay", converter = DelayOption.class)
+    private Duration delay = Duration.ZERO;
+
     @Option(names = "--heap", defaultValue = "512m")
     private String heap;
 
@@ -89,7 +96,7 @@ final class TrialCommand implements Callable<Integer> {
 
     private void run(PrintStream out) throws Exception {
         if (node > 0) {
-            NodeSpec spec = new NodeSpec(node, ports, directory, !memory);
+            NodeSpec spec = new NodeSpec(node, ports, directory, !memory, port, delay);
             NodeProcess.serve(sized().start(spec), out);
         } else {
             Thread.currentThread().setName("client");
@@ -103,7 +110,7 @@ final class TrialCommand implements Callable<Integer> {
         step(out, "starting the replicas");
         Cluster cluster;
         try {
-            cluster = LocalCluster.start(started, replicas, directory, !memory);
+            cluster = LocalCluster.start(started, replicas, directory, !memory, delay);
         } catch (IllegalStateException e) {
             out.println(VOID + ": " + e.getMessage());
             step(out, CLOSING);

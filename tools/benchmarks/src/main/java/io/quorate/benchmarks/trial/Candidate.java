@@ -7,6 +7,9 @@ public interface Candidate {
     /** The end of the name of each candidate that {@linkplain #connect has a client}. */
     String REMOTE = "-remote";
 
+    /** The end of the name of each candidate that gets its commands and reads at a follower. */
+    String FOLLOWER = "-follower";
+
     /**
      * Returns the name in options and reports.
      *
@@ -49,6 +52,16 @@ public interface Candidate {
      * @return the reason, and what to do; empty if it can run
      */
     default Optional<String> obstacle() {
+        return Optional.empty();
+    }
+
+    /**
+     * Tells why the candidate cannot run with a delay. For that, it must use TCP, listen on {@link NodeSpec#port}, and reach
+     * other replicas only at {@link NodeSpec#address}.
+     *
+     * @return the reason; empty if it can run
+     */
+    default Optional<String> delayObstacle() {
         return Optional.empty();
     }
 }

@@ -28,9 +28,9 @@ public interface Cluster extends AutoCloseable {
     }
 
     /**
-     * Returns the leader, to which the driver sends commands.
+     * Returns the receiver of the driver's commands.
      *
-     * @return the current leader
+     * @return the current leader, or the client or follower that the candidate asks for
      */
     Target target();
 

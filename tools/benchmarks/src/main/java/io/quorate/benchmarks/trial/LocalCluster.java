@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.trial;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,15 +12,15 @@ public final class LocalCluster implements Cluster {
     private final List<Node> nodes = new ArrayList<>();
     private final Meters meters = new Meters();
     private final Candidate candidate;
-    private final List<NodeSpec> specs;
+    private final Links links;
     /** The number of the replica that led last; 0 before the first one. */
     private int leader;
 
     private Optional<Connection> client = Optional.empty();
 
-    private LocalCluster(Candidate candidate, List<NodeSpec> specs) {
+    private LocalCluster(Candidate candidate, Links links) {
         this.candidate = candidate;
-        this.specs = specs;
+        this.links = links;
     }
 
     /**
@@ -33,11 +34,20 @@ public final class LocalCluster implements Cluster {
      * @throws Exception if a replica does not start or no leader is elected
      */
     public static LocalCluster start(Candidate candidate, int count, Path directory, boolean durable) throws Exception {
-        LocalCluster cluster = new LocalCluster(candidate, NodeSpec.all(count, directory, durable));
+        return start(candidate, count, directory, durable, Duration.ZERO);
+    }
+
+    /** Starts the replicas with a one-way delay on every link, and waits until one of them leads. */
+    public static LocalCluster start(Candidate candidate, int count, Path directory, boolean durable, Duration delay)
+            throws Exception {
+        LocalCluster cluster = new LocalCluster(candidate, new Links(NodeSpec.all(count, directory, durable), delay));
         try {
-            for (NodeSpec spec : cluster.specs) {
+            for (NodeSpec spec : cluster.links.specs()) {
                 cluster.nodes.add(candidate.start(spec));
             }
+            // A relay accepts connections before its replica listens. A process answers only once its replica has
+            // started.
+            cluster.nodes.forEach(Node::counts);
             cluster.target();
             return cluster;
         } catch (Exception | Error e) {
@@ -49,7 +59,10 @@ public final class LocalCluster implements Cluster {
     @Override
     public Target target() {
         Node node = Cluster.awaitLeader(() -> nodes.stream().filter(Node::leads).findFirst());
-        NodeSpec spec = specs.get(nodes.indexOf(node));
+        if (candidate.name().endsWith(Candidate.FOLLOWER)) {
+            return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+        }
+        NodeSpec spec = links.specs().get(nodes.indexOf(node));
         if (spec.number() != leader) {
             leader = spec.number();
             client.ifPresent(Connection::close);
@@ -74,7 +87,9 @@ public final class LocalCluster implements Cluster {
 
     @Override
     public void close() {
-        client.ifPresent(Connection::close);
-        nodes.forEach(Node::close);
+        try (links) {
+            client.ifPresent(Connection::close);
+            nodes.forEach(Node::close);
+        }
     }
 }

@@ -32,6 +32,8 @@ public record Measurement(Load load, Map<String, Double> figures) {
     public static final String SOCKET_WRITES = "socket_writes_per_1000";
     /** Bytes allocated per command by all threads except the client's. */
     public static final String ALLOCATED = "allocated_per_op";
+    /** Bytes allocated per command by all threads. Those of the client include the driver's, which creates the commands. */
+    public static final String ALLOCATED_WITH_CLIENT = "allocated_with_client_per_op";
 
     /**
      * The sum of a replica's peak buffers: open proposals, received frames, the tail of its log, and frames to send.
@@ -69,6 +71,9 @@ public record Measurement(Load load, Map<String, Double> figures) {
                 ALLOCATED,
                 sum(used, counter -> counter.name().startsWith("ALLOCATED_") && counter != Counter.ALLOCATED_CLIENT)
                         / outcome.commands());
+        figures.put(
+                ALLOCATED_WITH_CLIENT,
+                sum(used, counter -> counter.name().startsWith("ALLOCATED_")) / outcome.commands());
         double buffered = sum(used, counter -> counter.isPeak() && counter != Counter.PEAK_RSS);
         if (buffered > 0) {
             figures.put(BUFFERED, buffered);

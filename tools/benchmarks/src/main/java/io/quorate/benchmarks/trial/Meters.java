@@ -2,6 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import io.quorate.benchmarks.delay.Relay;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,29 +18,37 @@ import java.util.stream.Stream;
 
 /**
  * Reads the resources that this process has used, by role of its threads. The name of a thread shows its role. Ended
- * threads are no longer counted, so compare two readings while the same threads run.
+ * threads are no longer counted, so compare two readings while the same threads run. Processor time and allocations
+ * leave out the relays, which stand for the network.
  */
 public final class Meters {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
 
+    /** The bytes that earlier readings have allocated: more than a megabyte each, which is no cost of a candidate. */
+    private long ownBytes;
+
     /**
-     * Reads all meters of this process.
+     * Reads all meters of this process. The calling thread counts as a thread of the client.
      *
      * @return totals since the process was started
      */
     public Map<Counter, Long> read() {
+        long before = threads.getCurrentThreadAllocatedBytes();
         Map<Counter, Long> now = new EnumMap<>(Counter.class);
+        now.put(Counter.ALLOCATED_CLIENT, before - ownBytes);
         now.put(Counter.CPU_NANOS, system.getProcessCpuTime());
         long[] ids = threads.getAllThreadIds();
         long[] bytes = threads.getThreadAllocatedBytes(ids);
         ThreadInfo[] infos = threads.getThreadInfo(ids);
         for (int i = 0; i < ids.length; i++) {
-            if (infos[i] != null && bytes[i] > 0) {
-                // Reading the meters takes more than a megabyte, which is no cost of the replicas.
-                boolean measures = ids[i] == Thread.currentThread().getId();
-                now.merge(
-                        measures ? Counter.ALLOCATED_CLIENT : allocated(infos[i].getThreadName()), bytes[i], Long::sum);
+            if (infos[i] == null || ids[i] == Thread.currentThread().getId()) {
+                continue;
+            }
+            if (infos[i].getThreadName().equals(Relay.THREADS)) {
+                now.merge(Counter.CPU_NANOS, -Math.max(0, threads.getThreadCpuTime(ids[i])), Long::sum);
+            } else if (bytes[i] > 0) {
+                now.merge(allocated(infos[i].getThreadName()), bytes[i], Long::sum);
             }
         }
         // Linux does not include calls that work only on sockets.
@@ -50,6 +59,7 @@ public final class Meters {
                     "voluntary_ctxt_switches:",
                     count -> now.merge(Counter.WAKE_UPS, count, Long::sum));
         }
+        ownBytes += threads.getCurrentThreadAllocatedBytes() - before;
         return now;
     }
 

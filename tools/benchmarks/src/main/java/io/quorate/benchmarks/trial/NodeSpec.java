@@ -4,6 +4,7 @@ import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,14 +13,21 @@ import java.util.stream.Stream;
  * The settings of one replica of a cluster on this machine.
  *
  * @param number the replica's number, from 1 to the number of ports
- * @param ports one port for each replica, all on the loopback address
+ * @param ports the port at which others reach each replica, all on the loopback address
  * @param directory an existing, empty directory for the replica's files
  * @param durable true if a majority must have a command on disk before it is acknowledged
+ * @param port the port on which this replica listens; with a delay, its entry in {@code ports} belongs to a relay
+ * @param delay the one-way delay of every link
  */
-public record NodeSpec(int number, List<Integer> ports, Path directory, boolean durable) {
+public record NodeSpec(int number, List<Integer> ports, Path directory, boolean durable, int port, Duration delay) {
     /** Copies the list. */
     public NodeSpec {
         ports = List.copyOf(ports);
+    }
+
+    /** Describes a replica that others reach directly. */
+    public NodeSpec(int number, List<Integer> ports, Path directory, boolean durable) {
+        this(number, ports, directory, durable, ports.get(number - 1), Duration.ZERO);
     }
 
     /**
@@ -51,16 +59,16 @@ public record NodeSpec(int number, List<Integer> ports, Path directory, boolean 
     }
 
     /**
-     * Returns the port of this replica.
+     * Returns the address on which this replica listens.
      *
-     * @return the port
+     * @return the address as {@code host:port}
      */
-    public int port() {
-        return ports.get(number - 1);
+    public String bindAddress() {
+        return "127.0.0.1:" + port;
     }
 
     /**
-     * Returns the address of a replica.
+     * Returns the address at which others reach a replica.
      *
      * @param node the replica's number
      * @return the address as {@code host:port}

@@ -25,6 +25,7 @@ import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
@@ -59,6 +60,11 @@ public final class AeronPeer implements Candidate {
     @Override
     public String name() {
         return "aeron-cluster";
+    }
+
+    @Override
+    public Optional<String> delayObstacle() {
+        return Optional.of("it uses UDP, and the relay delays only TCP");
     }
 
     @Override

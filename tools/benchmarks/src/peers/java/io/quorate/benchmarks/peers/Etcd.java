@@ -3,6 +3,7 @@ package io.quorate.benchmarks.peers;
 import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.Client;
 import io.etcd.jetcd.kv.PutResponse;
+import io.quorate.benchmarks.delay.Relay;
 import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Completion;
 import io.quorate.benchmarks.trial.Connection;
@@ -10,6 +11,7 @@ import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,11 +56,16 @@ public final class Etcd implements Candidate {
 
     @Override
     public Optional<Connection> connect(NodeSpec leader) {
-        return Optional.of(
-                new Remote(Client.builder().endpoints(EtcdMember.endpoint(leader)).build()));
+        String direct = EtcdMember.endpoint(leader);
+        // Etcd has another port for clients, which needs a relay of its own.
+        Optional<Relay> relay = leader.delay().isZero()
+                ? Optional.empty()
+                : Optional.of(Relay.to(URI.create(direct).getPort(), leader.delay()));
+        String endpoint = relay.map(delayed -> "http://127.0.0.1:" + delayed.port()).orElse(direct);
+        return Optional.of(new Remote(Client.builder().endpoints(endpoint).build(), relay));
     }
 
-    private record Remote(Client client) implements Connection {
+    private record Remote(Client client, Optional<Relay> relay) implements Connection {
         @Override
         public void submit(byte[] command, Completion completion) {
             CompletionStage<PutResponse> answer = client.getKVClient().put(KEY, ByteSequence.from(command));
@@ -68,6 +75,7 @@ public final class Etcd implements Candidate {
         @Override
         public void close() {
             client.close();
+            relay.ifPresent(Relay::close);
         }
     }
 }

@@ -44,7 +44,7 @@ final class EtcdMember implements Node {
                 program.toString(),
                 "--name=n" + spec.number(),
                 "--data-dir=" + spec.directory().resolve("data"),
-                "--listen-peer-urls=" + own,
+                "--listen-peer-urls=http://" + spec.bindAddress(),
                 "--initial-advertise-peer-urls=" + own,
                 "--listen-client-urls=" + endpoint,
                 "--advertise-client-urls=" + endpoint,

@@ -80,6 +80,10 @@ public final class JGroupsRaft implements Candidate {
             TCP tcp = new TCP();
             tcp.setBindAddress(InetAddress.getLoopbackAddress());
             tcp.setBindPort(spec.port());
+            if (!spec.delay().isZero()) {
+                tcp.setExternalAddr(InetAddress.getLoopbackAddress());
+                tcp.setExternalPort(spec.ports().get(spec.number() - 1));
+            }
             TCPPING ping = new TCPPING();
             ping.setInitialHosts(spec.ports().stream()
                     .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))

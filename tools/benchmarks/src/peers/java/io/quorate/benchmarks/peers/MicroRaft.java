@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -56,6 +57,11 @@ public final class MicroRaft implements Candidate {
     @Override
     public String name() {
         return "microraft";
+    }
+
+    @Override
+    public Optional<String> delayObstacle() {
+        return Optional.of("its replicas use no sockets");
     }
 
     @Override

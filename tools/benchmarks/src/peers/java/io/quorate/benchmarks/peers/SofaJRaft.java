@@ -11,6 +11,8 @@ import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
+import com.alipay.sofa.jraft.rpc.RpcServer;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.quorate.benchmarks.trial.Candidate;
@@ -84,7 +86,8 @@ public final class SofaJRaft implements Candidate {
                 configuration.addPeer(PeerId.parsePeer(spec.address(number)));
             }
             options.setInitialConf(configuration);
-            service = new RaftGroupService("bench", PeerId.parsePeer(spec.address(spec.number())), options);
+            RpcServer server = RaftRpcServerFactory.createRaftRpcServer(PeerId.parsePeer(spec.bindAddress()).getEndpoint());
+            service = new RaftGroupService("bench", PeerId.parsePeer(spec.address(spec.number())), options, server);
             node = service.start();
         }
 

@@ -35,6 +35,7 @@ class MeasurementTest {
         assertThat(measured.figure(Measurement.SYNCS)).isEqualTo(30);
         assertThat(measured.figure(Measurement.ALLOCATED)).isEqualTo(80);
         assertThat(measured.figure("allocated_client_per_op")).isEqualTo(999);
+        assertThat(measured.figure(Measurement.ALLOCATED_WITH_CLIENT)).isEqualTo(80 + 999);
     }
 
     @Test

@@ -1,0 +1,33 @@
+package io.quorate.benchmarks.run;
+
+import io.quorate.benchmarks.trial.Candidate;
+import io.quorate.benchmarks.trial.Load;
+import io.quorate.benchmarks.trial.Measurement;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Compares a throughput with the limit that the delay of the links sets. */
+final class Distance {
+    /** The name of the figure: the throughput, divided by the limit. */
+    static final String SHARE = "share_of_distance";
+
+    static final String EXPLANATION =
+            "Share of what the distance allows: W open requests allow at most W per round trip"
+                    + " at the leader, and W per two round trips for a remote client or at a follower.";
+
+    private Distance() {}
+
+    /** Adds the share to the figures of a closed loop whose requests cross a link with a delay. */
+    static Measurement withShare(Cell cell, String candidate, Measurement measurement) {
+        Load load = measurement.load();
+        int toLeader = candidate.endsWith(Candidate.REMOTE) || candidate.endsWith(Candidate.FOLLOWER) ? 1 : 0;
+        int toMajority = cell.replicas() > 1 ? 1 : 0;
+        double leastSeconds = (toLeader + toMajority) * 2 * cell.delay().toNanos() / 1e9;
+        if (leastSeconds == 0 || load.kind() == Load.Kind.OPEN) {
+            return measurement;
+        }
+        Map<String, Double> figures = new LinkedHashMap<>(measurement.figures());
+        figures.put(SHARE, measurement.figure(Measurement.OPS) * leastSeconds / load.amount());
+        return new Measurement(load, figures);
+    }
+}
