@@ -2,6 +2,7 @@ package io.quorate.benchmarks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.benchmarks.cluster.QuorateVariant;
 import io.quorate.benchmarks.cluster.Quorates;
 import io.quorate.benchmarks.cluster.RemoteQuorate;
 import io.quorate.benchmarks.ideal.Ideal;
@@ -10,8 +11,10 @@ import io.quorate.benchmarks.trial.Connection;
 import io.quorate.benchmarks.trial.Load;
 import io.quorate.benchmarks.trial.LocalCluster;
 import io.quorate.benchmarks.trial.Measurement;
+import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.Trial;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +68,21 @@ class ClustersTest {
             Trial.Results results = new Trial(cluster, 64, nanos, nanos).run(List.of(Load.closed(256)), words -> {});
             assertThat(results.voids()).isEmpty();
             assertThat(results.commands()).isGreaterThanOrEqualTo(256);
+        }
+    }
+
+    @Test
+    void aFollowerCandidateGetsItsCommandsAndReadsAtAFollower(@TempDir Path directory) throws Exception {
+        try (LocalCluster cluster =
+                LocalCluster.start(QuorateVariant.atFollower("raft"), 3, directory, false, Duration.ofMillis(1))) {
+            assertThat(((Node) cluster.target()).leads()).isFalse();
+            long nanos = TimeUnit.MILLISECONDS.toNanos(100);
+            List<Load> loads = List.of(Load.closed(16), Load.reads(16));
+            assertThat(new Trial(cluster, 64, nanos, nanos)
+                            .run(loads, words -> {})
+                            .measured())
+                    .extracting(Measurement::load)
+                    .isEqualTo(loads);
         }
     }
 

@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
             LocksCommand.class,
             IdleCommand.class,
             StoredCommand.class,
+            CatchUpCommand.class,
             MicroCommand.class
         })
 public final class BenchCommand implements Callable<Integer> {

@@ -78,7 +78,8 @@ final class Runner {
         return new Summary(rounds);
     }
 
-    private List<String> able(Cell cell) {
+    /** Returns the candidates that can run in a cell. */
+    List<String> able(Cell cell) {
         return candidates.stream()
                 .filter(name -> !cell.isDelayed()
                         || Candidates.named(name).delayObstacle().isEmpty())

@@ -35,7 +35,8 @@ class BenchCommandTest {
 
     private static void isOneSentence(List<String> args, String why) {
         Answer answer = bench(args);
-        String command = List.of("life", "idle", "stored").contains(args.get(0)) ? "bench " + args.get(0) : "bench";
+        String command =
+                List.of("life", "idle", "stored", "catch-up").contains(args.get(0)) ? "bench " + args.get(0) : "bench";
         assertThat(answer.exitCode()).as("%s", answer).isEqualTo(2);
         assertThat(answer.err().lines()).hasSize(2);
         assertThat(answer.err())
@@ -71,6 +72,11 @@ class BenchCommandTest {
                 "trail | Unmatched argument at index 1: 'trail'",
                 "life --protocol=paxos | no protocol is called paxos; did you mean 'omnipaxos'? (there are omnipaxos, raft)",
                 "life --protocol=ideal | no protocol is called ideal (there are omnipaxos, raft)",
+                "catch-up --delay=20 | is not a delay",
+                "catch-up --protocol=raft,ideal | no protocol is called ideal",
+                "catch-up --entries=0 | --entries must be from 1 to 5000000, not 0",
+                "catch-up --snapshot-mib=5000 | --snapshot-mib must be from 1 to 4096, not 5000",
+                "catch-up --rounds=0 | --rounds must be 1 or more, not 0",
                 "life --windows=0 | 0 cannot be measured",
                 "life --payload=-1 | -1 cannot be measured",
                 "life --seconds=0 | --seconds must be 0.001 or more",
