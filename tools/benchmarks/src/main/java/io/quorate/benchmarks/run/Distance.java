@@ -22,7 +22,7 @@ final class Distance {
         Load load = measurement.load();
         int toLeader = candidate.endsWith(Candidate.REMOTE) || candidate.endsWith(Candidate.FOLLOWER) ? 1 : 0;
         int toMajority = cell.replicas() > 1 ? 1 : 0;
-        double leastSeconds = (toLeader + toMajority) * 2 * cell.delay().toNanos() / 1e9;
+        double leastSeconds = (toLeader + toMajority) * 2L * cell.delay().toNanos() / 1e9;
         if (leastSeconds == 0 || load.kind() == Load.Kind.OPEN) {
             return measurement;
         }

@@ -16,18 +16,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the command line with a delay, and with a peer that cannot have one. */
 class DelayedRunTest {
-    private final ClassLoader usualLoader = Thread.currentThread().getContextClassLoader();
     private final StringWriter printed = new StringWriter();
-    private URLClassLoader withPeer;
 
     @TempDir
     Path directory;
@@ -50,18 +47,17 @@ class DelayedRunTest {
         }
     }
 
-    @BeforeEach
-    void addThePeer() throws IOException {
+    private <T> T withThePeer(Supplier<T> work) throws IOException {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
         Files.writeString(services.resolve(Candidate.class.getName()), Socketless.class.getName());
-        withPeer = new URLClassLoader(new URL[] {directory.toUri().toURL()}, usualLoader);
-        Thread.currentThread().setContextClassLoader(withPeer);
-    }
-
-    @AfterEach
-    void removeThePeer() throws IOException {
-        Thread.currentThread().setContextClassLoader(usualLoader);
-        withPeer.close();
+        ClassLoader usual = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader =
+                new URLClassLoader(new URL[] {directory.toUri().toURL()}, usual)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            return work.get();
+        } finally {
+            Thread.currentThread().setContextClassLoader(usual);
+        }
     }
 
     private int bench(String args) {
@@ -77,7 +73,9 @@ class DelayedRunTest {
     /** The lock ends the run after it has chosen its candidates. */
     private String choose(String args) throws IOException {
         try (Claim held = Claim.on(directory).orElseThrow()) {
-            assertThat(bench(args)).as("while %s is locked", held.directory()).isEqualTo(2);
+            assertThat(withThePeer(() -> bench(args)))
+                    .as("while %s is locked", held.directory())
+                    .isEqualTo(2);
         }
         return printed.toString();
     }
@@ -99,8 +97,9 @@ class DelayedRunTest {
         assertThat(choose("--delay=0 --only=socketless")).doesNotContain("sockets");
         Runner runner =
                 new Runner(new Runner.Settings(1, 1, 1, "64m", directory), List.of("socketless", "raft"), directory);
-        assertThat(runner.able(Cell.BASE)).containsExactly("socketless", "raft");
-        assertThat(runner.able(Cell.BASE.withDelay(Duration.ofMillis(20)))).containsExactly("raft");
+        assertThat(withThePeer(() -> runner.able(Cell.BASE))).containsExactly("socketless", "raft");
+        assertThat(withThePeer(() -> runner.able(Cell.BASE.withDelay(Duration.ofMillis(20)))))
+                .containsExactly("raft");
     }
 
     @Test
@@ -115,8 +114,9 @@ class DelayedRunTest {
     @Tag("process")
     @Test
     void noCandidateInProcessesExceedsWhatTheDistanceAllows() throws IOException {
-        assertThat(bench("--delay=30ms --processes --memory --only=raft-follower,raft-remote --quick --rounds=1"
-                        + " --seconds=0.2 --warmup=0 --windows=1 --reads=1 --heap=256m --out=" + directory))
+        assertThat(bench(
+                        "--delay=30ms --processes --replicas=2 --memory --only=raft-follower,raft-remote --quick --rounds=1"
+                                + " --seconds=0.2 --warmup=0 --windows=1 --reads=1 --heap=256m --out=" + directory))
                 .isZero();
         List<String> rows = Files.readAllLines(directory.resolve("results.md")).stream()
                 .filter(line -> line.startsWith("| W=1") || line.startsWith("| reads W=1"))
