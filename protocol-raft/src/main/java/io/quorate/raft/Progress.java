@@ -34,10 +34,14 @@ final class Progress {
     /** The number of heartbeat intervals between two reports of a peer that needs a snapshot. */
     private static final int REPORTS = 3;
 
+    /** The least number of appends in flight from which small ones are {@linkplain #gathers gathered}. */
+    private static final int MANY_MESSAGES = 128;
+
     private final UUID incarnation;
     private final RaftSettings settings;
     private final ReplicaLog log;
     private final Window window = new Window();
+    private final RoundTrip roundTrip = new RoundTrip();
     private State state = State.PROBE;
     private long match;
     private long next;
@@ -57,6 +61,10 @@ final class Progress {
     private long round;
     /** The decided index that the peer knows, if no message was lost. */
     private long toldDecided;
+    /** The tick of the last append. */
+    private long sentAt;
+    /** The last index of the probes, and of the appends before a reconnect. Their answers may still arrive. */
+    private long earlierSent;
 
     Progress(UUID incarnation, RaftSettings settings, ReplicaLog log, long now) {
         this.incarnation = incarnation;
@@ -82,6 +90,10 @@ final class Progress {
         return contact;
     }
 
+    RoundTrip roundTrip() {
+        return roundTrip;
+    }
+
     long round() {
         return round;
     }
@@ -105,7 +117,7 @@ final class Progress {
     boolean maySend(long now) {
         return switch (state) {
             case PROBE, BEHIND -> now >= probeAt && !isSilent(now);
-            case PIPELINE -> next <= log.last() && fits();
+            case PIPELINE -> next <= log.last() && fits() && !gathers(now);
         };
     }
 
@@ -117,6 +129,19 @@ final class Progress {
     /** True if the peer gave no sign for an election timeout. Then it receives only heartbeats. */
     private boolean isSilent(long now) {
         return now >= awake + settings.electionTicks();
+    }
+
+    /**
+     * True if new entries wait for more, at most until the next tick. On a long link, small appends would use up the
+     * limit on messages, and later entries would wait for a round trip. So with half of the limit in flight, an append
+     * must be so large that the free messages could carry all entries in flight once more.
+     */
+    boolean gathers(long now) {
+        int free = settings.maxInFlightMessages() - window.count();
+        return now == sentAt
+                && roundTrip.isLong()
+                && window.count() >= Math.max(MANY_MESSAGES, free)
+                && (log.last() - next + 1) * free < next - 1 - match;
     }
 
     private boolean fits() {
@@ -149,7 +174,10 @@ final class Progress {
         if (state == State.PIPELINE) {
             window.add(next, last, bytes(last));
             next = last + 1;
+        } else {
+            earlierSent = Math.max(earlierSent, last);
         }
+        sentAt = server.now();
         probeAt = server.now() + settings.heartbeatTicks();
         toldDecided = Math.max(toldDecided, Math.min(server.decided(), last));
         return append;
@@ -185,11 +213,19 @@ final class Progress {
         if (state != State.PIPELINE && match + 1 >= next) {
             state = State.PIPELINE;
             next = match + 1;
-        } else if (window.splits(match)) {
+        } else if (window.splits(match) && !mayAnswerEarlierAppend()) {
             // A message was shortened on its way, so the peer will reject the messages after it.
             restart(match + 1, now);
         }
         next = Math.max(next, match + 1);
+    }
+
+    /**
+     * True if the last answer may belong to an append that was sent before those in flight. If the leader sent these again,
+     * their own answers would be late in the same way, without end. A rejection still reveals a shortened append.
+     */
+    private boolean mayAnswerEarlierAppend() {
+        return roundTrip.isLong() && match <= earlierSent;
     }
 
     /**
@@ -253,6 +289,7 @@ final class Progress {
      */
     void connected(long now) {
         awake = now;
+        earlierSent = Math.max(earlierSent, next - 1);
         probe(state == State.PIPELINE ? match + 1 : next, now);
     }
 

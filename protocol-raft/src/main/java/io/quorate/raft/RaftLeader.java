@@ -37,10 +37,8 @@ final class RaftLeader extends RaftRole {
     private final long noop;
 
     private long nextHeartbeat;
-    /** The end of the log at the beginning of this heartbeat interval, and of the one before. */
-    private long recentEnd;
+    private final RecentEnds ends;
 
-    private long earlierEnd;
     private Optional<LeadershipTransfer> transfer = Optional.empty();
 
     private RaftLeader(Server server) {
@@ -52,8 +50,7 @@ final class RaftLeader extends RaftRole {
         this.reads = new ReadRounds(server.settings.maxPendingReads());
         this.noop = log.last() + 1;
         this.nextHeartbeat = server.now();
-        this.recentEnd = noop;
-        this.earlierEnd = noop;
+        this.ends = new RecentEnds(noop);
         if (log.last() > server.decided()) {
             undecided.add(server.decided() + 1, log.last(), log.bytes(server.decided() + 1, log.last()));
         }
@@ -78,8 +75,7 @@ final class RaftLeader extends RaftRole {
             return RaftFollower.resigned(server);
         }
         if (server.now() % server.settings.heartbeatTicks() == 0) {
-            earlierEnd = recentEnd;
-            recentEnd = server.log.last();
+            ends.add(server.log.last());
         }
         peers.forget();
         transfer = transfer.filter(this::goesOn);
@@ -94,7 +90,7 @@ final class RaftLeader extends RaftRole {
     long nextDue() {
         boolean isBusy = transfer.isPresent()
                 || server.membership().configuration().isJoint()
-                || peers.any(peer -> peer.isProbed(server.now()));
+                || peers.any(peer -> peer.isProbed(server.now()) || peer.gathers(server.now()));
         return isBusy ? server.now() : Math.min(nextHeartbeat, quorumEnd());
     }
 
@@ -222,10 +218,11 @@ final class RaftLeader extends RaftRole {
 
     /**
      * True if the peer has confirmed an entry of this term, and lacks few later entries or only the newest ones. Under
-     * load, thousands of entries are always on their way.
+     * load, thousands of entries are always on their way, and a long link holds those of a whole round trip.
      */
     private boolean caughtUp(Progress peer) {
         boolean lacksFew = server.log.last() - peer.match() <= server.settings.maxPromotionLag();
+        long earlierEnd = ends.before(1 + peer.roundTrip().ticks() / server.settings.heartbeatTicks());
         return peer.match() >= noop && (lacksFew || peer.match() >= earlierEnd);
     }
 
@@ -332,6 +329,7 @@ final class RaftLeader extends RaftRole {
     @Override
     RaftRole on(NodeId from, HeartbeatResponse response) {
         answering(from, response.round()).ifPresent(peer -> {
+            peer.roundTrip().answered(response.round(), server.now());
             if (peer.stalled(server.now())) {
                 server.out.send(from, peer.repair(server, reads.number()));
             }
@@ -434,6 +432,7 @@ final class RaftLeader extends RaftRole {
         Position decided = server.position(server.decided());
         peers.each((NodeId to, Progress peer) -> {
             server.out.send(to, new Heartbeat(server.term(), decided, reads.number()));
+            peer.roundTrip().sent(reads.number(), server.now());
             peer.toldDecided(server.decided());
         });
     }

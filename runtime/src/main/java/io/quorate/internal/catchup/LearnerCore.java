@@ -19,6 +19,7 @@ import io.quorate.spi.Ready;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.ReplicaLog;
+import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,6 +35,9 @@ import java.util.Optional;
  * first stop-sign.
  */
 public final class LearnerCore implements Protocol {
+    /** A learner keeps up if it fetches the known entries within this time. */
+    private static final int KEEPING_UP_TICKS = Ticks.ofMillis(1_000);
+
     private final ReplicaLog log;
     private final EntryFetcher fetcher;
     private final List<Outgoing> send = new ArrayList<>();
@@ -44,6 +48,12 @@ public final class LearnerCore implements Protocol {
     private Optional<NodeId> leader = Optional.empty();
     private long round;
     private boolean active = true;
+
+    private long ticks;
+    /** The last known entry at the beginning of this period of {@link #KEEPING_UP_TICKS}. */
+    private long knownBefore;
+    /** True if the log has reached that entry in the last period. */
+    private boolean keepsUp;
 
     /**
      * Creates a learner.
@@ -101,14 +111,14 @@ public final class LearnerCore implements Protocol {
 
     /**
      * True if a voting protocol can continue from here, as soon as the log is on disk: it has all entries that any node
-     * is known to have.
+     * is known to have, or had a second ago. On a long link under load, each answer tells of further entries.
      *
      * @return false before any node has reported, on the way to a goal, and at a stop-sign
      */
     public boolean hasCaughtUp() {
         boolean open = goal.isEmpty() && sign == Long.MAX_VALUE && active;
         long known = fetcher.known();
-        return open && known > 0 && log.last() >= known && !log.dirty();
+        return open && known > 0 && (log.last() >= known || keepsUp) && !log.dirty();
     }
 
     /**
@@ -132,6 +142,10 @@ public final class LearnerCore implements Protocol {
     @Override
     public void tick() {
         fetcher.tick();
+        if (++ticks % KEEPING_UP_TICKS == 0) {
+            keepsUp = knownBefore > 0 && log.last() >= knownBefore;
+            knownBefore = fetcher.known();
+        }
     }
 
     @Override
