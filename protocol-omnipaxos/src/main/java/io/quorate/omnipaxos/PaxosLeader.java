@@ -450,9 +450,9 @@ final class PaxosLeader {
 
     private void replicate(Peer peer) {
         long decided = acceptor.learned();
-        while (peer.next() <= log.last() && peer.hasRoom(settings)) {
+        while (peer.next() <= log.last() && peer.hasRoom(settings) && !peer.gathers(settings, log.last())) {
             long first = peer.next();
-            long last = fit(first);
+            long last = Math.min(fit(first), peer.limit());
             out.send(peer.id(), new Accept(ballot, first - 1, decided, log.range(first, last)));
             peer.sent(last, log.bytes(first, last), decided);
         }

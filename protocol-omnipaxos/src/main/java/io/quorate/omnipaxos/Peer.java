@@ -22,6 +22,9 @@ final class Peer {
         REPLICATING
     }
 
+    /** The least number of messages in flight from which small ones are {@linkplain #gathers gathered}. */
+    private static final int MANY_MESSAGES = 128;
+
     private final NodeId id;
     private Stage stage = Stage.PREPARING;
     private Optional<Promise> promise = Optional.empty();
@@ -35,12 +38,19 @@ final class Peer {
     private boolean accepted;
 
     private final Window inFlight = new Window();
+    private final RoundTrip roundTrip = new RoundTrip();
     /** The decided index that was last sent. -1 if messages may be lost, so that the leader needs an answer. */
     private long told = -1;
     /** The decided index that the follower has on disk. */
     private long decided;
     /** The number of ticks for which an expected answer has been missing. */
     private int quiet;
+    /** The last index that was sent before a reconnect or a gap. Answers to these messages may still arrive. */
+    private long earlierSent;
+    /** The last index of the message that the leader repeats; 0 if it repeats none. */
+    private long repeated;
+    /** True if entries were sent since the last tick. */
+    private boolean hasJustSent;
 
     Peer(NodeId id) {
         this.id = id;
@@ -99,19 +109,50 @@ final class Peer {
         next = Math.max(next, match + 1);
         accepted = true;
         inFlight.release(match);
+        roundTrip.accepted(match);
         if (stage != Stage.REPLICATING) {
             stage = Stage.REPLICATING;
             rewind();
             careful = false;
             told = 0;
         } else if (!careful && (answer.gap() || inFlight.splits(match))) {
-            rewind();
+            goBack();
         } else if (careful && further) {
-            careful = match < next - 1;
-            if (careful) {
-                rewind();
-            }
+            continueCarefully();
         }
+    }
+
+    /** Handles a gap or a shortened message. The follower accepts none of the messages after a shortened one. */
+    private void goBack() {
+        if (!inFlight.splits(match) || match <= earlierSent) {
+            earlierSent = Math.max(earlierSent, next - 1);
+        }
+        rewind();
+    }
+
+    private void continueCarefully() {
+        if (match >= Math.max(next - 1, repeated)) {
+            careful = false;
+        } else if (match <= earlierSent) {
+            repeat();
+        } else {
+            rewind();
+        }
+    }
+
+    /**
+     * Sends the rest of the message in flight again. On a long link, its answer may only be late. If the repetition
+     * had newer entries, that answer would look like one to a shortened message, and the leader would stay careful for ever.
+     */
+    private void repeat() {
+        long last = Math.max(next - 1, repeated);
+        rewind();
+        repeated = roundTrip.isLong() ? last : 0;
+    }
+
+    /** Returns the last index that the next message may contain. */
+    long limit() {
+        return repeated >= next ? repeated : Long.MAX_VALUE;
     }
 
     /** Sends again from the last acknowledged entry, one message at a time until no entry is missing. */
@@ -119,12 +160,14 @@ final class Peer {
         next = match + 1;
         careful = true;
         told = -1;
+        repeated = 0;
         inFlight.clear();
     }
 
     /** Assumes that all messages in flight are lost. */
     void reconnected() {
         if (stage == Stage.REPLICATING) {
+            earlierSent = Math.max(earlierSent, next - 1);
             rewind();
         }
     }
@@ -136,11 +179,29 @@ final class Peer {
     }
 
     /**
+     * True if new entries wait for more, at most until the next tick. On a long link, small messages would use up their
+     * limit, and later entries would wait for a round trip. So with half of the limit in flight, a message must be so
+     * large that the free messages could carry all entries in flight once more.
+     */
+    boolean gathers(OmniPaxosSettings settings, long last) {
+        int free = settings.maxInFlightMessages() - inFlight.count();
+        return isCrowded(settings) && (last - next + 1) * free < next - 1 - match;
+    }
+
+    private boolean isCrowded(OmniPaxosSettings settings) {
+        return hasJustSent
+                && roundTrip.isLong()
+                && inFlight.count() >= Math.max(MANY_MESSAGES, settings.maxInFlightMessages() / 2);
+    }
+
+    /**
      * Notes sent entries. Their size is unknown if they are older than the last restart. Then the message may be
      * shortened, so only one is sent at a time.
      */
     void sent(long last, long bytes, long decidedMark) {
         inFlight.add(next, last, bytes);
+        roundTrip.sent(last);
+        hasJustSent = true;
         careful |= bytes == 0;
         next = last + 1;
         told = Math.min(decidedMark, last);
@@ -165,20 +226,25 @@ final class Peer {
      * follower, and the answer reports a gap.
      */
     boolean overdue(OmniPaxosSettings settings, long decidedMark) {
+        roundTrip.tick();
+        hasJustSent = false;
         quiet = owesAnswer(decidedMark) ? quiet + 1 : 0;
         if (quiet < settings.retransmitTicks()) {
             return false;
         }
         quiet = 0;
         if (careful && match < next - 1) {
-            rewind();
+            repeat();
         }
         told = -1;
         return true;
     }
 
-    /** Returns the number of ticks before the one in which the peer is {@link #overdue}. */
+    /** Returns the number of ticks before the one in which the peer is {@link #overdue}, or gets gathered entries. */
     int idleTicks(OmniPaxosSettings settings, long decidedMark) {
+        if (isCrowded(settings)) {
+            return 0;
+        }
         return owesAnswer(decidedMark) ? settings.retransmitTicks() - quiet - 1 : Integer.MAX_VALUE;
     }
 
