@@ -29,6 +29,7 @@ public final class HealthMonitor {
     private final NodeId self;
     private final String address;
     private final PeerReports reports;
+    private final ElectionWatch election;
     private Optional<NodeId> leader = Optional.empty();
     private long leaderSince;
     private boolean cutOff;
@@ -73,6 +74,7 @@ public final class HealthMonitor {
         this.self = me.node();
         this.address = me.address();
         this.reports = reports;
+        this.election = new ElectionWatch(self);
     }
 
     /** Advances time by one tick. */
@@ -90,6 +92,7 @@ public final class HealthMonitor {
             decidedAt = now;
         }
         cutOff = leader.isPresent() && isOutOfReach(configuration, leader.get());
+        election.tick(isLeaderless(configuration), configuration.protocol());
         missingSnapshots = reports.missingSnapshots(configuration, self);
         Optional<Long> held = heldByLeader(configuration);
         long known = Math.max(decided, held.orElse(0L));
@@ -99,6 +102,13 @@ public final class HealthMonitor {
             knowsLeader = true;
             aim(known);
         }
+    }
+
+    private boolean isLeaderless(Configuration configuration) {
+        return (health.state() == State.NO_LEADER || health.state() == State.NO_QUORUM)
+                && reachedLeader().isEmpty()
+                && reports.missingQuorum(configuration, self, false).isEmpty()
+                && !reports.anyVoterHasLeader(configuration);
     }
 
     private boolean isOutOfReach(Configuration configuration, NodeId from) {
@@ -216,7 +226,8 @@ public final class HealthMonitor {
             case REMOVED -> facts.departed.orElse("");
             case STATE_MACHINE_BUSY -> facts.busy.orElse("");
             case FETCHING_SNAPSHOT -> facts.fetching;
-            case NO_LEADER -> "the voters have not elected a leader yet" + movedHere(epoch.configuration());
+            case NO_LEADER ->
+                "the voters have not elected a leader yet" + election.advice() + movedHere(epoch.configuration());
             case NO_QUORUM -> withoutQuorum(epoch.configuration(), facts);
             case CATCHING_UP -> epoch.learning().isEmpty() ? lag(facts.applied) : epoch.learning();
             default -> facts.alarm;
@@ -235,6 +246,7 @@ public final class HealthMonitor {
                         .orElseGet(() -> leader.flatMap(configuration::member)
                                 .map(reports::brokenLink)
                                 .orElse("no leader is known"))
+                + election.advice()
                 + movedHere(configuration);
     }
 

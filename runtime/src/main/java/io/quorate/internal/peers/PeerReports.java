@@ -267,6 +267,13 @@ public final class PeerReports {
         return missing(configuration, needed, helps);
     }
 
+    /** True if a voter that can be reached has named a leader in its last report. */
+    public boolean anyVoterHasLeader(Configuration configuration) {
+        return configuration.voters().stream()
+                .anyMatch(voter -> reaches(voter)
+                        && report(voter).flatMap(StateReport::leader).isPresent());
+    }
+
     private boolean followsAnother(Member voter, NodeId self) {
         return report(voter)
                 .flatMap(StateReport::leader)
