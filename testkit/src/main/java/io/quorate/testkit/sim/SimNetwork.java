@@ -35,6 +35,8 @@ final class SimNetwork {
 
     private static final long WAY_MICROS = 300;
     private static final long DIAL_MICROS = 30_000;
+    /** A new connection needs two round trips: one for TCP, and one for the introductions. */
+    private static final int HANDSHAKE_WAYS = 4;
     /** The largest delay of a late frame, as a power of two of the usual time: several seconds. */
     private static final int LATENESS = 15;
 
@@ -64,6 +66,8 @@ final class SimNetwork {
     private final Map<NodeId, Long> paused = new TreeMap<>();
     /** The times before which no frame leaves a place. */
     private final Map<NodeId, Long> held = new TreeMap<>();
+    /** The microseconds that a frame needs from or to each far place. */
+    private final Map<NodeId, Long> distances = new TreeMap<>();
     /** The number of faults that block each link. */
     private final Map<Link, Integer> blocked = new TreeMap<>();
     /** The arrival time of the newest frame on each link, for frames in order. */
@@ -111,6 +115,17 @@ final class SimNetwork {
         return Math.max(0, held.getOrDefault(place, 0L) - scheduler.now());
     }
 
+    /** Gives all links of a place a steady round-trip time. Between two far places, the longer time counts. */
+    void roundTrip(NodeId place, long millis) {
+        distances.put(place, millis * 1000 / 2);
+    }
+
+    /** Returns the microseconds that the length of a link adds in one direction, with a jitter of up to 2%. */
+    private long distance(NodeId from, NodeId to) {
+        long micros = Math.max(distances.getOrDefault(from, 0L), distances.getOrDefault(to, 0L));
+        return micros == 0 ? 0 : micros + random.below(micros / 50);
+    }
+
     // Processes and connections
 
     void came(SimTransport transport) {
@@ -155,7 +170,8 @@ final class SimNetwork {
     }
 
     private void dialSoon(Link pair) {
-        scheduler.after(1000 + random.below(DIAL_MICROS), () -> dial(pair));
+        long handshake = HANDSHAKE_WAYS * distance(pair.from, pair.to);
+        scheduler.after(1000 + random.below(DIAL_MICROS) + handshake, () -> dial(pair));
     }
 
     private void dial(Link pair) {
@@ -188,7 +204,8 @@ final class SimNetwork {
     /** Returns the introduction of the process at an address, if the link works in both directions. */
     CompletionStage<Hello> probe(SimTransport from, String address) {
         CompletableFuture<Hello> answer = new CompletableFuture<>();
-        scheduler.after(1000 + random.below(DIAL_MICROS), () -> {
+        long handshake = HANDSHAKE_WAYS * distance(from.place, from.place);
+        scheduler.after(1000 + random.below(DIAL_MICROS) + handshake, () -> {
             List<SimTransport> named = address.equals(ANY_NODE) ? random.some(List.copyOf(up.values()), 1) : List.of();
             Optional<SimTransport> there = up.values().stream()
                     .filter(one -> named.contains(one) || one.hello().address().equals(address))
@@ -317,7 +334,7 @@ final class SimNetwork {
         ByteBuffer frame = joined(parts);
         trace.add(SimTrace.of(frame), () -> texts.text(from.place, to.node(), frame) + "  REPLY");
         scheduler.after(
-                heldFor(from.place) + WAY_MICROS / 3 + random.below(WAY_MICROS),
+                heldFor(from.place) + WAY_MICROS / 3 + random.below(WAY_MICROS) + distance(from.place, to.node()),
                 () -> up.values().stream()
                         .filter(one -> one.hello().isSameStart(to))
                         .filter(one -> one.reaches(from) && frame.remaining() <= Transport.MAX_REPLY_BYTES)
@@ -328,7 +345,7 @@ final class SimNetwork {
 
     private void carry(Link link, Hello sender, ByteBuffer frame) {
         long leaves = traffic.leaves(link.from, frame.remaining()) + heldFor(link.from);
-        long way = WAY_MICROS / 3 + random.below(WAY_MICROS);
+        long way = WAY_MICROS / 3 + random.below(WAY_MICROS) + distance(link.from, link.to);
         int delay = Math.max(worst(Kind.DELAY), worst(Kind.REORDERING) > 0 ? REORDERED_MILLIS : 0);
         if (delay > 0) {
             way += random.below(delay * 1000L);
