@@ -387,13 +387,31 @@ public final class EntryBlock {
             return add(EntryKind.COMMAND.code() | OF_SESSION, origin, sequence, payload);
         }
 
-        private Builder add(int code, Origin origin, long sequence, byte[] payload) {
-            reserve(HEADER + origin.length() + payload.length, 1);
-            head(code, origin.length(), payload.length).putLong(origin.start()).putLong(sequence);
-            origin.writeName(bytes);
-            bytes.put(payload);
-            offsets[++count] = bytes.position();
+        /**
+         * Adds such an entry, whose payload lies in two places.
+         *
+         * @param origin the origin that proposed it
+         * @param sequence its sequence number among the proposals of the origin
+         * @param begin the first bytes of the payload
+         * @param rest the other bytes; the position moves to their end
+         * @return this builder
+         */
+        public Builder addOfSession(Origin origin, long sequence, byte[] begin, ByteBuffer rest) {
+            begin(EntryKind.COMMAND.code() | OF_SESSION, origin, sequence, begin.length + rest.remaining());
+            offsets[++count] = bytes.put(begin).put(rest).position();
             return this;
+        }
+
+        private Builder add(int code, Origin origin, long sequence, byte[] payload) {
+            begin(code, origin, sequence, payload.length);
+            offsets[++count] = bytes.put(payload).position();
+            return this;
+        }
+
+        private void begin(int code, Origin origin, long sequence, int payload) {
+            reserve(HEADER + origin.length() + payload, 1);
+            head(code, origin.length(), payload).putLong(origin.start()).putLong(sequence);
+            origin.writeName(bytes);
         }
 
         private ByteBuffer head(int code, int origin, int payload) {

@@ -192,14 +192,14 @@ public final class ClientCore {
         if (link == null) {
             return null;
         }
-        RemoteCall renewal = link.hasRoomForWork() && ready.contains(renewals) ? renewals.next() : null;
+        RemoteCall renewal = link.hasRoomForCommand() && ready.contains(renewals) ? renewals.next() : null;
         return renewal != null ? renewal : nextInTurn(link);
     }
 
     private RemoteCall nextInTurn(NodeLink link) {
         for (Iterator<CallSource> sources = ready.iterator(); sources.hasNext(); ) {
             CallSource source = sources.next();
-            if (source.equals(waits) ? link.hasRoomForWait() : link.hasRoomForWork()) {
+            if (hasRoom(link, source)) {
                 RemoteCall call = source.next();
                 if (call == null) {
                     sources.remove();
@@ -212,6 +212,13 @@ public final class ClientCore {
             }
         }
         return null;
+    }
+
+    private boolean hasRoom(NodeLink link, CallSource source) {
+        if (source instanceof CommandStream) {
+            return link.hasRoomForCommand();
+        }
+        return source.equals(waits) ? link.hasRoomForWait() : link.hasRoomForWork();
     }
 
     /**

@@ -6,7 +6,6 @@ import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
-import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -24,6 +23,9 @@ import java.util.stream.Stream;
 abstract class CommandStream implements CallSource {
     /** The cluster keeps a result until a later request settles it, and forgets a session whose results are too large. */
     private static final int UNSETTLED_BYTES = 2 << 20;
+
+    /** The least that a result counts for, because the cluster keeps more than its bytes. */
+    private static final int LEAST_RESULT_BYTES = 256;
 
     private static final int FIRST_WINDOW = 8;
 
@@ -70,7 +72,14 @@ abstract class CommandStream implements CallSource {
         public RemoteRequest request(long id) {
             isUnderWay = true;
             underWay++;
-            return new RemoteRequest.Propose(id, session, sequence, first().sequence - 1, bytes);
+            long settled = first().sequence - 1;
+            kept.sent(settled);
+            return new RemoteRequest.Propose(id, session, sequence, settled, bytes);
+        }
+
+        @Override
+        public Class<?> type() {
+            return command.getClass();
         }
 
         @Override
@@ -79,13 +88,17 @@ abstract class CommandStream implements CallSource {
             heard();
             if (answer instanceof Value value) {
                 reader = core.contact.reader();
-                adapt(value.value().map(ByteBuffer::remaining).orElse(0));
+                adapt(value.bytes());
             } else if (answer instanceof Failure failure) {
                 isUncertain |= failure.cause() == Cause.UNCERTAIN;
                 obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
             }
             if (!isDone) {
                 judge(answer);
+                if (answer instanceof Value) {
+                    kept.answered(
+                            first() == null ? sequence : Math.min(sequence, first().sequence - 1), core.contact.open());
+                }
             }
             returned();
         }
@@ -109,6 +122,8 @@ abstract class CommandStream implements CallSource {
     long session;
     /** The sequence of the next new command. */
     long nextSequence;
+
+    final KeptResults kept = new KeptResults();
 
     /** The commands that were sent since the stream last went back, in order. Finished ones leave from the front. */
     private final Deque<Entry<?>> sent = new ArrayDeque<>();
@@ -174,8 +189,12 @@ abstract class CommandStream implements CallSource {
     }
 
     private void adapt(int resultBytes) {
-        int most = Math.min(RemoteLimits.OPEN_REQUESTS, UNSETTLED_BYTES / Math.max(1, resultBytes));
-        window = Math.max(1, Math.min(window + 1, most));
+        window = Math.max(1, Math.min(window + 1, UNSETTLED_BYTES / keptBytes(resultBytes)));
+    }
+
+    /** Returns the memory for which a result counts until it is settled. */
+    static int keptBytes(int resultBytes) {
+        return Math.max(LEAST_RESULT_BYTES, resultBytes);
     }
 
     private void returned() {
@@ -202,13 +221,17 @@ abstract class CommandStream implements CallSource {
 
     @Override
     public void tick() {
-        if (mustGoBack && isQuiet() && first() != null) {
+        if (isQuiet() && (first() == null ? kept.idle(core.contact.serving()) : mustGoBack)) {
             core.ready(this);
         }
     }
 
     @Override
     public RemoteCall next() {
+        return first() == null ? kept.next(session, core.contact.serving()) : nextCommand();
+    }
+
+    private RemoteCall nextCommand() {
         if (mustGoBack) {
             if (!isQuiet() || core.now() < notBefore) {
                 return null;

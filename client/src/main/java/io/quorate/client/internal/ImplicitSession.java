@@ -71,6 +71,7 @@ class ImplicitSession extends CommandStream {
         isOpening = false;
         session = number;
         nextSequence = next;
+        kept.restart(next - 1);
         open().forEach(entry -> entry.sequence = nextSequence++);
         repeat(0);
         core.ready(this);

@@ -155,6 +155,9 @@ final class NodeContact {
     }
 
     private void watch(long now) {
+        if (link.tick()) {
+            core.wake();
+        }
         if (now - servesSince == PROVEN_TICKS) {
             choice.served();
         }
@@ -214,6 +217,8 @@ final class NodeContact {
             resumed(answer);
         } else if (answer instanceof RemoteAnswer.InEra news) {
             link.era = news.era();
+        } else if (answer instanceof RemoteAnswer.Room room) {
+            link.granted(room);
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.internal.messages.AnswerJoiner;
 import io.quorate.internal.messages.Era;
+import io.quorate.internal.messages.OpenWork;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteLimits;
@@ -23,7 +24,8 @@ public final class NodeLink {
     /** The most that a request needs in a frame, in addition to its command or query. */
     private static final int HEAD_BYTES = 64;
 
-    private record Sent(RemoteCall call, int bytes, boolean waits) {}
+    /** A request under way. Only a command has a kind and a weight; the kind of other requests is null. */
+    private record Sent(RemoteCall call, int bytes, boolean waits, WideWindow.Kind kind, double weight, long at) {}
 
     private final String address;
     private final Duration patience;
@@ -41,8 +43,8 @@ public final class NodeLink {
     Era era = Era.UNKNOWN;
 
     private long lastId = RemoteAnswer.UNASKED;
-    private int open;
-    private int openBytes;
+    private final OpenWork open = new OpenWork();
+    private final WideWindow window = new WideWindow(open);
     private int waiting;
     private volatile boolean hasMore;
 
@@ -76,8 +78,27 @@ public final class NodeLink {
         return ++lastId;
     }
 
+    /** Advances time by one tick. Returns true if a request was added. */
+    boolean tick() {
+        boolean asks = isNewer() && window.tick();
+        if (asks) {
+            tell(new RemoteRequest.Widen(nextId()));
+        }
+        return asks;
+    }
+
+    void granted(RemoteAnswer.Room room) {
+        window.granted(room.bytes());
+    }
+
+    /** True if a query or an opening of any size may be sent. */
     boolean hasRoomForWork() {
-        return open < RemoteLimits.OPEN_REQUESTS && openBytes <= RemoteLimits.OPEN_BYTES - RemoteLimits.CONTENT_BYTES;
+        return open.fitsEveryNode(RemoteLimits.CONTENT_BYTES)
+                || open.otherFits(RemoteLimits.CONTENT_BYTES, window.room());
+    }
+
+    boolean hasRoomForCommand() {
+        return open.fitsEveryNode(RemoteLimits.CONTENT_BYTES) || window.isOpen();
     }
 
     boolean hasRoomForWait() {
@@ -91,7 +112,7 @@ public final class NodeLink {
 
     /** True if a call other than a watch or a subscription waits for its answer. */
     boolean hasOpenWork() {
-        return open > 0;
+        return open.count() > 0;
     }
 
     /** True if a call waits for its answer. */
@@ -125,7 +146,9 @@ public final class NodeLink {
         RemoteCall call = outgoing.isEmpty() ? calls.get() : null;
         if (call != null) {
             RemoteRequest request = call.request(nextId());
-            Sent one = new Sent(call, request.bytes(), request.waits());
+            WideWindow.Kind kind = request instanceof RemoteRequest.Propose ? window.kindOf(call.type()) : null;
+            double weight = kind == null ? 0 : window.sent(kind, request.bytes());
+            Sent one = new Sent(call, request.bytes(), request.waits(), kind, weight, window.now());
             sent.put(request.id(), one);
             count(one, 1);
             outgoing.add(request);
@@ -136,9 +159,10 @@ public final class NodeLink {
     private void count(Sent one, int sign) {
         if (one.waits) {
             waiting += sign;
+        } else if (one.kind == null) {
+            open.countOthers(sign, sign * one.bytes);
         } else {
-            open += sign;
-            openBytes += sign * one.bytes;
+            open.countCommands(sign, sign * one.bytes);
         }
     }
 
@@ -158,6 +182,14 @@ public final class NodeLink {
             return null;
         }
         count(one, -1);
+        if (one.kind != null) {
+            if (answer instanceof RemoteAnswer.Value value) {
+                window.applied(one.kind, one.bytes, one.at, value.bytes());
+            } else {
+                window.refused(one.kind);
+            }
+            window.returned(one.weight);
+        }
         return one.call;
     }
 

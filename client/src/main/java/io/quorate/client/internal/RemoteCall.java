@@ -1,5 +1,6 @@
 package io.quorate.client.internal;
 
+import io.quorate.api.Command;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteRequest;
 
@@ -12,4 +13,9 @@ interface RemoteCall {
 
     /** Notes that the connection has ended. The node may have received the request. */
     void lost();
+
+    /** Returns the class of the command, if this call proposes one. */
+    default Class<?> type() {
+        return Command.class;
+    }
 }

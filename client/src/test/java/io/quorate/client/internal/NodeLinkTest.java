@@ -2,8 +2,9 @@ package io.quorate.client.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.internal.messages.ClientFrame;
+import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.messages.RemoteAnswer;
-import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
 import java.nio.ByteBuffer;
@@ -13,6 +14,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NodeLinkTest {
@@ -52,7 +55,11 @@ class NodeLinkTest {
     private List<Long> frame() {
         ByteBuffer frame = link.frame(calls::poll).orElseThrow();
         assertThat(frame.remaining()).isLessThanOrEqualTo(RemoteLimits.FRAME_BYTES);
-        return RemoteCodec.requests(frame).stream().map(RemoteRequest::id).toList();
+        return ClientFrame.read(frame).stream()
+                .flatMap(part -> part instanceof CommandRun run
+                        ? IntStream.range(0, run.count()).mapToObj(run::id)
+                        : Stream.of(((RemoteRequest) part).id()))
+                .toList();
     }
 
     private RemoteCall answer(long id) {

@@ -47,7 +47,12 @@ public sealed interface RemoteAnswer {
      *
      * @param value the encoded value; empty for a result that is null
      */
-    record Value(long id, long index, Optional<ByteBuffer> value) implements RemoteAnswer {}
+    record Value(long id, long index, Optional<ByteBuffer> value) implements RemoteAnswer {
+        /** Returns the size of the value. */
+        public int bytes() {
+            return value.isPresent() ? value.get().remaining() : 0;
+        }
+    }
 
     /**
      * An applied command.
@@ -71,7 +76,7 @@ public sealed interface RemoteAnswer {
 
     /**
      * Comes before the welcome of a {@linkplain RemoteRequest.Cancel#NEWER_CLIENT newer client}. Only such a client gets this
-     * answer and the next two.
+     * answer and the next three.
      *
      * @param restoredFrom the name of the cluster from whose backup this one was made; empty if there is none
      */
@@ -87,6 +92,13 @@ public sealed interface RemoteAnswer {
      * @param settled the last sequence of its earlier clients; 0 for a new session
      */
     record Lent(long id, long index, long session, long settled) implements RemoteAnswer {}
+
+    /**
+     * Lets a client send more commands than every node admits, for {@link RemoteLimits#ROOM_TICKS}.
+     *
+     * @param bytes the limit on its commands under way, as {@link OpenWork} counts them; 0 if the node has no room to spare
+     */
+    record Room(long id, int bytes) implements RemoteAnswer {}
 
     /** The reasons why a request has no value. The order is part of the format. */
     enum Cause {

@@ -10,6 +10,7 @@ import io.quorate.internal.messages.RemoteAnswer.InEra;
 import io.quorate.internal.messages.RemoteAnswer.Lent;
 import io.quorate.internal.messages.RemoteAnswer.Opened;
 import io.quorate.internal.messages.RemoteAnswer.Overloaded;
+import io.quorate.internal.messages.RemoteAnswer.Room;
 import io.quorate.internal.messages.RemoteAnswer.Service;
 import io.quorate.internal.messages.RemoteAnswer.Standing;
 import io.quorate.internal.messages.RemoteAnswer.Value;
@@ -24,15 +25,15 @@ import io.quorate.internal.messages.RemoteRequest.Ping;
 import io.quorate.internal.messages.RemoteRequest.Propose;
 import io.quorate.internal.messages.RemoteRequest.Pull;
 import io.quorate.internal.messages.RemoteRequest.Resume;
+import io.quorate.internal.messages.RemoteRequest.Settle;
 import io.quorate.internal.messages.RemoteRequest.Watch;
-import io.quorate.spi.MalformedException;
+import io.quorate.internal.messages.RemoteRequest.Widen;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
@@ -52,6 +53,9 @@ public final class RemoteCodec {
     /** The first byte of the frame with which a node ends its service for a client. */
     public static final byte DISMISSAL = 33;
 
+    static final int PROPOSE = 4;
+    private static final int VALUE = 4;
+
     private static final int MAX_CHARACTERS = 1_000;
     private static final int MAX_TEXT_BYTES = 4 * MAX_CHARACTERS;
     private static final int MAX_MEMBERS = 1_024;
@@ -68,7 +72,7 @@ public final class RemoteCodec {
             .add(2, Ping.class, (it, out) -> out.number(it.id()), in -> new Ping(in.number()))
             .add(3, Open.class, (it, out) -> out.number(it.id()), in -> new Open(in.number()))
             .add(
-                    4,
+                    PROPOSE,
                     Propose.class,
                     RemoteCodec::write,
                     in -> new Propose(in.number(), in.number(), in.number(), in.number(), bytes(in)))
@@ -98,7 +102,13 @@ public final class RemoteCodec {
                     11,
                     GiveBack.class,
                     (it, out) -> out.number(it.id()).number(it.session()).number(it.settled()),
-                    in -> new GiveBack(in.number(), in.number(), in.number()));
+                    in -> new GiveBack(in.number(), in.number(), in.number()))
+            .add(
+                    12,
+                    Settle.class,
+                    (it, out) -> out.number(it.id()).number(it.session()).number(it.settled()),
+                    in -> new Settle(in.number(), in.number(), in.number()))
+            .add(13, Widen.class, (it, out) -> out.number(it.id()), in -> new Widen(in.number()));
 
     /** The answers. */
     public static final TaggedCodec<RemoteAnswer> ANSWERS = new TaggedCodec<RemoteAnswer>(RemoteLimits.ANSWER_BYTES)
@@ -114,7 +124,7 @@ public final class RemoteCodec {
                     (it, out) -> out.number(it.id()).number(it.session()),
                     in -> new Opened(in.number(), in.number()))
             .add(
-                    4,
+                    VALUE,
                     Value.class,
                     (it, out) -> write(it.value(), out.number(it.id()).number(it.index())),
                     in -> new Value(in.number(), in.number(), optional(in)))
@@ -157,28 +167,19 @@ public final class RemoteCodec {
                             .number(it.index())
                             .number(it.session())
                             .number(it.settled()),
-                    in -> new Lent(in.number(), in.number(), in.number(), in.number()));
+                    in -> new Lent(in.number(), in.number(), in.number(), in.number()))
+            .add(
+                    12,
+                    Room.class,
+                    (it, out) -> out.number(it.id()).number(it.bytes()),
+                    in -> new Room(in.number(), in.number(Integer.MAX_VALUE)));
 
     private RemoteCodec() {}
 
-    /**
-     * Decodes the frame of a client.
-     *
-     * @throws MalformedException if any part of it is invalid
-     */
-    public static List<RemoteRequest> requests(ByteBuffer frame) {
-        WireInput in = new WireInput(frame);
-        if (in.number() != MESSAGES) {
-            throw new MalformedException("this is not the frame of a client");
-        }
-        List<RemoteRequest> requests = new ArrayList<>();
-        while (in.remaining() > 0) {
-            if (requests.size() == RemoteLimits.FRAME_REQUESTS) {
-                throw new MalformedException("more than " + RemoteLimits.FRAME_REQUESTS + " requests in a frame");
-            }
-            requests.add(REQUESTS.read(in));
-        }
-        return requests;
+    /** Writes a {@link Value} without creating one. */
+    public static WireOutput value(long id, long index, Optional<byte[]> value, WireOutput out) {
+        out.number(VALUE).number(id).number(index).flag(value.isPresent());
+        return value.isPresent() ? out.bytes(value.get()) : out;
     }
 
     /** Returns the last frame for a client. */

@@ -3,7 +3,7 @@ package io.quorate.internal.messages;
 import java.nio.ByteBuffer;
 
 /** A request of a remote client. Its buffers wrap whole arrays, and nobody changes them or their positions. */
-public sealed interface RemoteRequest {
+public sealed interface RemoteRequest extends FramePart {
     /** Returns the number of this request within its connection. */
     long id();
 
@@ -99,4 +99,10 @@ public sealed interface RemoteRequest {
      * @param settled the highest sequence that the client has used
      */
     record GiveBack(long id, long session, long settled) implements RemoteRequest {}
+
+    /** Releases the results of a session up to a sequence, as its next command would. */
+    record Settle(long id, long session, long settled) implements RemoteRequest {}
+
+    /** Asks for a {@link RemoteAnswer.Room}, which replaces the previous one. */
+    record Widen(long id) implements RemoteRequest {}
 }

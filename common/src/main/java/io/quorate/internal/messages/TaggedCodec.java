@@ -94,7 +94,11 @@ public final class TaggedCodec<C> implements Codec<C> {
      * @throws MalformedException if it is invalid
      */
     public C read(WireInput in) {
-        int number = in.number(Integer.MAX_VALUE);
+        return read(in.number(Integer.MAX_VALUE), in);
+    }
+
+    /** Reads the fields of a message, whose number was read already. */
+    C read(int number, WireInput in) {
         Kind<? extends C> kind = byNumber.get(number);
         if (kind == null) {
             throw new MalformedException("unknown number " + number + "; the sender has a newer codec");

@@ -83,12 +83,12 @@ class RemoteLocksTest {
 
         SharedCounter rows = holder.coordination.counter("rows");
         CompletableFuture<Outcome<Long>> last = rows.add(1);
-        for (int i = 1; i < 150_000; i++) {
+        for (int i = 1; i < 210_000; i++) {
             last = rows.add(1);
         }
         assertThat(cluster.runUntil(last::isDone, 60_000)).isTrue();
 
-        assertThat(last.join().orThrow()).isEqualTo(150_000);
+        assertThat(last.join().orThrow()).isEqualTo(210_000);
         assertThat(cluster.nowMillis() - begin).as("longer than the lease").isGreaterThan(10_000);
         assertThat(request.join().held()).isTrue();
     }

@@ -60,6 +60,11 @@ final class AnswerQueue {
         return true;
     }
 
+    /** True if the transport has refused the last frame. */
+    boolean isStuck() {
+        return frame != null;
+    }
+
     int size() {
         return answers.size();
     }
@@ -77,8 +82,9 @@ final class AnswerQueue {
     }
 
     private ByteBuffer cut() {
-        ByteBuffer next = ByteBuffer.allocate((int) Math.min(RemoteLimits.FRAME_BYTES, heldBytes));
+        ByteBuffer next = ByteBuffer.allocate((int) Math.min(RemoteLimits.FRAME_BYTES, streamBytes()));
         next.put(RemoteCodec.MESSAGES);
+        long sent = 0;
         while (!answers.isEmpty() && next.remaining() > Integer.BYTES) {
             byte[] answer = answers.peek();
             if (offset < 0) {
@@ -89,11 +95,17 @@ final class AnswerQueue {
             next.put(answer, offset, count);
             offset += count;
             if (offset == answer.length) {
-                release(answers.remove().length + OVERHEAD);
+                sent += answers.remove().length + OVERHEAD;
                 offset = -1;
             }
         }
+        release(sent);
         return next.flip();
+    }
+
+    /** Returns room for one frame with all answers. The loop that fills it needs a byte more than a length. */
+    private long streamBytes() {
+        return 1 + heldBytes - (long) answers.size() * (OVERHEAD - Integer.BYTES) + Integer.BYTES;
     }
 
     private void release(long bytes) {

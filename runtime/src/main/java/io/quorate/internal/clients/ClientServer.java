@@ -10,6 +10,9 @@ import io.quorate.internal.clients.RightNames.Rights;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.join.Lineage;
 import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.messages.ClientFrame;
+import io.quorate.internal.messages.CommandRun;
+import io.quorate.internal.messages.FramePart;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Service;
 import io.quorate.internal.messages.RemoteAnswer.Standing;
@@ -47,6 +50,7 @@ public final class ClientServer implements Reception {
     private final int typesChecksum;
     private final ByteBudget budget = new ByteBudget();
     private final long budgetBytes;
+    private final Rooms rooms = new Rooms();
 
     /** Guarded by itself. */
     private final Map<Visitor, RemoteCaller> callers = new LinkedHashMap<>();
@@ -131,6 +135,7 @@ public final class ClientServer implements Reception {
         }
         if (gone != null) {
             gone.leave();
+            rooms.release(gone);
             cancel(gone.cancel(id -> true));
         }
     }
@@ -161,31 +166,49 @@ public final class ClientServer implements Reception {
     }
 
     private void read(RemoteCaller caller, ByteBuffer frame) {
-        List<Ticket> admitted = new ArrayList<>();
-        List<Ticket> cancelled = new ArrayList<>();
+        List<Runnable> admitted = new ArrayList<>();
         try {
             int pings = 0;
-            for (RemoteRequest request : RemoteCodec.requests(frame)) {
-                if (request instanceof RemoteRequest.Greet greeting) {
-                    welcome(caller, greeting);
-                } else if (request instanceof RemoteRequest.Ping) {
+            for (FramePart part : ClientFrame.read(frame)) {
+                if (part instanceof CommandRun run) {
+                    caller.admit(run).ifPresent(commands -> admitted.add(() -> handler.handle(commands)));
+                } else if (part instanceof RemoteRequest.Ping ping) {
                     require(pings++ == 0, "several pings in a frame");
-                    caller.send(standing(request.id(), status.get(), caller));
-                } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
-                    caller.noteNewer(handler::newestEra);
-                } else if (request instanceof RemoteRequest.Cancel) {
-                    cancelled.addAll(caller.cancel(id -> id == request.id()));
+                    caller.send(standing(ping.id(), status.get(), caller));
                 } else {
-                    caller.admit(request).ifPresent(admitted::add);
+                    read(caller, (RemoteRequest) part, admitted);
                 }
             }
         } catch (MalformedException e) {
             caller.dismiss("it does not understand the client: " + e.getMessage() + "; use the release that it runs");
         }
         if (!admitted.isEmpty()) {
-            lanes.applier().execute(() -> admitted.forEach(handler::handle));
+            lanes.applier().execute(() -> admitted.forEach(Runnable::run));
         }
-        cancel(cancelled);
+    }
+
+    /** Answers a request, or adds its work for the applier's lane. */
+    private void read(RemoteCaller caller, RemoteRequest request, List<Runnable> work) {
+        if (request instanceof RemoteRequest.Greet greeting) {
+            welcome(caller, greeting);
+        } else if (request instanceof RemoteRequest.Widen) {
+            caller.grant(
+                    new RemoteAnswer.Room(request.id(), caller.rights.mayWrite() ? rooms.grant(caller, spare()) : 0));
+        } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
+            caller.noteNewer(handler::newestEra);
+        } else if (request instanceof RemoteRequest.Cancel) {
+            caller.cancel(id -> id == request.id()).forEach(ticket -> work.add(() -> handler.cancel(ticket)));
+        } else {
+            caller.admit(request).ifPresent(ticket -> work.add(() -> handler.handle(ticket)));
+        }
+    }
+
+    /** Returns the memory for rooms. They must not take what the other clients need, here or in the table of sessions. */
+    private long spare() {
+        int members =
+                status.get().configuration().map(now -> now.members().size()).orElse(1);
+        long ofTable = handler.freeSessionBytes() / Math.max(2, members); // All members share one table.
+        return budget.now() > budgetBytes / 2 ? 0 : Math.min(budgetBytes / 4, ofTable);
     }
 
     private static void require(boolean holds, String mistake) {
@@ -248,6 +271,7 @@ public final class ClientServer implements Reception {
         if (lineage == 0) {
             genesis.get().ifPresent(this::formed);
         }
+        rooms.tick();
         handler.slowQueries.tick();
         ReplicaStatus now = status.get();
         Optional<RemoteCaller> cause = now.canServe() ? Optional.empty() : handler.slowQueries.cause();

@@ -1,7 +1,9 @@
 package io.quorate.internal.clients;
 
 import io.quorate.internal.clients.RightNames.Rights;
+import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.messages.Era;
+import io.quorate.internal.messages.OpenWork;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -11,6 +13,8 @@ import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.internal.request.ByteBudget;
 import io.quorate.spi.Reception.Visitor;
+import io.quorate.spi.wire.WireOutput;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +25,13 @@ import java.util.function.Supplier;
 
 /** One connected client: its open requests, and the answers that wait for it. Thread-safe. */
 final class RemoteCaller {
-    /** The approximate memory of an open request, in addition to its command or query. */
-    private static final int OVERHEAD = 256;
+    private static final int OVERHEAD = RemoteLimits.OVERHEAD;
+    /** A result up to this size is encoded under the lock. */
+    private static final int SMALL_RESULT_BYTES = 200;
     /** More answers can wait only if the client ignores the limits and does not read. */
     private static final int MOST_ANSWERS = 1_024;
 
-    /** An admitted request. It counts against the limits until it is answered, also if the client has left. */
+    /** An admitted request other than a command. It counts against the limits until it is answered, also if the client has left. */
     final class Ticket {
         final RemoteRequest request;
         /** Gets the answer of a waiting request; null for other requests. Completing it ends the wait. */
@@ -57,6 +62,51 @@ final class RemoteCaller {
         }
     }
 
+    /** Admitted commands. Each must get exactly one answer. Their memory counts until the last one, because they share a frame. */
+    final class Commands {
+        final CommandRun run;
+        private int unanswered;
+
+        private Commands(CommandRun run) {
+            this.run = run;
+            this.unanswered = run.count();
+        }
+
+        Rights rights() {
+            return rights;
+        }
+
+        void answer(int position, RemoteAnswer answer) {
+            finish(position, RemoteCodec.ANSWERS.encode(answer));
+        }
+
+        /** Answers a command with its encoded result. */
+        void applied(int position, long index, Optional<byte[]> result) {
+            if (result.isPresent() && result.get().length > SMALL_RESULT_BYTES) {
+                answer(position, new RemoteAnswer.Value(run.id(position), index, result.map(ByteBuffer::wrap)));
+                return;
+            }
+            synchronized (RemoteCaller.this) {
+                small.clear();
+                finish(
+                        position,
+                        RemoteCodec.value(run.id(position), index, result, small)
+                                .toBytes());
+            }
+        }
+
+        private void finish(int position, byte[] answer) {
+            synchronized (RemoteCaller.this) {
+                open.countCommands(-1, -run.bytes(position));
+                if (--unanswered == 0) {
+                    budget.release(run.bytes() + (long) run.count() * OVERHEAD);
+                }
+                tellEra();
+                enqueue(run.id(position), answer, true);
+            }
+        }
+    }
+
     final Rights rights;
     private final Visitor visitor;
     private final ByteBudget budget;
@@ -64,8 +114,10 @@ final class RemoteCaller {
     private final Consumer<RemoteCaller> hasAnswers;
     private final AnswerQueue answers;
     private final List<Ticket> waiting = new ArrayList<>();
-    private int open;
-    private int openBytes;
+    private final OpenWork open = new OpenWork();
+    private final WireOutput small = new WireOutput(2 * SMALL_RESULT_BYTES);
+    /** The largest room that the client was given. Its commands of that time may arrive after a smaller one. */
+    private int room;
     /** Returns the newest era; empty for a client of 0.2.0, which cannot read one. */
     private Optional<Supplier<Era>> eras = Optional.empty();
 
@@ -136,21 +188,53 @@ final class RemoteCaller {
         if (request.waits()) {
             waiting.add(ticket);
         } else {
-            open++;
-            openBytes += request.bytes();
+            open.countOthers(1, request.bytes());
         }
         return Optional.of(ticket);
     }
 
     private Optional<Overloaded> excess(RemoteRequest request) {
-        int count = request.waits() ? waiting.size() : open;
-        int most = request.waits() ? RemoteLimits.WAITING_REQUESTS : RemoteLimits.OPEN_REQUESTS;
-        if (count >= most) {
-            return Optional.of(new Overloaded(request.id(), count, most));
+        if (request.waits()) {
+            return waiting.size() < RemoteLimits.WAITING_REQUESTS
+                    ? Optional.empty()
+                    : Optional.of(new Overloaded(request.id(), waiting.size(), RemoteLimits.WAITING_REQUESTS));
         }
-        return !request.waits() && openBytes + request.bytes() > RemoteLimits.OPEN_BYTES
-                ? Optional.of(new Overloaded(request.id(), openBytes, RemoteLimits.OPEN_BYTES))
-                : Optional.empty();
+        return open.fitsEveryNode(request.bytes()) || open.otherFits(request.bytes(), room)
+                ? Optional.empty()
+                : Optional.of(tooMuchWork(request.id()));
+    }
+
+    private Overloaded tooMuchWork(long id) {
+        return open.count() >= RemoteLimits.OPEN_REQUESTS
+                ? new Overloaded(id, open.count(), RemoteLimits.OPEN_REQUESTS)
+                : new Overloaded(id, open.bytes(), RemoteLimits.OPEN_BYTES);
+    }
+
+    /** Counts the first commands of a run, as many as fit. The others would come too early, and are answered as overloaded. */
+    synchronized Optional<Commands> admit(CommandRun run) {
+        int count = 0;
+        while (count < run.count() && fits(run.bytes(count)) && budget.take(run.bytes(count) + OVERHEAD, budgetBytes)) {
+            open.countCommands(1, run.bytes(count++));
+        }
+        for (int position = count; position < run.count(); position++) {
+            send(
+                    fits(run.bytes(count))
+                            ? new Overloaded(run.id(position), budget.now(), budgetBytes)
+                            : tooMuchWork(run.id(position)));
+        }
+        return count == 0
+                ? Optional.empty()
+                : Optional.of(new Commands(run.part(0, count).trimmed()));
+    }
+
+    private boolean fits(int commandBytes) {
+        return open.fitsEveryNode(commandBytes) || open.commandFits(commandBytes, room);
+    }
+
+    /** Answers a request for room. */
+    synchronized void grant(RemoteAnswer.Room next) {
+        room = Math.max(room, next.bytes());
+        send(next);
     }
 
     /** Returns the waiting requests with some numbers that were not cancelled before. The caller ends them. */
@@ -174,11 +258,10 @@ final class RemoteCaller {
             if (request.waits()) {
                 waiting.remove(ticket);
             } else {
-                open--;
-                openBytes -= request.bytes();
+                open.countOthers(-1, -request.bytes());
             }
             tellEra();
-            enqueue(request.id(), bytes, request instanceof RemoteRequest.Propose);
+            enqueue(request.id(), bytes, false);
         }
     }
 
@@ -207,7 +290,7 @@ final class RemoteCaller {
         if (isGone) {
             return;
         }
-        if (answers.size() >= MOST_ANSWERS) {
+        if (answers.size() >= MOST_ANSWERS && !mayHoldFurtherAnswer()) {
             dismiss("the client does not read its answers");
             return;
         }
@@ -217,6 +300,11 @@ final class RemoteCaller {
                     new Failure(id, mayHaveEffect ? Cause.UNCERTAIN : Cause.DROPPED, reason)));
         }
         askForFlush();
+    }
+
+    /** The answers to the commands in a room are not guaranteed, so that no client takes the node beyond its budget. */
+    private boolean mayHoldFurtherAnswer() {
+        return answers.size() < MOST_ANSWERS + room / OVERHEAD && (budget.now() <= budgetBytes || !answers.isStuck());
     }
 
     private void askForFlush() {

@@ -6,10 +6,11 @@ import io.quorate.internal.clients.RightNames.Rights;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.format.Nulls;
 import io.quorate.internal.format.QueryFormat;
-import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.MalformedException;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -23,13 +24,6 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
     /** Far above the sequence of any real session, and far below an overflow. */
     private static final long MOST_SEQUENCE = 1L << 60;
 
-    /**
-     * An entry that every replica can apply.
-     *
-     * @param version the version of the application that all members need for it
-     */
-    record Entry(ByteBuffer payload, int version) {}
-
     /** A refusal whose message is the whole reason for the client. */
     static final class Refusal extends RuntimeException {
         Refusal(String reason) {
@@ -37,33 +31,45 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
         }
     }
 
-    /** Returns the entry of a session for a command. */
-    Entry entry(RemoteRequest.Propose request, Rights rights) {
-        if (request.settled() >= request.sequence() || request.sequence() > MOST_SEQUENCE) {
-            throw new Refusal("invalid sequence " + request.sequence() + " after " + request.settled());
+    /**
+     * Decodes the command at a position of a run.
+     *
+     * @param view a read-only view of the run
+     */
+    Command<?, ?> command(CommandRun run, int position, ByteBuffer view, Rights rights) {
+        long sequence = run.sequence(position);
+        if (run.settled() >= sequence || sequence > MOST_SEQUENCE) {
+            throw new Refusal("invalid sequence " + sequence + " after " + run.settled());
         }
-        checkRight(read(() -> commands.typeOf(request.command().duplicate())), rights);
-        if (request.bytes() > mostBytes) {
-            throw new Refusal("the command has " + request.bytes() + " bytes; at most " + mostBytes
-                    + " are allowed (limits.command-bytes)");
+        try {
+            checkRight(commands.typeOf(run.command(position, view)), rights);
+            if (run.bytes(position) > mostBytes) {
+                throw new Refusal("the command has " + run.bytes(position) + " bytes; at most " + mostBytes
+                        + " are allowed (limits.command-bytes)");
+            }
+            return withoutNull(commands.decode(run.command(position, view).order(ByteOrder.BIG_ENDIAN)));
+        } catch (MalformedException e) {
+            throw withAdvice(e);
         }
-        Command<?, ?> command =
-                withoutNull(read(() -> commands.decode(request.command().asReadOnlyBuffer())));
-        // The bytes may spell out the default of a new component. It needs no new version, but an older replica
-        // could not read them.
-        byte[] bytes = commands.hasVersionedComponents(command)
-                ? commands.encode(command, mostBytes)
-                : request.command().array();
-        byte[] payload = SessionEntry.command(request.session(), request.sequence(), request.settled(), bytes);
-        return new Entry(ByteBuffer.wrap(payload), commands.version(command));
     }
 
-    /** Returns the entry that ends the use of a session. */
-    byte[] settlement(RemoteRequest.GiveBack request) {
-        if (request.settled() >= MOST_SEQUENCE) {
-            throw new Refusal("invalid sequence " + request.settled());
+    /**
+     * Returns the bytes of a command if they differ from those of the client. These may spell out the default of a new
+     * component. It needs no new version, but an older replica could not read them.
+     */
+    Optional<byte[]> otherBytes(Command<?, ?> command, ByteBuffer ofClient) {
+        return commands.hasVersionedComponents(command)
+                ? Optional.of(commands.encode(command, mostBytes))
+                        .filter(bytes -> !ByteBuffer.wrap(bytes).equals(ofClient))
+                : Optional.empty();
+    }
+
+    /** Returns the entry that releases the results of a session. */
+    byte[] settlement(long session, long settled) {
+        if (settled >= MOST_SEQUENCE) {
+            throw new Refusal("invalid sequence " + settled);
         }
-        return SessionEntry.settlement(request.session(), request.settled());
+        return SessionEntry.settlement(session, settled);
     }
 
     /** Decodes a query. */
@@ -76,9 +82,13 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
         try {
             return decoder.get();
         } catch (MalformedException e) {
-            throw new MalformedException(
-                    e.getMessage() + ". If the client has another release of the application, upgrade the older side");
+            throw withAdvice(e);
         }
+    }
+
+    private static MalformedException withAdvice(MalformedException e) {
+        return new MalformedException(
+                e.getMessage() + ". If the client has another release of the application, upgrade the older side");
     }
 
     private static void checkRight(Class<?> type, Rights rights) {

@@ -1,6 +1,5 @@
 package io.quorate.internal.clients;
 
-import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.ReplicaStatus;
@@ -12,7 +11,6 @@ import io.quorate.internal.format.Application;
 import io.quorate.internal.format.TooLargeException;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.messages.Era;
-import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -45,6 +43,7 @@ public final class RequestHandler {
     private final Executor loop;
     private final Supplier<ReplicaStatus> status;
     private final RequestGuard guard;
+    private final CommandRelay commands;
     private final SpareSessions spares = new SpareSessions();
     final SlowQueries slowQueries = new SlowQueries();
     private Runnable flushSoon = () -> {};
@@ -68,6 +67,7 @@ public final class RequestHandler {
         this.status = status;
         this.guard = new RequestGuard(
                 application.commands(), application.queries(), settings.limits().commandBytes());
+        this.commands = new CommandRelay(settings.node(), guard, requests.proposals(), () -> flushSoon.run());
     }
 
     /** Sets the task that sends answers which do not come from a batch of the applier. */
@@ -80,15 +80,22 @@ public final class RequestHandler {
         return applier.eras().newest();
     }
 
+    /** Returns the room in the table of sessions. Any thread may call this. */
+    long freeSessionBytes() {
+        return applier.freeSessionBytes();
+    }
+
     /** Begins a request. Nothing that it contains can make this method throw. */
     void handle(Ticket ticket) {
         try {
             begin(ticket);
-        } catch (Refusal e) {
-            fail(ticket, Cause.REFUSED, e.getMessage());
         } catch (Throwable e) {
-            fail(ticket, Cause.REFUSED, settings.node() + " cannot read the request: " + Guard.reason(e));
+            answer(ticket, Answers.refused(ticket.request.id(), settings.node(), e));
         }
+    }
+
+    void handle(RemoteCaller.Commands admitted) {
+        commands.handle(admitted);
     }
 
     /** Ends a watch or a subscription. */
@@ -98,13 +105,7 @@ public final class RequestHandler {
 
     private void begin(Ticket ticket) {
         RemoteRequest request = ticket.request;
-        if (request instanceof RemoteRequest.Propose propose) {
-            RequestGuard.Entry entry = guard.entry(propose, ticket.rights());
-            relay(
-                    ticket,
-                    new SessionProposal(entry.payload().array(), entry.version()),
-                    (index, verdict) -> judged(propose.id(), verdict));
-        } else if (request instanceof RemoteRequest.Ask ask) {
+        if (request instanceof RemoteRequest.Ask ask) {
             ask(ticket, ask, guard.query(ask.query(), ticket.rights()));
         } else if (request instanceof RemoteRequest.Watch watch) {
             watch(ticket, watch.atLeast(), guard.query(watch.query(), ticket.rights()));
@@ -116,6 +117,11 @@ public final class RequestHandler {
             throw new Refusal(ticket.rights().refusalToWrite());
         } else if (request instanceof RemoteRequest.GiveBack back) {
             takeBack(ticket, back);
+        } else if (request instanceof RemoteRequest.Settle settle) {
+            relay(
+                    ticket,
+                    new SessionProposal(guard.settlement(settle.session(), settle.settled()), 1),
+                    (index, verdict) -> new Value(settle.id(), index, Optional.empty()));
         } else {
             open(ticket);
         }
@@ -130,26 +136,7 @@ public final class RequestHandler {
         answer(ticket, new Failure(ticket.request.id(), cause, reason));
     }
 
-    /** Translates an outcome that is not decided. */
-    private RemoteAnswer undecided(long id, Outcome<?> outcome, boolean isFinal) {
-        if (outcome instanceof Outcome.Overloaded<?> full) {
-            return new Overloaded(id, full.pendingBytes(), full.limitBytes());
-        } else if (outcome instanceof Outcome.Dropped<?> dropped) {
-            return new Failure(
-                    id,
-                    isFinal ? Cause.REFUSED : Cause.DROPPED,
-                    isFinal ? dropped.reason() : Retries.unmarked(dropped.reason()));
-        } else if (outcome instanceof Outcome.NotLeader<?> other) {
-            return new Failure(
-                    id,
-                    Cause.NOT_LEADER,
-                    "it does not forward requests; the leader is "
-                            + other.leader().map(NodeId::text).orElse("unknown"));
-        }
-        return new Failure(id, Cause.UNCERTAIN, ((Outcome.Unknown<?>) outcome).reason());
-    }
-
-    // Sessions and commands
+    // Sessions
 
     private void open(Ticket ticket) {
         RemoteRequest request = ticket.request;
@@ -169,7 +156,7 @@ public final class RequestHandler {
     }
 
     private void takeBack(Ticket ticket, RemoteRequest.GiveBack back) {
-        relay(ticket, new SessionProposal(guard.settlement(back), 1), (index, verdict) -> {
+        relay(ticket, new SessionProposal(guard.settlement(back.session(), back.settled()), 1), (index, verdict) -> {
             if (verdict == SessionVerdict.Refusal.AHEAD) { // The table has not forgotten the session.
                 spares.add(index, back.session(), back.settled());
             }
@@ -190,35 +177,9 @@ public final class RequestHandler {
                 ticket.answer(
                         decision.answer(decided.index(), proposal.verdict().orElseThrow()));
             } else {
-                answer(ticket, undecided(id, outcome, proposal.isTooNew()));
+                answer(ticket, Answers.undecided(id, outcome, proposal.isTooNew()));
             }
         });
-    }
-
-    private static RemoteAnswer judged(long id, SessionVerdict verdict) {
-        if (verdict instanceof SessionVerdict.Answered answered) {
-            Optional<ByteBuffer> result = answered.result().map(ByteBuffer::wrap);
-            return result.isPresent() && result.get().remaining() > RemoteLimits.VALUE_BYTES
-                    ? new Failure(
-                            id,
-                            Cause.FAILED,
-                            "the command was applied at index " + answered.index() + tooLarge("its result"))
-                    : new Value(id, answered.index(), result);
-        } else if (verdict instanceof SessionVerdict.Failed failed) {
-            return FailedAnswers.of(id, failed.exception());
-        }
-        Cause cause = switch ((SessionVerdict.Refusal) verdict) {
-            case UNKNOWN -> Cause.FORGOTTEN;
-            case AHEAD -> Cause.AHEAD;
-            case SETTLED -> Cause.SETTLED;
-            case ANOTHER -> Cause.TAKEN;
-        };
-        return new Failure(id, cause, "");
-    }
-
-    private static String tooLarge(String value) {
-        return ", but " + value + " has more than " + RemoteLimits.VALUE_BYTES
-                + " bytes, which is the limit for a remote client; ask for smaller parts";
     }
 
     // Queries
@@ -263,7 +224,7 @@ public final class RequestHandler {
             CompletionStage<Outcome<Void>> end = read.outcome();
             end.thenAccept(outcome -> {
                 if (!ticket.hasBegun) {
-                    answer(ticket, undecided(id, outcome, false));
+                    answer(ticket, Answers.undecided(id, outcome, false));
                 }
             });
             loop.execute(() -> requests.reads().add(read));
@@ -296,7 +257,7 @@ public final class RequestHandler {
             byte[] bytes = application.queries().encodeAnswer(query, answer, RemoteLimits.VALUE_BYTES);
             return Optional.of(new Value(id, applier.applied(), Optional.of(ByteBuffer.wrap(bytes))));
         } catch (TooLargeException e) {
-            return Optional.of(new Failure(id, Cause.FAILED, "the query was asked" + tooLarge("its answer")));
+            return Optional.of(new Failure(id, Cause.FAILED, "the query was asked" + Answers.tooLarge("its answer")));
         } catch (Throwable e) {
             return Optional.of(new Failure(id, Cause.FAILED, "the query has failed on " + settings.node() + ": " + e));
         } finally {

@@ -26,11 +26,11 @@ public final class ArrivedCommands {
     public record Batch(long bytes, int micros) {}
 
     private final Executor loop;
-    private final Consumer<PendingCommand> receiver;
+    private final Consumer<Pending> receiver;
     private final Runnable takeAll = this::takeAll;
 
     /** The commands that the loop has not taken yet. {@code pendingBytes} limits them. */
-    private final Queue<PendingCommand> waiting = new ConcurrentLinkedQueue<>();
+    private final Queue<Pending> waiting = new ConcurrentLinkedQueue<>();
     /** True if the loop has a task to take the commands, so that other threads need not add one. */
     private final AtomicBoolean takeScheduled = new AtomicBoolean();
 
@@ -39,13 +39,13 @@ public final class ArrivedCommands {
     private volatile Batch awaited;
 
     /** Creates an empty queue. The receiver gets each command on the loop. */
-    ArrivedCommands(Executor loop, Consumer<PendingCommand> receiver) {
+    ArrivedCommands(Executor loop, Consumer<Pending> receiver) {
         this.loop = loop;
         this.receiver = receiver;
     }
 
     /** Adds a command. Thread-safe. */
-    void add(PendingCommand command) {
+    void add(Pending command) {
         // Add the command before reading the flags.
         // The loop clears them before it empties the queue, so it misses no command.
         waiting.add(command);
@@ -62,7 +62,7 @@ public final class ArrivedCommands {
     }
 
     private int ageAt(int micros) {
-        PendingCommand oldest = waiting.peek();
+        Pending oldest = waiting.peek();
         return oldest == null ? 0 : micros - oldest.began;
     }
 
@@ -87,12 +87,14 @@ public final class ArrivedCommands {
     private void takeAll() {
         gatheredBytes.set(0);
         takeScheduled.set(false);
-        for (int taken = 0; taken < MOST_PER_TASK; taken++) {
-            PendingCommand command = waiting.poll();
+        int taken = 0;
+        while (taken < MOST_PER_TASK) {
+            Pending command = waiting.poll();
             if (command == null) {
                 return;
             }
             receiver.accept(command);
+            taken += command.count();
         }
         if (takeScheduled.compareAndSet(false, true)) {
             loop.execute(takeAll);

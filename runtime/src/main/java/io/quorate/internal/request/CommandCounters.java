@@ -26,9 +26,9 @@ public final class CommandCounters {
         this.clock = nanos;
     }
 
-    /** Notes a new command. Returns the present time, in microseconds that start again at 0 after 71 minutes. */
-    int began() {
-        pending.increment();
+    /** Notes new commands. Returns the present time, in microseconds that start again at 0 after 71 minutes. */
+    int began(int count) {
+        pending.add(count);
         return micros();
     }
 
@@ -36,14 +36,16 @@ public final class CommandCounters {
         return (int) TimeUnit.NANOSECONDS.toMicros(clock.getAsLong());
     }
 
-    /** Notes the outcome of a command. */
-    void ended(int began, Outcome<Object> outcome) {
+    /** Notes that a command is applied. */
+    void decided(int began) {
         pending.decrement();
-        if (outcome instanceof Outcome.Decided) {
-            times.record(TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(micros() - began)));
-        } else {
-            failed(outcome);
-        }
+        times.record(TimeUnit.MICROSECONDS.toNanos(Integer.toUnsignedLong(micros() - began)));
+    }
+
+    /** Notes any other outcome of a command. */
+    void undecided(Outcome<Object> outcome) {
+        pending.decrement();
+        failed(outcome);
     }
 
     /** Notes the outcome of a command that was refused at once. */

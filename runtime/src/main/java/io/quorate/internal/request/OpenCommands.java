@@ -6,7 +6,6 @@ import io.quorate.internal.session.SessionVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -20,14 +19,14 @@ public final class OpenCommands {
     private static final int SMALL = 64;
 
     /** A growing ring buffer. The command with sequence s is at position s modulo the size, a power of 2. */
-    private List<PendingCommand> ring = slots(SMALL);
+    private List<Pending> ring = slots(SMALL);
     /**
      * Invariant: all open commands are in [first, next), and {@code first} is open unless there is no open command.
      */
     private long first = 1;
 
     private long next = 1;
-    private volatile long answered;
+    private long answered;
     private final ByteBudget bytes = new ByteBudget();
     private final CommandCounters counters;
 
@@ -45,17 +44,19 @@ public final class OpenCommands {
         return next - first > 1;
     }
 
-    /** Adds a command with the next sequence. */
-    synchronized void add(PendingCommand command) {
-        if (next - first == ring.size()) {
-            grow();
+    /** Adds commands with the next sequences. */
+    synchronized void add(Pending commands) {
+        commands.sequence = next;
+        for (int left = commands.count(); left > 0; left--) {
+            if (next - first == ring.size()) {
+                grow();
+            }
+            ring.set(slot(next++), commands);
         }
-        command.sequence = next++;
-        ring.set(slot(command.sequence), command);
     }
 
     private void grow() {
-        List<PendingCommand> larger = slots(2 * ring.size());
+        List<Pending> larger = slots(2 * ring.size());
         for (long sequence = first; sequence < next; sequence++) {
             larger.set((int) (sequence & (larger.size() - 1)), ring.get(slot(sequence)));
         }
@@ -67,17 +68,17 @@ public final class OpenCommands {
     }
 
     /** Returns the open command with this sequence; null if there is none. */
-    synchronized PendingCommand get(long sequence) {
+    synchronized Pending get(long sequence) {
         return find(sequence);
     }
 
-    private PendingCommand find(long sequence) {
+    private Pending find(long sequence) {
         return sequence >= first && sequence < next ? ring.get(slot(sequence)) : null;
     }
 
     /** Removes the open command with this sequence; null if there is none. */
-    synchronized PendingCommand remove(long sequence) {
-        PendingCommand command = find(sequence);
+    synchronized Pending remove(long sequence) {
+        Pending command = find(sequence);
         if (command != null) {
             ring.set(slot(sequence), null);
             while (first < next && ring.get(slot(first)) == null) {
@@ -106,20 +107,37 @@ public final class OpenCommands {
      * @param result the result of the state machine, or the {@link CommandFailure} of a skipped command
      */
     public void applied(long sequence, long index, Object result) {
-        for (long older = first(); older < sequence; older = first()) {
-            settle(older, Outcome.Dropped.retryable("overtaken by a later command on the way to the leader"));
-        }
-        answered = index; // Before the command is removed: see lastAnswered.
-        if (result instanceof CommandFailure failure) {
-            Optional.ofNullable(end(sequence, new Outcome.Decided<>(index, null)))
-                    .ifPresent(command -> command.future.fail(failure.exception()));
-        } else {
-            settle(sequence, new Outcome.Decided<>(index, result));
+        Pending command = decided(sequence, index);
+        if (command instanceof PendingCommand single && result instanceof CommandFailure failure) {
+            single.future.fail(failure.exception());
+        } else if (command != null) {
+            command.end(sequence, new Outcome.Decided<>(index, result));
         }
     }
 
+    /** Removes and counts a decided command, after all that it has overtaken. Returns null if it has ended already. */
+    private Pending decided(long sequence, long index) {
+        Pending command = removeIfFirst(sequence, index);
+        if (command == null) {
+            for (long older = first(); older < sequence; older = first()) {
+                settle(older, Outcome.Dropped.retryable("overtaken by a later command on the way to the leader"));
+            }
+            command = remove(sequence);
+        }
+        if (command != null) {
+            release(command, sequence);
+            counters.decided(command.began);
+        }
+        return command;
+    }
+
+    private synchronized Pending removeIfFirst(long sequence, long index) {
+        answered = index; // Before the command is removed: see lastAnswered.
+        return sequence == first ? remove(sequence) : null;
+    }
+
     /** Returns an index after which no command has got its result. Once all commands have ended, that stays true. */
-    public long lastAnswered() {
+    public synchronized long lastAnswered() {
         return answered;
     }
 
@@ -132,10 +150,10 @@ public final class OpenCommands {
      * @param verdict the verdict
      */
     public void judged(long sequence, long index, SessionVerdict verdict) {
-        if (get(sequence) instanceof SessionProposal asked) {
-            asked.verdict = Optional.of(verdict);
+        Pending command = decided(sequence, index);
+        if (command != null) {
+            command.judged(sequence, index, verdict);
         }
-        applied(sequence, index, null);
     }
 
     /**
@@ -162,31 +180,27 @@ public final class OpenCommands {
     }
 
     /** Ends the chosen commands up to a sequence. */
-    void settleEach(long upTo, Predicate<PendingCommand> which, Function<PendingCommand, Outcome<Object>> outcome) {
+    void settleEach(long upTo, Predicate<Pending> which, Function<Pending, Outcome<Object>> outcome) {
         for (long sequence = first(); sequence <= upTo; sequence++) {
-            PendingCommand command = get(sequence);
+            Pending command = get(sequence);
             if (command != null && which.test(command)) {
                 settle(sequence, outcome.apply(command));
             }
         }
     }
 
-    /** Ends a command if it is still open. */
+    /** Ends a command that is not decided, if it is still open. */
     void settle(long sequence, Outcome<Object> outcome) {
-        PendingCommand command = end(sequence, outcome);
+        Pending command = remove(sequence);
         if (command != null) {
-            command.future.send(outcome);
+            release(command, sequence);
+            counters.undecided(outcome);
+            command.end(sequence, outcome);
         }
     }
 
-    /** Removes and counts a command. Returns null if it has ended already. */
-    private PendingCommand end(long sequence, Outcome<Object> outcome) {
-        PendingCommand command = remove(sequence);
-        if (command != null) {
-            bytes.release(command.bytes());
-            counters.ended(command.began, outcome);
-        }
-        return command;
+    private void release(Pending command, long sequence) {
+        bytes.release((long) command.payloadBytes(sequence) + Pending.OVERHEAD);
     }
 
     /** Ends all commands. */

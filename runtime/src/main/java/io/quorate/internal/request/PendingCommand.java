@@ -3,27 +3,14 @@ package io.quorate.internal.request;
 import io.quorate.api.Outcome;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Reply;
+import io.quorate.internal.session.SessionVerdict;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.Origin;
 
-/** A command without an outcome, on the replica where the client proposed it. */
-class PendingCommand {
-    /** The approximate memory of a pending command in addition to its payload. */
-    private static final int OVERHEAD = 128;
-
+/** A single command without an outcome, and its future. */
+class PendingCommand extends Pending {
     final byte[] payload;
-    /** The version of the application that all members need. */
-    final int version;
-
     final Reply<Outcome<Object>> future;
-    /** True if the command was ever sent. Only then may a log contain it. */
-    boolean exposed;
-    /** True if the command was dropped because a member lacks its version. */
-    boolean isTooNew;
-    /** The time of the proposal, from {@link CommandCounters#began}. */
-    int began;
-
-    long deadline;
-    /** The position of the command among those of this replica. The loop assigns it. */
-    long sequence;
 
     /** Creates a command whose outcome only the runtime sees. */
     PendingCommand(byte[] payload, int version) {
@@ -31,17 +18,47 @@ class PendingCommand {
     }
 
     PendingCommand(byte[] payload, int version, Callbacks callbacks) {
+        super(version);
         this.future = new Reply<>(callbacks);
         this.payload = payload;
-        this.version = version;
     }
 
-    /** True if the payload begins with the head of a session entry. */
+    @Override
+    final int count() {
+        return 1;
+    }
+
+    @Override
+    final long bytes() {
+        return (long) payload.length + OVERHEAD;
+    }
+
+    @Override
+    final int payloadBytes(long at) {
+        return payload.length;
+    }
+
+    @Override
+    final void addTo(EntryBlock.Builder block, Origin origin, long at) {
+        if (isOfSession()) {
+            block.addOfSession(origin, at, payload);
+        } else {
+            block.add(origin, at, payload);
+        }
+    }
+
+    @Override
     boolean isOfSession() {
         return false;
     }
 
-    long bytes() {
-        return (long) payload.length + OVERHEAD;
+    @Override
+    final void end(long at, Outcome<Object> outcome) {
+        future.send(outcome);
+    }
+
+    @Override
+    void judged(long at, long index, SessionVerdict verdict) {
+        future.send(new Outcome.Decided<>(index, null));
     }
 }

@@ -45,8 +45,10 @@ public final class Proposals {
     private final ArrivedCommands arrived;
 
     private final OpenCommands open;
-    /** The commands of the next message. */
-    private final List<PendingCommand> chosen = new ArrayList<>();
+    /** The commands of the next message, one for each sequence from {@link #firstChosen}; null for those that have ended. */
+    private final List<Pending> chosen = new ArrayList<>();
+
+    private long firstChosen;
 
     private final Callbacks callbacks;
     private final Versions versions;
@@ -151,13 +153,32 @@ public final class Proposals {
         return admit(command, limits.pendingBytes());
     }
 
-    private CompletableFuture<Outcome<Object>> admit(PendingCommand command, long room) {
-        if (!open.bytes().take(command.bytes(), room)) {
-            return refused(new Outcome.Overloaded<>(open.bytes().now(), limits.pendingBytes()));
+    /** Proposes commands of a remote client, after a check of their sizes. Thread-safe. */
+    public void offer(RelayedCommands commands) {
+        if (!enters(commands, limits.pendingBytes())) {
+            Outcome<Object> outcome = overloaded();
+            for (int left = commands.count(); left > 0; left--) {
+                open.counters().failed(outcome);
+            }
+            commands.refuse(outcome);
         }
-        command.began = open.counters().began();
-        arrived.add(command);
-        return command.future;
+    }
+
+    private CompletableFuture<Outcome<Object>> admit(PendingCommand command, long room) {
+        return enters(command, room) ? command.future : refused(overloaded());
+    }
+
+    private boolean enters(Pending commands, long room) {
+        boolean fits = open.bytes().take(commands.bytes(), room);
+        if (fits) {
+            commands.began = open.counters().began(commands.count());
+            arrived.add(commands);
+        }
+        return fits;
+    }
+
+    private Outcome<Object> overloaded() {
+        return new Outcome.Overloaded<>(open.bytes().now(), limits.pendingBytes());
     }
 
     /** Counts a command that is not proposed, and returns its outcome. Thread-safe. */
@@ -176,12 +197,12 @@ public final class Proposals {
         return versions.isInForce(version) ? Optional.empty() : versions.refusal(version);
     }
 
-    /** Gives an arrived command its sequence. It leaves at the end of the turn, with {@link #next}. */
-    private void takeIn(PendingCommand command) {
-        command.deadline = now + limits.deadlineTicks();
-        open.add(command);
-        if (refusal().isPresent()) {
-            open.settle(command.sequence, new Outcome.Dropped<>(refusal().get()));
+    /** Gives arrived commands their sequences. They leave at the end of the turn, with {@link #next}. */
+    private void takeIn(Pending commands) {
+        commands.deadline = now + limits.deadlineTicks();
+        open.add(commands);
+        for (int i = 0; refusal().isPresent() && i < commands.count(); i++) {
+            open.settle(commands.sequence + i, new Outcome.Dropped<>(refusal().get()));
         }
     }
 
@@ -250,10 +271,10 @@ public final class Proposals {
         if (outside.isPresent()) {
             dropAsOutside(outside.get());
         }
-        PendingCommand oldest = open.get(open.first());
-        while (oldest != null && oldest.deadline <= now) {
-            open.settle(oldest.sequence, expired(oldest));
-            oldest = open.get(open.first());
+        long first = open.first();
+        for (Pending oldest = open.get(first); oldest != null && oldest.deadline <= now; oldest = open.get(first)) {
+            open.settle(first, expired(oldest));
+            first = open.first();
         }
         if (sent > taken && now - heard > SILENCE_TICKS) {
             again();
@@ -269,7 +290,7 @@ public final class Proposals {
                 command -> Outcome.Dropped.retryable(known.reason()));
     }
 
-    private Outcome<Object> expired(PendingCommand command) {
+    private Outcome<Object> expired(Pending command) {
         String who = leadership.leader().map(node -> "the leader is " + node).orElse("no leader is known");
         String seconds = limits.deadlineTicks() / 100.0 + " s";
         return command.exposed
@@ -297,21 +318,23 @@ public final class Proposals {
 
     private Optional<Forward> message() {
         int size = choose();
-        if (chosen.isEmpty()) {
+        if (size == 0) {
+            chosen.clear();
             return Optional.empty();
         }
         EntryBlock.Builder block = new EntryBlock.Builder(size, chosen.size());
-        for (PendingCommand command : chosen) {
-            command.exposed = true;
-            if (command.isOfSession()) {
-                block.addOfSession(origin, command.sequence, command.payload);
-            } else {
-                block.add(origin, command.sequence, command.payload);
+        long last = 0;
+        for (int i = 0; i < chosen.size(); i++) {
+            Pending command = chosen.get(i);
+            if (command != null) {
+                last = firstChosen + i;
+                command.exposed = true;
+                command.addTo(block, origin, last);
             }
         }
         long after = sent;
         heard = sent == taken ? now : heard;
-        sent = chosen.get(chosen.size() - 1).sequence;
+        sent = last;
         sentBytes += size;
         chosen.clear();
         return Optional.of(new Forward(after, EntryRange.of(0, block.build())));
@@ -324,26 +347,29 @@ public final class Proposals {
     private int choose() {
         int size = 0;
         long last = open.last();
-        for (long sequence = Math.max(sent + 1, open.first()); sequence <= last; sequence++) {
-            PendingCommand command = open.get(sequence);
-            if (command != null && !isRefused(command)) {
-                int bytes = origin.entryBytes(command.payload.length);
-                boolean isFull = size > 0 && size + bytes > limits.messageBytes();
-                if (isFull || !versions.isInForce(command.version)) {
-                    break;
-                }
-                size += bytes;
-                chosen.add(command);
+        firstChosen = Math.max(sent + 1, open.first());
+        for (long sequence = firstChosen; sequence <= last; sequence++) {
+            Pending command = open.get(sequence);
+            if (command == null || isRefused(command, sequence)) {
+                chosen.add(null);
+                continue;
             }
+            int bytes = origin.entryBytes(command.payloadBytes(sequence));
+            boolean isFull = size > 0 && size + bytes > limits.messageBytes();
+            if (isFull || !versions.isInForce(command.version)) {
+                break;
+            }
+            size += bytes;
+            chosen.add(command);
         }
         return size;
     }
 
-    private boolean isRefused(PendingCommand command) {
+    private boolean isRefused(Pending command, long sequence) {
         Optional<String> reason = refusal(command.version);
         if (reason.isPresent()) {
             command.isTooNew = true;
-            open.settle(command.sequence, Outcome.Dropped.retryable(reason.get()));
+            open.settle(sequence, Outcome.Dropped.retryable(reason.get()));
         }
         return reason.isPresent();
     }

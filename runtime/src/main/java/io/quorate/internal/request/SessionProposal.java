@@ -26,4 +26,10 @@ public final class SessionProposal extends PendingCommand {
     boolean isOfSession() {
         return true;
     }
+
+    @Override
+    void judged(long at, long index, SessionVerdict given) {
+        verdict = Optional.of(given);
+        super.judged(at, index, given);
+    }
 }

@@ -1,6 +1,5 @@
 package io.quorate.internal.session;
 
-import io.quorate.internal.session.SessionEntry.Command;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,7 +18,7 @@ final class SessionRow {
     /** The client no longer needs answers up to this sequence. */
     private long settled;
     /**
-     * Invariant: from {@code first} on, the sequences are consecutive from {@code settled + 1} to {@code last}. The places
+     * Invariant: from {@code first} on, these are the results from {@code settled + 1} to {@code last}. The places
      * before it are null, and fill at most half of the list.
      */
     private List<Result> results = new ArrayList<>();
@@ -36,13 +35,12 @@ final class SessionRow {
     /**
      * A result that the client may request again.
      *
-     * @param sequence the sequence of the command
      * @param index the log index where the command was applied
      * @param checksum the checksum of the command
      * @param result the encoded result; empty for null
      * @param hasFailed true if the command has thrown. The result is then the reason, in UTF-8
      */
-    record Result(long sequence, long index, int checksum, Optional<byte[]> result, boolean hasFailed) {
+    record Result(long index, int checksum, Optional<byte[]> result, boolean hasFailed) {
         SessionVerdict verdict() {
             return hasFailed
                     ? new SessionVerdict.Failed(index, new String(result.orElseThrow(), StandardCharsets.UTF_8))
@@ -98,11 +96,11 @@ final class SessionRow {
      * applied after this.
      */
     void settle(long upTo) {
-        settled = Math.max(settled, upTo);
-        last = Math.max(last, settled);
-        while (first < results.size() && results.get(first).sequence() <= settled) {
+        for (long gone = settled; gone < upTo && first < results.size(); gone++) {
             bytes -= results.set(first++, null).bytes();
         }
+        settled = Math.max(settled, upTo);
+        last = Math.max(last, settled);
         if (first > results.size() / 2) {
             results = new ArrayList<>(results());
             first = 0;
@@ -110,24 +108,24 @@ final class SessionRow {
     }
 
     /** Returns the verdict on a command; empty if the command must be applied. */
-    Optional<SessionVerdict> judge(Command command, CommandChecksum checksum) {
-        if (command.sequence() == last + 1) {
+    Optional<SessionVerdict> judge(SessionCommand command) {
+        if (command.sequence == last + 1) {
             return Optional.empty();
         }
-        if (command.sequence() > last) {
+        if (command.sequence > last) {
             return Optional.of(SessionVerdict.Refusal.AHEAD);
         }
-        if (command.sequence() <= settled) {
+        if (command.sequence <= settled) {
             return Optional.of(SessionVerdict.Refusal.SETTLED);
         }
-        Result kept = results.get(first + (int) (command.sequence() - settled - 1));
-        return Optional.of(
-                kept.checksum == command.checksum(checksum) ? kept.verdict() : SessionVerdict.Refusal.ANOTHER);
+        Result kept = results.get(first + (int) (command.sequence - settled - 1));
+        return Optional.of(kept.checksum == command.checksum ? kept.verdict() : SessionVerdict.Refusal.ANOTHER);
     }
 
+    /** Adds the result of the next command. */
     void keep(Result result) {
         results.add(result);
-        last = result.sequence();
+        last++;
         bytes += result.bytes();
     }
 }

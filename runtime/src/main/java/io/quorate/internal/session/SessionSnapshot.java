@@ -82,11 +82,7 @@ public record SessionSnapshot(SessionBounds bounds, List<SessionRow> rows) {
         while (in.remaining() > 0 && row.bytes() <= room) {
             long index = in.number();
             row.keep(new Result(
-                    row.last() + 1,
-                    index % FAILED,
-                    in.signed32(),
-                    in.optional(from -> from.bytes(MAX_BYTES)),
-                    index >= FAILED));
+                    index % FAILED, in.signed32(), in.optional(from -> from.bytes(MAX_BYTES)), index >= FAILED));
         }
         if (row.bytes() > room) {
             throw new MalformedException("the sessions in a snapshot exceed their limit in bytes");

@@ -1,6 +1,5 @@
 package io.quorate.internal.session;
 
-import io.quorate.internal.session.SessionEntry.Command;
 import io.quorate.internal.session.SessionRow.Result;
 import io.quorate.spi.support.Invariant;
 import java.nio.charset.StandardCharsets;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The client sessions: a part of the replicated state that the framework maintains. Only decided entries change it, in
@@ -38,12 +38,13 @@ public final class SessionTable {
 
     private boolean collectsChanges;
 
-    private final CommandChecksum checksum = new CommandChecksum();
     private SessionBounds bounds = SessionBounds.DEFAULT;
     private long bytes;
     private List<Long> recoveries = List.of();
     private long now;
     private volatile long evictedMillis = -1;
+    /** Written without a memory barrier, because this happens for each command. */
+    private final AtomicLong freeBytes = new AtomicLong(bounds.bytes());
 
     /** Notes the time of the next entry, in milliseconds. It decides nothing. */
     public void at(long millis) {
@@ -53,6 +54,11 @@ public final class SessionTable {
     /** Returns how long ago the last evicted session had had a command; -1 if none is known. Any thread may call this. */
     public long evictedMillis() {
         return evictedMillis;
+    }
+
+    /** Returns the bytes that the table could take without an eviction. Any thread may call this. */
+    public long freeBytes() {
+        return freeBytes.get();
     }
 
     /**
@@ -107,19 +113,20 @@ public final class SessionTable {
      * @param command the command
      * @return empty if it must be applied; then the caller must call {@link #keep}. Otherwise the verdict
      */
-    public Optional<SessionVerdict> judge(Command command) {
-        SessionRow row = use(command.session());
+    public Optional<SessionVerdict> judge(SessionCommand command) {
+        SessionRow row = use(command.session);
         if (row == null) {
             return Optional.of(SessionVerdict.Refusal.UNKNOWN);
         }
         boolean wasUnused = row.last() == 0;
         bytes -= row.bytes();
-        row.settle(command.settled());
+        row.settle(command.settled);
         bytes += row.bytes();
         if (wasUnused && row.last() > 0) {
             unused.remove(row.session());
         }
-        return row.judge(command, checksum);
+        publish();
+        return row.judge(command);
     }
 
     /** Makes a session the most recently used one. Returns null if it does not exist. */
@@ -146,22 +153,22 @@ public final class SessionTable {
      * @param command the command
      * @param index the log index of the command
      * @param result the encoded result, which must not change afterwards; empty for null
-     * @return the answer
      */
-    public SessionVerdict keep(Command command, long index, Optional<byte[]> result) {
-        return keep(command, new Result(command.sequence(), index, command.checksum(checksum), result, false));
+    public void keep(SessionCommand command, long index, Optional<byte[]> result) {
+        keep(command, new Result(index, command.checksum, result, false));
     }
 
     /** Stores that a command has failed, so that a repetition gets the same answer, even from a corrected release. */
-    public SessionVerdict keepFailure(Command command, long index, String reason) {
+    public SessionVerdict keepFailure(SessionCommand command, long index, String reason) {
         Optional<byte[]> text = Optional.of(reason.getBytes(StandardCharsets.UTF_8));
-        return keep(command, new Result(command.sequence(), index, command.checksum(checksum), text, true));
+        Result failure = new Result(index, command.checksum, text, true);
+        keep(command, failure);
+        return failure.verdict();
     }
 
-    private SessionVerdict keep(Command command, Result result) {
-        SessionRow row = use(command.session());
-        Invariant.check(
-                row != null, () -> "session " + command.session() + " was removed before its command had a result");
+    private void keep(SessionCommand command, Result result) {
+        SessionRow row = use(command.session);
+        Invariant.check(row != null, () -> "a session was removed before its command had a result");
         if (row.last() == 0) {
             unused.remove(row.session());
         }
@@ -173,7 +180,6 @@ public final class SessionTable {
             remove(row); // Otherwise, all other sessions would be removed before it.
         }
         evict();
-        return result.verdict();
     }
 
     private void evict() {
@@ -186,6 +192,11 @@ public final class SessionTable {
             }
             remove(oldest);
         }
+        publish();
+    }
+
+    private void publish() {
+        freeBytes.lazySet(bounds.bytes() - bytes);
     }
 
     private void remove(SessionRow row) {
@@ -221,6 +232,7 @@ public final class SessionTable {
             removeIfPresent(row.session());
             add(row.copy());
         }
+        publish();
     }
 
     private void removeIfPresent(long session) {
@@ -249,5 +261,6 @@ public final class SessionTable {
         bytes = 0;
         bounds = kept.bounds();
         kept.rows().forEach(row -> add(row.copy()));
+        publish();
     }
 }

@@ -12,6 +12,8 @@ import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.request.OpenCommands;
+import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.session.SessionCommand;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionSnapshot;
 import io.quorate.internal.session.SessionTable;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +78,7 @@ public final class Applier {
     private Origin origin;
 
     private final SessionTable sessions = new SessionTable();
+    private final SessionCommand asked = new SessionCommand();
     final PositionChanges changes;
     /** The index of the entry that is being applied, or 0. Written without a memory barrier, because this happens for each entry. */
     private final AtomicLong current = new AtomicLong();
@@ -300,11 +304,13 @@ public final class Applier {
             except(Optional.empty());
             return;
         }
+        // The codec of the previous command may have changed the order of this view.
+        ByteBuffer payload = block.payload(position, payloads).order(ByteOrder.BIG_ENDIAN);
         if (block.isOfSession(position)) {
-            applyOfSession(block.payload(position, payloads), sequence);
+            applyOfSession(payload, sequence);
             return;
         }
-        Object result = execute(command(block.payload(position, payloads)));
+        Object result = execute(command(payload));
         if (isOwn()) {
             open.applied(sequence, context.index, result);
         }
@@ -313,7 +319,9 @@ public final class Applier {
     private void applyOfLeader(ByteBuffer payload) {
         Optional<SystemEntry> found = SystemEntry.find(payload);
         if (found.isEmpty()) {
-            entry(payload); // Fails for the entry of a newer release.
+            if (!asked.read(payload)) {
+                bounds(payload); // Fails for the entry of a newer release.
+            }
             return;
         }
         SystemEntry entry = found.get();
@@ -335,12 +343,14 @@ public final class Applier {
 
     /** Only the leader may write other entries of the runtime than a check, so they have no effect here. */
     private void applyOfSession(ByteBuffer payload, long sequence) {
+        if (asked.read(payload)) {
+            applyAsked(payload, sequence);
+            return;
+        }
         Optional<SystemEntry> ofRuntime = SystemEntry.find(payload);
         if (ofRuntime.isEmpty()) {
-            SessionVerdict verdict = judged(entry(payload));
-            if (isOwn()) {
-                open.judged(sequence, context.index, verdict);
-            }
+            sessions.at(context.time());
+            report(sequence, sessions.open(context.index, bounds(payload)));
         } else if (ofRuntime.get() instanceof SystemEntry.Check && !executions.isReplaying) {
             atCheck.run();
             if (isOwn()) {
@@ -406,9 +416,9 @@ public final class Applier {
         }
     }
 
-    private SessionEntry entry(ByteBuffer payload) {
+    private SessionBounds bounds(ByteBuffer opening) {
         try {
-            return SessionEntry.parse(payload);
+            return SessionEntry.boundsIn(opening);
         } catch (RuntimeException e) {
             throw unreadable(e);
         }
@@ -429,22 +439,32 @@ public final class Applier {
         return failed;
     }
 
-    private SessionVerdict judged(SessionEntry entry) {
+    /** Applies the command whose head is in {@link #asked}, unless its session has a verdict already. */
+    private void applyAsked(ByteBuffer bytes, long sequence) {
         sessions.at(context.time());
-        if (entry instanceof SessionEntry.Opening opening) {
-            return sessions.open(context.index, opening.bounds());
-        }
-        SessionEntry.Command asked = (SessionEntry.Command) entry;
         Optional<SessionVerdict> known = sessions.judge(asked);
         if (known.isPresent()) {
             except(Optional.empty());
-            return known.get();
+            report(sequence, known.get());
+            return;
         }
-        Command<?, ?> command = command(asked.command());
+        Command<?, ?> command = command(bytes);
         Object result = execute(command);
-        return result instanceof CommandFailure failed
-                ? sessions.keepFailure(asked, context.index, failed.reason())
-                : sessions.keep(asked, context.index, executions.encoded(command, result));
+        if (result instanceof CommandFailure failed) {
+            report(sequence, sessions.keepFailure(asked, context.index, failed.reason()));
+            return;
+        }
+        Optional<byte[]> encoded = executions.encoded(command, result);
+        sessions.keep(asked, context.index, encoded);
+        if (isOwn()) {
+            open.judged(sequence, context.index, new SessionVerdict.Answered(context.index, encoded));
+        }
+    }
+
+    private void report(long sequence, SessionVerdict verdict) {
+        if (isOwn()) {
+            open.judged(sequence, context.index, verdict);
+        }
     }
 
     /**
@@ -595,6 +615,11 @@ public final class Applier {
     /** See {@link SessionTable#evictedMillis}. Any thread may call this. */
     public long evictedSessionMillis() {
         return sessions.evictedMillis();
+    }
+
+    /** See {@link SessionTable#freeBytes}. Any thread may call this. */
+    public long freeSessionBytes() {
+        return sessions.freeBytes();
     }
 
     /** Returns the results of the newest commands; empty unless the application keeps them. Any thread may call this. */

@@ -37,6 +37,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -254,6 +255,92 @@ class ClientServerTest extends ConfCase {
         long index = ((Value) client.ask(new Propose(2, session(client), 1, 0, sent.duplicate()))).index();
         settle();
         assertThat(replica.decided(index, 1).join().get(0).payload()).isEqualTo(sent);
+    }
+
+    @Test
+    void aRunGoesOnAfterACommandThatIsRefusedOrSpelledOut() {
+        serve();
+        FakeClient client = admitted("writer");
+        long session = session(client);
+        List<ByteBuffer> commands = List.of(
+                bytes(NOTE),
+                ByteBuffer.wrap(new byte[] {1, 4, 2, 'x', 1, 0}),
+                bytes(new Note("yz", Map.of(), "an author of version 2")),
+                bytes(NOTE),
+                bytes(new Forbidden()),
+                bytes(NOTE));
+
+        client.send(many(6, number -> new Propose(10 + number, session, number, 0, commands.get((int) number - 1))));
+
+        assertThat(LongStream.rangeClosed(11, 14)
+                        .mapToObj(id -> letters(client.answerTo(id).join())))
+                .containsExactly(8L, 9L, 11L, 19L);
+        assertRefused(client.answerTo(15).join(), "Forbidden");
+        assertThat(client.answerTo(16).join()).hasFieldOrPropertyWithValue("cause", Cause.AHEAD);
+        awaitReleasedMemory();
+    }
+
+    private static Object letters(RemoteAnswer answer) {
+        return FORMATS.commands()
+                .decodeResult(NOTE, ((Value) answer).value().orElseThrow().array());
+    }
+
+    /** Sends commands from the sequence 1 on, in full frames. The requests have the numbers of their sequences, plus 10. */
+    private static void sendNotes(FakeClient client, long session, int count) {
+        List<RemoteRequest> all = many(count, number -> new Propose(10 + number, session, number, 0, bytes(NOTE)));
+        for (int from = 0; from < count; from += RemoteLimits.FRAME_REQUESTS) {
+            client.send(all.subList(from, Math.min(count, from + RemoteLimits.FRAME_REQUESTS)));
+        }
+    }
+
+    private static int room(FakeClient client, long id) {
+        return ((RemoteAnswer.Room) client.ask(new RemoteRequest.Widen(id))).bytes();
+    }
+
+    @Test
+    void onlyAClientWithRoomHasMoreCommandsOpen() {
+        serve();
+        FakeClient narrow = admitted("writer");
+        sendNotes(narrow, session(narrow), 300);
+        assertThat(narrow.answerTo(10 + 256).join()).isInstanceOf(Value.class);
+        assertThat(narrow.answerTo(10 + 300).join()).isEqualTo(new Overloaded(310, 256, 256));
+
+        FakeClient wide = admitted("writer");
+        long session = session(wide);
+        assertThat(room(wide, 2)).isEqualTo(RemoteLimits.ROOM_BYTES);
+        wide.reads = false;
+        sendNotes(wide, session, 5_000);
+        replica.propose(NOTE).join().orThrow();
+        wide.reads = true;
+        assertThat(letters(wide.answerTo(10 + 5_000).join())).isInstanceOf(Long.class);
+        assertThat(room(admitted("reader"), 2)).isZero();
+    }
+
+    /** None of them keeps its room, or reads its answers. */
+    @Test
+    void allClientsThatANodeAdmitsShareAQuarterOfItsBudgetAsRoom() {
+        serve("limits.pending-bytes = 8MiB");
+        long budget = 4 << 20;
+        List<FakeClient> all =
+                Stream.generate(() -> admitted("writer")).limit(1_024).toList();
+        all.forEach(client -> client.send(List.of(new RemoteRequest.Widen(2))));
+        assertThat(all.stream()
+                        .mapToLong(client ->
+                                ((RemoteAnswer.Room) client.answerTo(2).join()).bytes())
+                        .sum())
+                .isEqualTo(budget / 4);
+
+        double most = 0;
+        for (FakeClient client : all) {
+            client.reads = false;
+            sendNotes(client, 1, 1_100);
+            most = Math.max(most, bufferedBytes());
+        }
+
+        long shortAnswers = 1_024L * 1_024 * 48;
+        assertThat(most).isLessThan(budget + shortAnswers);
+        all.forEach(node::left);
+        awaitReleasedMemory();
     }
 
     @Test

@@ -15,7 +15,7 @@ class ArrivedCommandsTest {
     private static final ArrivedCommands.Batch ENOUGH = new ArrivedCommands.Batch(96 << 10, 500);
 
     private final Tasks loop = new Tasks();
-    private final List<PendingCommand> taken = new ArrayList<>();
+    private final List<Pending> taken = new ArrayList<>();
     private final ArrivedCommands arrived = new ArrivedCommands(loop, taken::add);
 
     private PendingCommand add(long bytes, int micros) {

@@ -11,18 +11,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CommandCountersTest {
-    private static final Outcome<Object> DECIDED = new Outcome.Decided<>(1, null);
-
     private long now;
     private final CommandCounters counters = new CommandCounters(() -> now);
 
     @Test
     void eachOutcomeCountsOnce() {
-        int began = counters.began();
-        counters.began();
+        int began = counters.began(1);
+        counters.began(1);
         assertThat(counters.pending()).isEqualTo(2);
-        counters.ended(began, DECIDED);
-        counters.ended(began, new Outcome.Unknown<>("late"));
+        counters.decided(began);
+        counters.undecided(new Outcome.Unknown<>("late"));
         counters.failed(new Outcome.NotLeader<>(Optional.empty()));
         counters.failed(new Outcome.Overloaded<>(2, 1));
         counters.failed(new Outcome.Overloaded<>(3, 1));
@@ -36,19 +34,19 @@ class CommandCountersTest {
     @Test
     void measuresTheTimeAlsoWhenTheClockStartsAgain() {
         now = (1L << 32) * 1_000 - Duration.ofSeconds(2).toNanos();
-        int began = counters.began();
+        int began = counters.began(1);
         now += Duration.ofSeconds(5).toNanos();
-        counters.ended(began, DECIDED);
+        counters.decided(began);
         assertThat(counters.times().seconds()).isEqualTo(5);
     }
 
     @Test
     void aCommandNeedsNoMemoryForItsMetrics() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        counters.ended(counters.began(), DECIDED);
+        counters.decided(counters.began(1));
         long before = threads.getCurrentThreadAllocatedBytes();
         for (int i = 0; i < 10_000; i++) {
-            counters.ended(counters.began(), DECIDED);
+            counters.decided(counters.began(1));
         }
         // The measurement itself may allocate a little.
         assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(10_000);

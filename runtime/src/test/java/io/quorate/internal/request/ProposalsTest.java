@@ -8,6 +8,11 @@ import io.quorate.internal.Blocks;
 import io.quorate.internal.Tasks;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.messages.ClientFrame;
+import io.quorate.internal.messages.CommandRun;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.internal.session.SessionVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Forward;
 import io.quorate.internal.wire.RuntimeMessage.Taken;
 import io.quorate.spi.Admission;
@@ -15,6 +20,8 @@ import io.quorate.spi.Ballot;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.Origin;
 import io.quorate.spi.support.Randomness;
+import io.quorate.spi.wire.WireOutput;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,6 +115,52 @@ class ProposalsTest {
         loop.runAll();
         assertThat(gathered).isCompletedWithValue(new Outcome.Dropped<>("closed"));
         assertThat(propose("d")).isCompletedWithValue(new Outcome.Dropped<>("closed"));
+    }
+
+    /** Proposes commands of 100 bytes as one run, and returns the list that gets their ends. */
+    private List<String> relay(int count) {
+        WireOutput frame = new WireOutput(1 << 16).number(RemoteCodec.MESSAGES);
+        for (int i = 1; i <= count; i++) {
+            RemoteCodec.REQUESTS.write(new RemoteRequest.Propose(i, 9, i, 0, ByteBuffer.allocate(100)), frame);
+        }
+        CommandRun run =
+                (CommandRun) ClientFrame.read(ByteBuffer.wrap(frame.toBytes())).get(0);
+        List<String> ends = new ArrayList<>();
+        proposals.offer(new RelayedCommands(run, 1, new RelayedCommands.Answers() {
+            @Override
+            public void judged(int position, SessionVerdict verdict) {
+                ends.add(position + " " + verdict);
+            }
+
+            @Override
+            public void undecided(int position, Outcome<?> outcome, boolean isTooNew) {
+                ends.add(position + " " + outcome.getClass().getSimpleName());
+            }
+        }));
+        loop.runAll();
+        return ends;
+    }
+
+    @Test
+    void eachCommandOfARunEndsOnceAndByItself() {
+        proposals = Requests.proposals(N1, 1, new ReplicaLimits(true, DEADLINE, 2_100, 200, 400, 0, 0, 0), loop);
+        var unused = propose("a");
+        List<String> ends = relay(5);
+        assertThat(relay(4)).containsExactly("0 Overloaded", "1 Overloaded", "2 Overloaded", "3 Overloaded");
+        lead(leader(N2, 1));
+        route();
+        assertThat(after).as("the beginnings of the messages").containsExactly(0L, 3L, 5L);
+
+        proposals.open().judged(3, 70, SessionVerdict.Refusal.AHEAD);
+        sent.clear();
+        lead(leader(N2, 2));
+        route();
+        assertThat(sent).hasSize(3);
+        ticks(DEADLINE);
+
+        assertThat(ends).containsExactly("0 Dropped", "1 AHEAD", "2 Unknown", "3 Unknown", "4 Unknown");
+        assertThat(proposals.open().bytes().now()).isZero();
+        assertThat(proposals.open().counters().pending()).isZero();
     }
 
     @Test

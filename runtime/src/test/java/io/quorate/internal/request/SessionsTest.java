@@ -16,6 +16,7 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.session.SessionCommand;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionTable;
 import io.quorate.internal.session.SessionVerdict;
@@ -143,20 +144,21 @@ class SessionsTest {
 
     private void apply(long proposal, byte[] payload) {
         index++;
-        SessionEntry entry = SessionEntry.parse(ByteBuffer.wrap(payload));
-        if (entry instanceof SessionEntry.Opening opening) {
-            table.open(index, opening.bounds());
+        ByteBuffer bytes = ByteBuffer.wrap(payload);
+        SessionCommand asked = new SessionCommand();
+        if (!asked.read(bytes)) {
+            table.open(index, SessionEntry.boundsIn(bytes));
             answer(proposal, new SessionVerdict.Opened(index));
             return;
         }
-        SessionEntry.Command asked = (SessionEntry.Command) entry;
-        Say command = (Say) format.decode(asked.command());
+        Say command = (Say) format.decode(bytes);
         answer(proposal, table.judge(asked).orElseGet(() -> {
             applied.add(command.text);
             byte[] result = command.text.equals(UNREADABLE)
                     ? new byte[] {127}
                     : format.encodeResult(command, new Said(command.text + applied.size()));
-            return table.keep(asked, index, Optional.of(result));
+            table.keep(asked, index, Optional.of(result));
+            return new SessionVerdict.Answered(index, Optional.of(result));
         }));
     }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorate.internal.session.SessionEntry.Command;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.support.Randomness;
 import java.io.ByteArrayInputStream;
@@ -25,12 +24,24 @@ class SessionTableTest {
     void operatorsSeeHowLongAnEvictedSessionWasUnused() {
         SessionBounds one = new SessionBounds(1, 1 << 20);
         table.at(1_000);
-        SessionEntry.Command command = new SessionEntry.Command(open(one), 1, 0, ByteBuffer.allocate(1));
+        SessionCommand command = command(open(one), 1, 0, "a");
         table.keep(command, ++index, Optional.empty());
         assertThat(table.evictedMillis()).isNegative();
         table.at(5_000);
         open(one);
         assertThat(table.evictedMillis()).isEqualTo(4_000);
+    }
+
+    @Test
+    void theFreeBytesFollowResultsSettlementsAndSnapshots() {
+        long session = open(new SessionBounds(10, 1_000));
+        apply(session, 1, 0, "12345678");
+        assertThat(table.freeBytes()).isEqualTo(1_000 - 128 - 64 - 8);
+        SessionTable loaded = new SessionTable();
+        loaded.become(table.kept());
+        assertThat(loaded.freeBytes()).isEqualTo(table.freeBytes());
+        apply(session, 9, 1, "too early");
+        assertThat(table.freeBytes()).isEqualTo(1_000 - 128);
     }
 
     private long open(SessionBounds bounds) {
@@ -42,15 +53,17 @@ class SessionTableTest {
         return open(SessionBounds.DEFAULT);
     }
 
-    private static Command command(long session, long sequence, long settled, String text) {
+    private static SessionCommand command(long session, long sequence, long settled, String text) {
         byte[] bytes = SessionEntry.command(session, sequence, settled, text.getBytes(UTF_8));
-        return (Command) SessionEntry.parse(ByteBuffer.wrap(bytes));
+        SessionCommand command = new SessionCommand();
+        assertThat(command.read(ByteBuffer.wrap(bytes))).isTrue();
+        return command;
     }
 
     /** Does the work of an applier. Returns the events as text; the result of a command is the command itself. */
     private String apply(long session, long sequence, long settled, String text) {
         index++;
-        Command command = command(session, sequence, settled, text);
+        SessionCommand command = command(session, sequence, settled, text);
         Optional<SessionVerdict> verdict = table.judge(command);
         if (verdict.isEmpty()) {
             table.keep(command, index, text.equals("null") ? Optional.empty() : Optional.of(text.getBytes(UTF_8)));
@@ -300,11 +313,11 @@ class SessionTableTest {
     @Test
     void whatIsNoEntryOfASessionIsSaid() {
         for (byte[] wrong : new byte[][] {{}, {1}, {2, 0}, {5}, {6}, {7}, SessionEntry.command(1, 1, 1, new byte[0])}) {
-            assertThatThrownBy(() -> SessionEntry.parse(ByteBuffer.wrap(wrong))).isInstanceOf(MalformedException.class);
+            assertThatThrownBy(() -> SessionEntry.commandIn(ByteBuffer.wrap(wrong)))
+                    .isInstanceOf(MalformedException.class);
         }
         byte[] opening = SessionEntry.opening(new SessionBounds(7, 70));
-        assertThat(SessionEntry.parse(ByteBuffer.wrap(opening)))
-                .isEqualTo(new SessionEntry.Opening(new SessionBounds(7, 70)));
+        assertThat(SessionEntry.boundsIn(ByteBuffer.wrap(opening))).isEqualTo(new SessionBounds(7, 70));
     }
 
     /** A recovered cluster uses the indexes of lost entries again, and the client of a lost session may still run. */

@@ -41,6 +41,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,7 +73,9 @@ class ApplierTest {
                 @Override
                 public Spoken decode(ByteBuffer bytes) {
                     String text = Codec.text().decode(bytes);
-                    if (text.equals("newer")) {
+                    if (text.equals("little")) {
+                        bytes.order(ByteOrder.LITTLE_ENDIAN);
+                    } else if (text.equals("newer")) {
                         throw new IllegalArgumentException("an unknown kind of text");
                     }
                     return new Spoken(ApplierTest.this, text);
@@ -397,6 +400,15 @@ class ApplierTest {
 
     private static byte[] command(long sequence, String text) {
         return SessionEntry.command(1, sequence, 0, ("\u0001" + text).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void aCodecThatChangesTheByteOrderDoesNotChangeTheNextEntry() {
+        apply(EntryBlock.joined(List.of(
+                ofSession(1, SessionEntry.opening(SessionBounds.DEFAULT)),
+                ofSession(2, command(1, "little")),
+                ofSession(3, command(2, "b")))));
+        assertThat(state).containsExactly("2little", "3b");
     }
 
     @Test

@@ -56,7 +56,9 @@ final class ClientSamples {
                 new RemoteRequest.Cancel(300),
                 new RemoteRequest.Resume(300, 5, new Era(4, -6, 7)),
                 new RemoteRequest.Borrow(300, true),
-                new RemoteRequest.GiveBack(300, 4, 5));
+                new RemoteRequest.GiveBack(300, 4, 5),
+                new RemoteRequest.Settle(300, 4, 5),
+                new RemoteRequest.Widen(300));
     }
 
     private static List<RemoteAnswer> answers() {
@@ -71,6 +73,7 @@ final class ClientSamples {
                 new RemoteAnswer.Failure(300, RemoteAnswer.Cause.DROPPED, "why"),
                 new RemoteAnswer.Ancestry(300, "orders"),
                 new RemoteAnswer.InEra(300, new Era(4, -6, 7)),
-                new RemoteAnswer.Lent(300, 6, 4, 5));
+                new RemoteAnswer.Lent(300, 6, 4, 5),
+                new RemoteAnswer.Room(300, 70_000));
     }
 }

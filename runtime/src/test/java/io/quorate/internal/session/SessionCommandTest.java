@@ -7,19 +7,19 @@ import java.util.Random;
 import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
-class CommandChecksumTest {
+class SessionCommandTest {
     /** Snapshots contain these checksums. */
     @Test
     void theChecksumIsTheCrc32cOfTheWholeCommand() {
-        CommandChecksum checksum = new CommandChecksum();
+        SessionCommand head = new SessionCommand();
         for (int length : new int[] {0, 1, 1023, 1024, 1025, 70_000, 3}) {
             byte[] command = new byte[length];
             new Random(length).nextBytes(command);
             CRC32C expected = new CRC32C();
             expected.update(command);
-            assertThat(checksum.of(ByteBuffer.wrap(command).asReadOnlyBuffer()))
-                    .as("%d bytes", length)
-                    .isEqualTo((int) expected.getValue());
+            ByteBuffer entry = ByteBuffer.wrap(SessionEntry.command(7, 2, 1, command));
+            assertThat(head.read(entry.asReadOnlyBuffer())).isTrue();
+            assertThat(head.checksum).as("%d bytes", length).isEqualTo((int) expected.getValue());
         }
     }
 }

@@ -1,0 +1,52 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.Outcome;
+import io.quorate.internal.session.SessionVerdict;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.Origin;
+
+/**
+ * One or more commands without an outcome, on the replica where they were proposed. They have consecutive sequences, and each
+ * one ends exactly once.
+ */
+abstract class Pending {
+    /** The approximate memory of a pending command in addition to its payload. */
+    static final int OVERHEAD = 128;
+
+    /** The version of the application that all members need. */
+    final int version;
+    /** True if any of the commands was ever sent. Only then may a log contain one. */
+    boolean exposed;
+    /** True if the commands are dropped because a member lacks their version. */
+    boolean isTooNew;
+    /** The time of the proposal, from {@link CommandCounters#began}. */
+    int began;
+
+    long deadline;
+    /** The position of the first command among those of this replica. The loop assigns it. */
+    long sequence;
+
+    Pending(int version) {
+        this.version = version;
+    }
+
+    abstract int count();
+
+    /** Returns the memory of all commands. */
+    abstract long bytes();
+
+    /** Returns the size of the payload of the command with a sequence. */
+    abstract int payloadBytes(long at);
+
+    /** Appends the entry of a command. Called on the loop. */
+    abstract void addTo(EntryBlock.Builder block, Origin origin, long at);
+
+    /** True if each payload begins with the head of a session entry. */
+    abstract boolean isOfSession();
+
+    /** Gives a command its outcome. */
+    abstract void end(long at, Outcome<Object> outcome);
+
+    /** Ends the decided entry of a session. */
+    abstract void judged(long at, long index, SessionVerdict verdict);
+}
