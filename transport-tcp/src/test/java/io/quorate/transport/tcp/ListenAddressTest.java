@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.core.spi.FilterReply;
 import io.quorate.api.NodeId;
 import io.quorate.spi.support.HostPort;
 import io.quorate.testkit.FreePorts;
@@ -49,10 +51,17 @@ final class ListenAddressTest extends TcpCase {
     void anOpenPortWithoutTlsIsReportedAtEachStart() throws IOException {
         Logger logger = (Logger) LoggerFactory.getLogger(TcpTransport.class);
         ListAppender<ILoggingEvent> log = new ListAppender<>();
+        int port = FreePorts.next();
+        log.addFilter(new Filter<>() {
+            /** Other tests use the same logger meanwhile. */
+            @Override
+            public FilterReply decide(ILoggingEvent event) {
+                return event.getFormattedMessage().matches(".*:" + port + "\\b.*") ? FilterReply.ACCEPT : FilterReply.DENY;
+            }
+        });
         log.start();
         logger.addAppender(log);
         try {
-            int port = FreePorts.next();
             node(N1, "127.0.0.1:" + port, boundTo("127.0.0.1:" + port)).start().close();
             assertThat(log.list).isEmpty();
             node(N1, "127.0.0.1:" + port, boundTo("0.0.0.0:" + port)).start().close();
