@@ -38,7 +38,7 @@ final class Peer {
     private boolean accepted;
 
     private final Window inFlight = new Window();
-    private final RoundTrip roundTrip = new RoundTrip();
+    private final LinkLength linkLength = new LinkLength();
     /** The decided index that was last sent. -1 if messages may be lost, so that the leader needs an answer. */
     private long told = -1;
     /** The decided index that the follower has on disk. */
@@ -109,7 +109,7 @@ final class Peer {
         next = Math.max(next, match + 1);
         accepted = true;
         inFlight.release(match);
-        roundTrip.accepted(match);
+        linkLength.accepted(match);
         if (stage != Stage.REPLICATING) {
             stage = Stage.REPLICATING;
             rewind();
@@ -147,7 +147,7 @@ final class Peer {
     private void repeat() {
         long last = Math.max(next - 1, repeated);
         rewind();
-        repeated = roundTrip.isLong() ? last : 0;
+        repeated = linkLength.isLong() ? last : 0;
     }
 
     /** Returns the last index that the next message may contain. */
@@ -190,7 +190,7 @@ final class Peer {
 
     private boolean isCrowded(OmniPaxosSettings settings) {
         return hasJustSent
-                && roundTrip.isLong()
+                && linkLength.isLong()
                 && inFlight.count() >= Math.max(MANY_MESSAGES, settings.maxInFlightMessages() / 2);
     }
 
@@ -200,7 +200,7 @@ final class Peer {
      */
     void sent(long last, long bytes, long decidedMark) {
         inFlight.add(next, last, bytes);
-        roundTrip.sent(last);
+        linkLength.sent(last);
         hasJustSent = true;
         careful |= bytes == 0;
         next = last + 1;
@@ -226,7 +226,7 @@ final class Peer {
      * follower, and the answer reports a gap.
      */
     boolean overdue(OmniPaxosSettings settings, long decidedMark) {
-        roundTrip.tick();
+        linkLength.tick();
         hasJustSent = false;
         quiet = owesAnswer(decidedMark) ? quiet + 1 : 0;
         if (quiet < settings.retransmitTicks()) {

@@ -4,7 +4,7 @@ package io.quorate.omnipaxos;
  * Tells if the link to a follower is long. Measures the time to the acknowledgement of one message after another. The
  * shortest time counts, because a loss or a slow write can only lengthen it.
  */
-final class RoundTrip {
+final class LinkLength {
     private static final long NONE = Long.MAX_VALUE;
 
     /** The last index of the message that is measured. */
