@@ -17,7 +17,9 @@ import java.util.function.Function;
 /** The changes of a {@link Life}. One that meets no trouble and no autopilot must succeed, and each one must end. */
 final class LifeChanges {
     private static final long CHANGE_MILLIS = 90_000;
-    private static final int MOST_ATTEMPTS = 10;
+    private static final int QUICK_ATTEMPTS = 10;
+    /** The later attempts follow after a second, and outlast a change that waits for a silent learner. */
+    private static final int MOST_ATTEMPTS = 60;
 
     private final Life life;
     private final MemberChanges wishes;
@@ -64,10 +66,15 @@ final class LifeChanges {
 
     void repeatForgottenMove() {
         for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) { // A change of the autopilot may come first.
-            wishes.forgottenMove(life.latest(), life.choices).ifPresent(wish -> {
-                succeed(wish);
-                life.majority.allServe();
-            });
+            Optional<Wish> move = wishes.forgottenMove(life.latest(), life.choices);
+            if (move.isEmpty()) {
+                return;
+            }
+            succeed(move.get());
+            life.majority.allServe();
+            if (attempt >= QUICK_ATTEMPTS) {
+                life.pass(1_000);
+            }
         }
     }
 
