@@ -56,7 +56,9 @@ final class ListenAddressTest extends TcpCase {
             /** Other tests use the same logger meanwhile. */
             @Override
             public FilterReply decide(ILoggingEvent event) {
-                return event.getFormattedMessage().matches(".*:" + port + "\\b.*") ? FilterReply.ACCEPT : FilterReply.DENY;
+                return event.getFormattedMessage().matches(".*:" + port + "\\b.*")
+                        ? FilterReply.ACCEPT
+                        : FilterReply.DENY;
             }
         });
         log.start();
