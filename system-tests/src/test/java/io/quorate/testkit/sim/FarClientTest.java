@@ -16,7 +16,6 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.spi.support.Randomness;
 import io.quorate.system.sim.Level;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -119,16 +118,25 @@ class FarClientTest {
         assertThat((decided.get() - before) / allowed).isBetween(0.85, 1.02);
     }
 
-    @Test
-    void largeResultsAfterSmallOnesLoseNoSession() {
-        start(SETUP);
-        Client<Tally> client = far().client();
-        burst(client, new Step(), 30_000);
-        assertDecided(burst(client, new Page(), 1_500));
+    /** Returns a session that the table would evict first. */
+    private Session<Tally> idleSession() {
+        Session<Tally> session = await(far().client().session());
+        await(session.propose(new Step())).orThrow();
+        return session;
     }
 
     @Test
-    void aSavedTokenStillGetsTheLastResultsOfAnIdleSession() {
+    void largeResultsAfterSmallOnesLoseNoSession() {
+        start(SETUP);
+        Session<Tally> idle = idleSession();
+        Client<Tally> client = far().client();
+        burst(client, new Step(), 30_000);
+        assertDecided(burst(client, new Page(), 1_500));
+        assertThat(await(idle.propose(new Step())).orThrow()).isEqualTo(30_002);
+    }
+
+    @Test
+    void anIdleSessionKeepsOnlyTheResultsOfAUsualWindow() {
         start(SETUP);
         Session<Tally> session = await(far().client().session());
         SessionToken first = session.token();
@@ -136,14 +144,17 @@ class FarClientTest {
         cluster.runFor(1_000);
 
         Session<Tally> again = far().client().session(new SessionToken(first.cluster(), first.session(), 5_745));
-
+        Session<Tally> earlier = far().client().session(new SessionToken(first.cluster(), first.session(), 5_744));
+        assertThat(await(earlier.propose(new Step()))).isNotInstanceOf(Answer.Applied.class);
         assertThat(await(again.propose(new Step())).orThrow()).isEqualTo(5_745);
     }
 
     @Test
     void aSmallTableOfSessionsLosesNoSession() {
         start(SETUP.withSessions(new SessionBounds(100, 100_000)));
-        assertDecided(burst(far().client(), new Step(), 10_000));
+        Session<Tally> idle = idleSession();
+        assertDecided(burst(far().client(), new Step(), 15_000));
+        assertThat(await(idle.propose(new Step())).orThrow()).isEqualTo(15_002);
     }
 
     @Test
@@ -159,30 +170,6 @@ class FarClientTest {
                 usual.inboxBytes(),
                 usual.waitingReads())));
         assertDecided(burst(far().client(), new Step(), 10_000));
-    }
-
-    /** Results that stayed in the table would leave the last client less room than the first one. */
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void anIdleSessionLeavesFewResultsBehind(boolean hasToken) {
-        start(SETUP.withNodes(1).withSessions(new SessionBounds(100, 1 << 20)));
-        List<Long> millis = new ArrayList<>();
-        for (int clients = 0; clients < 8; clients++) {
-            cluster.runFor(5_000);
-            long begin = cluster.nowMillis();
-            Client<Tally> client = far().client();
-            if (hasToken) {
-                Session<Tally> session = await(client.session());
-                Stream.generate(() -> session.propose(new Step()))
-                        .limit(6_000)
-                        .toList()
-                        .forEach(this::await);
-            } else {
-                assertDecided(burst(client, new Step(), 6_000));
-            }
-            millis.add(cluster.nowMillis() - begin);
-        }
-        assertThat(millis.get(7)).isLessThan(millis.get(0) * 11 / 10);
     }
 
     @Tag("slow")
