@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
 /**
- * Checks the documents. A snippet after a {@code source} comment must be equal to that file. Every HOCON block must be
- * valid. Every named command, script, type, member of a type and link must exist.
+ * Checks the documents. A snippet after a {@code source} comment must be equal to that {@link Snippet}. Every HOCON
+ * block must be valid. Every named command, script, type, member of a type, link and heading must exist.
  *
  * <p>{@code ./quorate test DocsTest -Dquotes=write} copies the
  * sources into the documents.
@@ -47,7 +47,9 @@ class DocsTest {
             Pattern.compile("\\b(?:class |interface |enum |record |import (?!io\\.quorate)[\\w.]+\\.)(\\w+)");
 
     private static final Pattern WITHOUT_NODE = Pattern.compile("quorate admin [a-z-]+ --\\S+");
-    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]+)(#[^)]*)?\\)");
+    private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
+    private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
+    private static final Pattern TEST_NAME = Pattern.compile("\\b[A-Z]\\w+(?:Test|Scenarios)\\b");
 
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
     /** The place where a long text continues on the next line. */
@@ -86,7 +88,7 @@ class DocsTest {
     private static void writeQuotes(Path document) throws IOException {
         String text = QUOTE.matcher(read(document)).replaceAll(quote -> {
             String before = quote.group().substring(0, quote.start(2) - quote.start());
-            return Matcher.quoteReplacement(before + read(ROOT.resolve(quote.group(1))) + "```");
+            return Matcher.quoteReplacement(before + Snippet.of(quote.group(1)) + "```");
         });
         Files.writeString(document, text);
     }
@@ -101,8 +103,8 @@ class DocsTest {
             Matcher quote = QUOTE.matcher(read(document));
             while (quote.find()) {
                 quotes++;
-                Path source = ROOT.resolve(quote.group(1));
-                assertThat(quote.group(2)).as("%s quotes %s", document, source).isEqualTo(read(source));
+                String source = quote.group(1);
+                assertThat(quote.group(2)).as("%s quotes %s", document, source).isEqualTo(Snippet.of(source));
             }
         }
         assertThat(quotes).isGreaterThanOrEqualTo(3);
@@ -114,7 +116,7 @@ class DocsTest {
             String text = read(document);
             long java = find(BLOCK, text, 1).stream().filter("java"::equals).count();
             long quoted = find(QUOTE, text, 1).stream()
-                    .filter(path -> path.endsWith(".java"))
+                    .filter(path -> path.matches(".*\\.java(#.*)?"))
                     .count();
             assertThat(java)
                     .as("Java snippets of %s that are not quotes of compiled files", document)
@@ -242,5 +244,39 @@ class DocsTest {
                         .exists();
             }
         }
+    }
+
+    /** Returns the anchors that GitHub makes of the headings. */
+    private static List<String> anchors(Path document) {
+        return find(HEADING, read(document).replaceAll("(?s)```.*?```", ""), 1).stream()
+                .map(heading -> heading.toLowerCase(Locale.ROOT)
+                        .replaceAll("[^\\w -]", "")
+                        .replace(' ', '-'))
+                .toList();
+    }
+
+    @Test
+    void linkedHeadingsExist() throws IOException {
+        List<String> broken = new ArrayList<>();
+        for (Path document : documents()) {
+            Matcher link = LINK.matcher(read(document));
+            while (link.find()) {
+                Path target = link.group(1).isEmpty() ? document : document.resolveSibling(link.group(1));
+                if (link.group(2) != null && !anchors(target).contains(link.group(2))) {
+                    broken.add(ROOT.relativize(document) + ": " + link.group());
+                }
+            }
+        }
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void pagesForOperatorsNameNoTests() {
+        String pages = "plan configuration operations administration autopilot reconfiguration upgrades disaster"
+                + " tls metrics faults";
+        assertThat(pages.split(" "))
+                .allSatisfy(page -> assertThat(find(TEST_NAME, read(ROOT.resolve("docs/" + page + ".md")), 0))
+                        .as("tests that %s.md names; they belong in evidence.md", page)
+                        .isEmpty());
     }
 }
