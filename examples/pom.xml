@@ -40,6 +40,29 @@
 
   <build>
     <plugins>
+      <!-- The tutorial is a project of its own, with the pom that its page shows. This module checks its style. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>applications/tutorial/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
+      <plugin>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <configuration>
+          <sourceDirectories>
+            <sourceDirectory>src/main/java</sourceDirectory>
+            <sourceDirectory>applications/tutorial/src</sourceDirectory>
+            <sourceDirectory>applications/tutorial/steps</sourceDirectory>
+          </sourceDirectories>
+        </configuration>
+      </plugin>
       <plugin>
         <!-- The files of the container image: target/image. -->
         <artifactId>maven-assembly-plugin</artifactId>

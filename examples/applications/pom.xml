@@ -14,5 +14,6 @@
     <module>platforms</module>
     <module>spring-boot-3</module>
     <module>spring-boot-4</module>
+    <module>tutorial</module>
   </modules>
 </project>
