@@ -13,8 +13,10 @@ import io.quorate.spi.wire.MessageCodec;
  * @param content true if the sender leads and reaches a quorum, or hears a leader that does
  */
 record Pulse(boolean answer, Ballot own, Ballot leader, boolean content) implements Message {
+    // @start region=codec
     static final MessageCodec CODEC = MessageCodec.of(
             Pulse.class,
             (it, out) -> out.flag(it.answer).ballot(it.own).ballot(it.leader).flag(it.content),
             in -> new Pulse(in.flag(), in.ballot(), in.ballot(), in.flag()));
+    // @end region=codec
 }

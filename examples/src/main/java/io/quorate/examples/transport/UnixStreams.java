@@ -57,6 +57,7 @@ public final class UnixStreams implements Streams {
         };
     }
 
+    // @start region=connect
     @Override
     public ByteChannel connect(String address) throws IOException {
         if (Files.notExists(file(address))) {
@@ -64,6 +65,7 @@ public final class UnixStreams implements Streams {
         }
         return SocketChannel.open(UnixDomainSocketAddress.of(file(address)));
     }
+    // @end region=connect
 
     @Override
     public boolean isLocal(ByteChannel accepted) {

@@ -3,6 +3,7 @@ package io.quorate.examples.election;
 import io.quorate.spi.ElectionFactory;
 import io.quorate.testkit.contract.LeaderElectionContract;
 
+// @start region=test
 class PulseElectionTest extends LeaderElectionContract {
     private static final int TERM = 60;
 
@@ -16,3 +17,4 @@ class PulseElectionTest extends LeaderElectionContract {
         return 6 * TERM;
     }
 }
+// @end region=test

@@ -12,8 +12,10 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class StockLifeTest {
+    // @start region=releases
     static final StateMachine<Stock> FIRST = StateMachine.of(Stock::new).command(1, Add.class);
     static final StateMachine<Stock> SECOND = FIRST.version(2).command(2, Halve.class);
+    // @end region=releases
 
     static final class Stock {
         long count;
@@ -33,6 +35,7 @@ class StockLifeTest {
         }
     }
 
+    // @start region=search
     static Command<Stock, ?> anyCommand(int release, Random random) {
         return release == 2 && random.nextBoolean() ? new Halve() : new Add(random.nextInt(100));
     }
@@ -45,4 +48,5 @@ class StockLifeTest {
         LifeSearch.Reach reach = search.run(1, seeds); // Begins with seed 1. A violation throws SimFailure.
         assertTrue(reach.situations().containsKey("Halve Decided"), reach.toString());
     }
+    // @end region=search
 }

@@ -4,6 +4,7 @@ import io.quorate.examples.storage.MvTables;
 import io.quorate.spi.disk.TableStorage;
 import io.quorate.spi.plugin.Plugin;
 
+// @start region=plugin
 /** Makes the storage {@code mvstore} available in configuration files. {@code reference.conf} describes its settings. */
 public final class MvStoragePlugin extends Plugin {
     /** Creates the plugin. */
@@ -15,3 +16,4 @@ public final class MvStoragePlugin extends Plugin {
                 settings -> new TableStorage(settings.directory("directory"), MvTables::new));
     }
 }
+// @end region=plugin
