@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares {@code docs/metrics.md} with the metrics in the code. */
+/** Compares {@code docs/metrics.md} with the metrics in the code. The page has its own order, by subject. */
 class MetricsDocumentTest {
     private static String row(Metric metric) {
         String label = metric.label().isEmpty() ? "" : "{" + metric.label() + "}";
@@ -31,12 +31,12 @@ class MetricsDocumentTest {
             rows = lines.filter(line -> line.startsWith("| `quorate_")).toList();
         }
         assertThat(rows).hasSameSizeAs(Metric.values());
-        for (int i = 0; i < rows.size(); i++) {
-            String row = row(Metric.values()[i]);
-            assertThat(rows.get(i)).startsWith(row);
-            assertThat(rows.get(i).substring(row.length()))
-                    .as("tells when to worry")
-                    .matches(" \\S.+ \\|");
+        for (Metric metric : Metric.values()) {
+            String row = row(metric);
+            assertThat(rows)
+                    .as("the row of %s, which also tells when to worry", metric.fullName())
+                    .anyMatch(line ->
+                            line.startsWith(row) && line.substring(row.length()).matches(" \\S.+ \\|"));
         }
     }
 }
