@@ -21,6 +21,11 @@ public final class Report {
         return append(element("h2", text));
     }
 
+    /** Appends a heading within a section. */
+    public Report subheading(String text) {
+        return append(element("h3", text));
+    }
+
     /** Appends a paragraph. */
     public Report paragraph(String text) {
         return append(element("p", text));
@@ -48,13 +53,18 @@ public final class Report {
         return append("</div>");
     }
 
+    /** Appends a picture of medians and ranges, over the whole width. */
+    public Report ranges(RangeChart chart) {
+        return append(new RangeDrawing(chart).html());
+    }
+
     /** Returns the whole page. */
     public String html() {
         return String.format(
                 Locale.ROOT,
                 Assets.file("report.html"),
                 element("title", title),
-                Assets.style(),
+                Assets.style() + Assets.file("ranges.css"),
                 Assets.script(),
                 body);
     }
