@@ -35,15 +35,9 @@ public record Comparison(List<ProtocolFactory> protocols, long seed, int runs) {
         Map<Study, List<Results>> results = measure(studies, progress);
         String names = protocols.stream().map(ProtocolFactory::name).collect(Collectors.joining(", "));
         ComparisonWriter out = new ComparisonWriter(text, new Report("Protocols side by side: " + names));
-        out.heading("Conclusions");
-        results.forEach((study, all) -> study.conclusions(all).forEach(out::conclusions));
-        out.paragraph(String.format(
-                Locale.ROOT,
-                "All times are simulated. Each figure is the median of %d runs (--seed %d), followed by the lowest and"
-                        + " the highest value. %s",
-                runs,
-                seed,
-                Sample.RULE));
+        List<Conclusions> conclusions = new ArrayList<>();
+        results.forEach((study, all) -> conclusions.addAll(study.conclusions(all)));
+        out.conclusions(conclusions, runs, seed);
         results.forEach(out::study);
         text.flush();
         return out.report();

@@ -19,24 +19,45 @@ import java.util.stream.Stream;
 record ComparisonWriter(PrintStream text, Report report) {
     private static final int WIDTH = 120;
 
-    void heading(String heading) {
+    private void heading(String heading) {
         print("## " + heading);
         report.heading(heading);
     }
 
-    void paragraph(String paragraph) {
+    private void paragraph(String paragraph) {
         print(wrapped(paragraph, ""));
         report.paragraph(paragraph);
     }
 
-    void conclusions(Conclusions conclusions) {
-        paragraph(conclusions.question());
+    /** Writes the answers to all questions: as tables in the text, and as pictures on the page. */
+    void conclusions(List<Conclusions> all, int runs, long seed) {
+        heading("Conclusions");
+        String median = "the median of " + runs + " simulated runs (--seed " + seed + ")";
+        print(wrapped(
+                "Each figure is " + median + ", followed by the lowest and the highest value. Medians without a verdict"
+                        + " are less than " + Sample.MARGIN_PERCENT
+                        + " % apart, or the runs do not confirm their difference.",
+                ""));
+        report.paragraph("Each dot is " + median + ". Its line goes from the lowest to the highest value.");
+        for (Conclusions conclusions : all) {
+            print("### " + conclusions.question());
+            new ConclusionTables(conclusions, WIDTH).tables().forEach(this::print);
+            report.subheading(conclusions.question());
+            ConclusionCharts.of(conclusions).forEach(report::ranges);
+            conclusions.notes().forEach(this::paragraph);
+        }
+        verdicts();
+    }
+
+    private void verdicts() {
+        String heading = "What the verdicts mean";
+        print("### " + heading);
+        report.subheading(heading);
+        paragraph("The contenders of an experiment get verdicts only if one of them is worse.");
         print(String.join(
                 "\n",
-                conclusions.sentences().stream()
-                        .map(sentence -> wrapped("- " + sentence, "  "))
-                        .toList()));
-        report.list(conclusions.sentences());
+                Verdict.RULES.stream().map(rule -> wrapped("- " + rule, "  ")).toList()));
+        report.list(Verdict.RULES);
     }
 
     /** Writes the method, the tables and the charts of a study. */

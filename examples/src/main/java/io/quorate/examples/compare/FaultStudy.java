@@ -38,9 +38,9 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
                                 + " and stay with their node. The protocols have their default timeouts.",
                         FAULT_MILLIS / 1_000,
                         FaultTrial.WRITE_MILLIS),
-                "Quorum loss: only the links of one follower work. Constrained election: the same, but this follower"
-                        + " lags and does not reach the leader. Chain: the link between the leader and one follower is"
-                        + " cut.",
+                "The last three faults are partial partitions. In the first, only the links of one follower work (quorum"
+                        + " loss). In the second, this follower also lags and does not reach the leader (constrained"
+                        + " election). In the third, the link between the leader and one follower is cut (chain).",
                 "The pause is the longest time in which no client gets a decision. It has no end if the cluster decides"
                         + " nothing in the last half second of the fault. The latency is the median of a run.");
     }
@@ -55,9 +55,13 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
                 experiment(
                         "10 % of frames lost, 3 nodes",
                         3, cluster -> cluster.begin(new Fault(0, Kind.LOSS, FAULT_MILLIS, List.of(), 10))),
-                experiment("Quorum loss, 5 nodes", 5, cluster -> cutAllBut(cluster, follower(cluster))),
-                experiment("Constrained election, 5 nodes", 5, FaultStudy::constrain),
-                experiment("Chain, 3 nodes", 3, cluster -> cluster.cut(Leaders.await(cluster), follower(cluster))));
+                experiment(
+                        "Only a follower has a quorum, 5 nodes", 5, cluster -> cutAllBut(cluster, follower(cluster))),
+                experiment("Only a lagging node has a quorum, 5 nodes", 5, FaultStudy::constrain),
+                experiment(
+                        "Leader loses one link, 3 nodes",
+                        3,
+                        cluster -> cluster.cut(Leaders.await(cluster), follower(cluster))));
     }
 
     private Experiment experiment(String title, int nodes, Consumer<SimCluster> fault) {

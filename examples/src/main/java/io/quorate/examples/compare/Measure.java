@@ -1,5 +1,7 @@
 package io.quorate.examples.compare;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Locale;
 
 /**
@@ -20,6 +22,16 @@ record Measure(String name, String unit, int decimals, boolean moreIsBetter) {
 
     String heading() {
         return unit.isEmpty() ? name : name + ", " + unit;
+    }
+
+    /** Returns a value as it is printed, but without the point: 0.274 with two decimals gives 27. */
+    double printedDigits(double value) {
+        return value == NEVER
+                ? NEVER
+                : BigDecimal.valueOf(value)
+                        .movePointRight(decimals)
+                        .setScale(0, RoundingMode.HALF_UP)
+                        .doubleValue();
     }
 
     String format(double value) {

@@ -91,7 +91,8 @@ record ReplacementStudy(List<ProtocolFactory> protocols) implements Study {
     public List<Conclusions> conclusions(List<Results> results) {
         // The mean throughput cannot rank mechanisms: it rises if a change ends later after the same download.
         return List.of(
-                Conclusions.of("With a large log: joint consensus or stop-sign?", results, DURATION, WAIT),
+                Conclusions.of("With a large log: is joint consensus or a stop-sign faster?", results, DURATION),
+                Conclusions.of("With a large log: how long does a change delay a write?", results, WAIT),
                 Conclusions.of(
                         "With a large log: catch-up from the leader or from all members? (all mechanisms together)",
                         byDonors(results),

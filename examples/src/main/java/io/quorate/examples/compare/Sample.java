@@ -6,24 +6,17 @@ import java.util.Locale;
 /**
  * The values of one measure over all seeds. Decides whether two contenders differ.
  *
- * <p>The first condition of the {@link #RULE} is the Mann-Whitney U test. It assumes no distribution, and single
- * outliers hardly affect it. Two equal contenders with 20 runs each meet it by chance about once in 10,000
- * comparisons, so a report can make many of them. The second condition hides differences that are real but too small
- * to matter, because the simulator repeats some figures almost exactly.
+ * <p>A difference needs a share of won pairs, which is the Mann-Whitney U test. It assumes no distribution, and single
+ * outliers hardly affect it. Two equal contenders with 20 runs each reach the share by chance about once in 10,000
+ * comparisons, so a report can make many of them. A difference also needs a margin between the medians. This hides
+ * differences that are real but too small to matter, because the simulator repeats some figures almost exactly.
  *
  * @param measure the quantity
  * @param values at least one value, in any order
  */
 record Sample(Measure measure, List<Double> values) {
-    private static final int WINS_PERCENT = 85;
-    private static final int MARGIN_PERCENT = 10;
-
-    static final String RULE = String.format(
-            Locale.ROOT,
-            "A contender is better than another if it wins at least %d %% of all pairs of their runs, and the smaller"
-                    + " median is at least %d %% below the larger one. Everything else is called no difference.",
-            WINS_PERCENT,
-            MARGIN_PERCENT);
+    static final int WINS_PERCENT = 85;
+    static final int MARGIN_PERCENT = 10;
 
     Sample {
         values = values.stream().sorted().toList();
@@ -41,8 +34,26 @@ record Sample(Measure measure, List<Double> values) {
         return values.get(values.size() - 1);
     }
 
+    /** Returns the highest value of the runs that came to an end, or 0 if none did. */
+    double highestWithEnd() {
+        return values.stream().filter(Double::isFinite).reduce(0.0, Math::max);
+    }
+
+    /** Returns the digits of the printed median, with a sign that makes the lower number the better one. */
+    double printedCost() {
+        return (measure.moreIsBetter() ? -1 : 1) * measure.printedDigits(median());
+    }
+
+    /** True if this median is better by the margin. It compares the printed figures, as a reader does. */
+    boolean isAheadOf(Sample other) {
+        double own = measure.printedDigits(median());
+        double theirs = measure.printedDigits(other.median());
+        return measure.moreIsBetter() ? isBelowByMargin(theirs, own) : isBelowByMargin(own, theirs);
+    }
+
+    /** True if this median is ahead of the other, and the runs confirm it. */
     boolean isBetterThan(Sample other) {
-        return measure.moreIsBetter() ? other.isBelow(this) : isBelow(other);
+        return isAheadOf(other) && (measure.moreIsBetter() ? other.isBelow(this) : isBelow(other));
     }
 
     boolean differsFrom(Sample other) {
@@ -50,6 +61,9 @@ record Sample(Measure measure, List<Double> values) {
     }
 
     private boolean isBelow(Sample other) {
+        if (other.median() == Measure.NEVER && highest() != Measure.NEVER) {
+            return true;
+        }
         double wins = 0;
         for (double own : values) {
             for (double theirs : other.values) {
@@ -57,21 +71,36 @@ record Sample(Measure measure, List<Double> values) {
             }
         }
         return 100 * wins >= (double) WINS_PERCENT * values.size() * other.values.size()
-                && 100 * median() <= (100 - MARGIN_PERCENT) * other.median();
+                && isBelowByMargin(median(), other.median());
     }
 
-    /** Returns the median and the range for a table, such as {@code 1.2 (0.9-1.4)}. */
+    private static boolean isBelowByMargin(double low, double high) {
+        return low < high && 100 * low <= (100 - MARGIN_PERCENT) * high;
+    }
+
+    /** Returns the median and the range without the unit, such as {@code 1.2 (0.9-1.4)}. */
     String cell() {
         return measure.format(median()) + range();
     }
 
-    /** Returns the median and the range for a sentence, such as {@code 1.2 s (0.9-1.4)}. */
+    /** Returns the median and the range with the unit, such as {@code 1.2 s (0.9-1.4)}. */
     String phrase() {
         boolean hasUnit = !measure.unit().isEmpty() && median() != Measure.NEVER;
         return measure.format(median()) + (hasUnit ? " " + measure.unit() : "") + range();
     }
 
     private String range() {
-        return lowest() == Measure.NEVER ? "" : " (" + measure.format(lowest()) + "-" + measure.format(highest()) + ")";
+        long endless = values.stream().filter(value -> value == Measure.NEVER).count();
+        if (endless == 0) {
+            return " (" + measure.format(lowest()) + "-" + measure.format(highest()) + ")";
+        }
+        return endless == values.size()
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        " (from %s; no end in %d of %d runs)",
+                        measure.format(lowest()),
+                        endless,
+                        values.size());
     }
 }

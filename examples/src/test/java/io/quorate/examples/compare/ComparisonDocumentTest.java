@@ -15,9 +15,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares the documents with a default run of {@code ./quorate compare}. A failure prints the text to paste. */
+/**
+ * Compares the documents with a default run of {@code ./quorate compare}. A failure prints the text to paste, and
+ * {@code ./quorate test ComparisonDocumentTest -Dquotes=write} writes the marked blocks of {@code protocols.md}.
+ */
 @Tag("search")
 class ComparisonDocumentTest {
+    private static final String PROTOCOLS = "docs/protocols.md";
+
     private static String report;
     private static String page;
 
@@ -45,7 +50,18 @@ class ComparisonDocumentTest {
     }
 
     private static void assertBlock(String name, String text) throws IOException {
-        assertQuoted("docs/protocols.md", "<!-- compare: " + name + " -->\n" + text + "\n<!-- end -->");
+        String start = "<!-- compare: " + name + " -->\n";
+        String block = start + text + "\n<!-- end -->";
+        if ("write".equals(System.getProperty("quotes"))) {
+            Path document = Path.of("..", PROTOCOLS);
+            Files.writeString(
+                    document,
+                    Files.readString(document)
+                            .replaceFirst(
+                                    "(?s)" + Pattern.quote(start) + ".*?<!-- end -->",
+                                    Matcher.quoteReplacement(block)));
+        }
+        assertQuoted(PROTOCOLS, block);
     }
 
     @Test
@@ -67,12 +83,12 @@ class ComparisonDocumentTest {
 
     @Test
     void theReadmeRepeatsTheFailover() throws IOException {
-        String crash = found("- (Leader crashes.*?)\n[-\n]", report).replaceAll("\\s+", " ");
-        String verdict = crash.contains("no difference") ? "; the difference is within the noise" : "";
+        String crash = found("\n\\| Leader crashes[^|]*(\\|.*?)\n", report);
+        String verdict = crash.contains("worse") ? "" : "; the difference is within the noise";
         assertQuoted(
                 "README.md",
                 "| pause after a crash of the leader ([simulated](docs/protocols.md#conclusions): median and range"
-                        + verdict + ") | " + found("omnipaxos (.*?\\))", crash) + " | " + found("raft (.*?\\))", crash)
-                        + " |");
+                        + verdict + ") "
+                        + crash.replaceAll(", (best|worse)", "").replaceAll(" +", " "));
     }
 }

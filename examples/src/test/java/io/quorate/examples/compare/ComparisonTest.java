@@ -37,13 +37,17 @@ class ComparisonTest {
         assertThat(text.toString(UTF_8).replaceAll("\\s+", " "))
                 .startsWith("## Conclusions")
                 .as("the toy has a fixed leader")
-                .containsPattern("Leader crashes, 3 nodes, pause\\. Best: [^:]+ Worse: [^:]*toy no end")
+                .containsPattern("\\| Leader crashes, 3 nodes \\|[^L]* best [^L]*\\| no end(,| \\|) worse \\|")
                 .contains("toy/joint not supported", "Not supported: omnipaxos/joint and toy/joint")
                 .containsPattern("toy/stop-sign \\d")
                 .containsPattern("raft -> toy \\d")
                 .doesNotContain("[1/");
         assertThat(progress.toString(UTF_8)).startsWith("[1/14] No fault").contains("[14/14] ");
-        assertThat(page).contains("<li>Leader crashes", "Leader crashes, 3 nodes: writes per second", "\"highest\":[");
+        assertThat(page).contains("Leader crashes, 3 nodes: writes per second", "\"highest\":[");
+        assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<table>")))
+                .as("the page begins with a picture for each question")
+                .contains("Leader crashes, 3 nodes", "no end <b>worse</b>")
+                .doesNotContainPattern("\\?[^<]*</h3>\\s*+(?!<figure class=\"ranges\">)");
     }
 
     @Test
