@@ -39,12 +39,14 @@ public final class Front {
             int seat = Integer.parseInt(request.getRequestURI().getPath().substring("/seats/".length()));
             String owner = new String(request.getRequestBody().readNBytes(1024), UTF_8);
             return switch (request.getRequestMethod()) {
-                case "GET" -> reply(
-                        seats.query(new Seats.Owner(seat)).join(),
-                        found -> new Reply(found.isPresent() ? 200 : 404, found.orElse("free")));
-                case "PUT" -> reply(
-                        seats.propose(new Seats.Reserve(seat, owner)).join(),
-                        isYours -> isYours ? new Reply(200, "reserved") : new Reply(409, "taken"));
+                case "GET" ->
+                    reply(
+                            seats.query(new Seats.Owner(seat)).join(),
+                            found -> new Reply(found.isPresent() ? 200 : 404, found.orElse("free")));
+                case "PUT" ->
+                    reply(
+                            seats.propose(new Seats.Reserve(seat, owner)).join(),
+                            isYours -> isYours ? new Reply(200, "reserved") : new Reply(409, "taken"));
                 default -> new Reply(405, "use GET or PUT");
             };
         } catch (IllegalArgumentException badInput) {

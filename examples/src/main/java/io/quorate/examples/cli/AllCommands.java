@@ -178,7 +178,7 @@ public final class AllCommands {
             @Option(
                             names = "--report",
                             paramLabel = "FILE",
-                            description = "Also writes the report with charts over time as one HTML file.")
+                            description = "Also writes the report, with pictures and charts, as one HTML file.")
                     Path file)
             throws IOException {
         UsageException.check(runs >= 20 && runs <= 1_000, "--seeds is 20 to 1000, not " + runs);

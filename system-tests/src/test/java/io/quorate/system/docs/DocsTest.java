@@ -49,7 +49,9 @@ class DocsTest {
     private static final Pattern WITHOUT_NODE = Pattern.compile("quorate admin [a-z-]+ --\\S+");
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
-    private static final Pattern TEST_NAME = Pattern.compile("\\b[A-Z]\\w+(?:Test|Scenarios)\\b");
+    private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
+    /** The path in a {@code source} comment is no text that a reader sees. */
+    private static final Pattern TEST_NAME = Pattern.compile("(?<!/)\\b[A-Z]\\w+(?:Test|Scenarios)\\b");
 
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
     /** The place where a long text continues on the next line. */
@@ -247,13 +249,15 @@ class DocsTest {
         }
     }
 
-    /** Returns the anchors that GitHub makes of the headings. */
+    /** Returns the explicit anchors, and those that GitHub makes of the headings. */
     private static List<String> anchors(Path document) {
-        return find(HEADING, read(document).replaceAll("(?s)```.*?```", ""), 1).stream()
-                .map(heading -> heading.toLowerCase(Locale.ROOT)
-                        .replaceAll("[^\\w -]", "")
-                        .replace(' ', '-'))
-                .toList();
+        String text = read(document).replaceAll("(?s)```.*?```", "");
+        List<String> anchors = find(ANCHOR, text, 1);
+        for (String heading : find(HEADING, text, 1)) {
+            anchors.add(
+                    heading.toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-'));
+        }
+        return anchors;
     }
 
     @Test

@@ -37,7 +37,8 @@ final class TutorialBuild {
     private TutorialBuild() {}
 
     static void run(Path project) throws IOException {
-        Path classes = Files.createTempDirectory(Files.createDirectories(project.resolve("target/app")).getParent(), "classes");
+        Path classes = Files.createTempDirectory(
+                Files.createDirectories(project.resolve("target/app")).getParent(), "classes");
         compile(Repository.javaFilesIn(project.resolve("src")), classes);
         test(classes);
         pack(classes, project.resolve("target/app/seats.jar"));
