@@ -29,12 +29,15 @@ class ReconfigurationTest {
                 Quorate.start(ConfigFactory.parseString(config), CounterExample.MACHINE)) {
             replica.propose(new Add(42)).join().orThrow();
 
+            // @start region=change
             Configuration current = replica.status().configuration().orElseThrow();
             Configuration next = current.withVoters("n1").withProtocol("raft").withLeader("n1");
             Change change = replica.reconfigure(next);
             change.onProgress(progress -> System.out.println(progress.step() + " " + progress.detail()));
+            Change.Result result = change.result().toCompletableFuture().join();
+            // @end region=change
 
-            assertThat(change.result().toCompletableFuture().join()).isInstanceOf(Change.Result.Done.class);
+            assertThat(result).isInstanceOf(Change.Result.Done.class);
             assertThat(replica.propose(new Add(0)).join().orThrow()).isEqualTo(42);
         }
     }

@@ -59,10 +59,17 @@ final class VaryingCalls {
 
     /** Searches everything that a replica calls to decode and apply a command. */
     Optional<Finding> in(Class<?> command) {
-        return ArchConfiguration.withThreadLocalScope(configuration -> {
-            configuration.setResolveMissingDependenciesFromClassPath(false); // Would read hundreds of classes.
-            return search(command);
-        });
+        Thread thread = Thread.currentThread();
+        ClassLoader callers = thread.getContextClassLoader();
+        thread.setContextClassLoader(command.getClassLoader()); // ArchUnit finds classes only through this loader.
+        try {
+            return ArchConfiguration.withThreadLocalScope(configuration -> {
+                configuration.setResolveMissingDependenciesFromClassPath(false); // Would read hundreds of classes.
+                return search(command);
+            });
+        } finally {
+            thread.setContextClassLoader(callers);
+        }
     }
 
     private Optional<Finding> search(Class<?> command) {
