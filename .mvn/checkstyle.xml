@@ -1,13 +1,19 @@
 <?xml version="1.0"?>
 <!DOCTYPE module PUBLIC "-//Checkstyle//DTD Checkstyle Configuration 1.3//EN" "https://checkstyle.org/dtds/configuration_1_3.dtd">
-<!-- The limits that CONTRIBUTING.md describes. There are no suppressions. -->
+<!-- The limits that CONTRIBUTING.md describes. -->
 <module name="Checker">
   <property name="fileExtensions" value="java"/>
   <!-- Only an alarm: a file is split when it gets a second job, whatever its length. -->
   <module name="FileLength"><property name="max" value="800"/></module>
   <module name="RegexpSingleline">
+    <property name="id" value="SleepInTest"/>
     <property name="format" value="Thread\.sleep\("/>
-    <property name="message" value="Never sleep: use virtual time in the simulator, or wait for a condition."/>
+    <property name="message" value="A test does not sleep: use virtual time in the simulator, or wait for a condition."/>
+  </module>
+  <!-- That rule is only for tests. The contracts of the testkit are tests, although they are main sources. -->
+  <module name="SuppressionSingleFilter">
+    <property name="id" value="SleepInTest"/>
+    <property name="files" value="src.main.java.(?!io.quorate.testkit.contract)"/>
   </module>
   <module name="RegexpSingleline">
     <property name="format" value="ObjectInputStream|readClassAndObject|JavaSerializer|FieldSerializer"/>

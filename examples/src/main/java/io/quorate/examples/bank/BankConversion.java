@@ -12,6 +12,7 @@ public final class BankConversion {
         final TreeMap<String, Long> balances = new TreeMap<>();
     }
 
+    // @start region=machine
     public static final StateMachine<Sql> MACHINE = StateMachine.stored(SqliteStore::open)
             .migration((db, context) -> db.update(BankExample.SCHEMA))
             .command(1, BankExample.Deposit.class)
@@ -20,6 +21,7 @@ public final class BankConversion {
             })
             .version(2) // The earlier release lacks the next line, so it needs a new version.
             .failingAlone();
+    // @end region=machine
 
     private BankConversion() {}
 }

@@ -14,6 +14,7 @@ import java.util.Map;
 
 /** A bank on three nodes. Each node has the accounts in its own SQLite file. */
 public final class BankExample {
+    // @start region=machine
     static final String SCHEMA = """
             create table account(id text primary key, balance integer check (balance >= 0))
             strict, without rowid""";
@@ -35,6 +36,7 @@ public final class BankExample {
             .failingAlone()
             .migration((db, context) -> db.update(SCHEMA))
             .command(1, Deposit.class);
+    // @end region=machine
 
     private BankExample() {}
 

@@ -11,7 +11,6 @@ import io.quorate.examples.jobs.JobService.Job;
 import io.quorate.examples.jobs.JobService.Renew;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
 
 /** Does jobs in a process of its own. If it dies, its loan ends, and another worker gets the job. */
 public final class JobWorker {
@@ -19,34 +18,42 @@ public final class JobWorker {
 
     private JobWorker() {}
 
-    /** Works until the process ends. The arguments are addresses of nodes; one is enough. */
+    /** Works until the process ends or the thread is interrupted. The arguments are addresses of nodes; one is enough. */
     public static void main(String... addresses) {
         try (Client<JobService> jobs = Clients.to(addresses).connect(JobService.MACHINE)) {
             System.out.println("waiting for jobs");
             while (true) {
-                awaitJob(jobs);
-                Optional<Job> job = propose(jobs, new Claim(LOAN_SECONDS), Optional.empty());
-                if (job.isPresent()) {
-                    System.out.println("began: " + job.get().text());
-                    System.out.println((work(jobs, job.get()) ? "finished: " : "gave up: ")
-                            + job.get().text());
+                try {
+                    takeJob(jobs);
+                } catch (CompletionException e) { // For instance, a watch fails after a restore.
+                    System.out.println(e.getCause().getMessage());
+                    Thread.sleep(1_000);
                 }
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 
-    private static void awaitJob(Client<JobService> jobs) {
-        try {
-            jobs.watch(new FreeJob()).join(); // Wakes all idle workers. The claim decides between them.
-        } catch (CompletionException e) { // For instance after a restore.
-            System.out.println(e.getCause().getMessage());
-            LockSupport.parkNanos(1_000_000_000);
+    private static void takeJob(Client<JobService> jobs) throws InterruptedException {
+        // @start region=claim
+        jobs.watch(new FreeJob()).join(); // Wakes all idle workers. The claim decides between them.
+        var outcome = jobs.propose(new Claim(LOAN_SECONDS)).join();
+        if (outcome instanceof Outcome.Decided<Optional<Job>> claim
+                && claim.result().isPresent()) {
+            run(jobs, claim.result().get());
         }
+        // @end region=claim
     }
 
-    private static boolean work(Client<JobService> jobs, Job job) {
+    private static void run(Client<JobService> jobs, Job job) throws InterruptedException {
+        System.out.println("began: " + job.text());
+        System.out.println((work(jobs, job) ? "finished: " : "gave up: ") + job.text());
+    }
+
+    private static boolean work(Client<JobService> jobs, Job job) throws InterruptedException {
         for (int words = job.text().split(" ", -1).length; words > 0; words--) {
-            LockSupport.parkNanos(500_000_000); // Stands for a step of the work.
+            Thread.sleep(500); // Stands for a step of the work.
             if (propose(jobs, new Renew(job.token(), LOAN_SECONDS), Optional.empty())
                     .isEmpty()) {
                 return false;

@@ -12,9 +12,11 @@ public final class LockExample {
 
     /** Writes the report while this node holds the lock. */
     static void writeReport(String node, Coordination cluster) throws InterruptedException {
+        // @start region=lock
         try (var lease = cluster.lock("report").acquire(Duration.ofSeconds(10))) {
             System.out.println(node + " writes the report with number " + lease.number());
         }
+        // @end region=lock
     }
 
     /** Runs all nodes in this process. */

@@ -33,7 +33,7 @@ public final class RankingExample {
     public static final class Ranking implements Subscriber {
         private final Replica<RankingExample> replica;
         private Map<String, Long> points = new TreeMap<>();
-        private long position;
+        private long lastIndex;
 
         /** Begins with an empty copy. */
         public Ranking(Replica<RankingExample> replica) {
@@ -41,12 +41,13 @@ public final class RankingExample {
             replica.subscribe(0, this);
         }
 
+        // @start region=subscriber
         @Override
         public synchronized void applied(long index, Command<?, ?> command) {
             if (command instanceof Score score) {
                 points.merge(score.player, score.points, Long::sum);
             }
-            position = index;
+            lastIndex = index;
             notifyAll();
         }
 
@@ -57,14 +58,15 @@ public final class RankingExample {
                 throw new IllegalStateException("no answer yet: " + state); // this method is called again
             }
             points = now.result();
-            position = now.index();
-            replica.subscribe(position, this);
+            lastIndex = now.index();
+            replica.subscribe(lastIndex, this);
             notifyAll();
         }
+        // @end region=subscriber
 
         /** Returns the players with most points first, once this copy contains the command at an index. */
         public synchronized List<String> players(long index) throws InterruptedException {
-            while (position < index) {
+            while (lastIndex < index) {
                 wait();
             }
             return points.entrySet().stream()

@@ -40,12 +40,14 @@ public final class TransferExample {
         try (var n1 = Quorate.start("n1", members, data.resolve("n1"), machine);
                 var n2 = Quorate.start("n2", members, data.resolve("n2"), machine);
                 var n3 = Quorate.start("n3", members, data.resolve("n3"), machine)) {
+            // @start region=retry
             var transfer = new Transfer("alice", "bob", 30);
             var session = n1.session().join();
             SessionToken token = session.token(); // store the token together with the order
             session.propose(transfer).join(); // assume that this answer is lost
 
             long bob = n2.session(token).propose(transfer).join().orThrow();
+            // @end region=retry
             long read = n3.read(accounts -> accounts.balance("bob")).join().orThrow();
             System.out.println("n2 answers " + bob + ", n3 reads " + read);
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class CounterExampleTest {
+    // @start region=tests
     @Test
     void theSumSurvivesTheLossOfTheLeader() {
         var cluster = TestCluster.of(3, CounterExample.MACHINE);
@@ -22,4 +23,5 @@ class CounterExampleTest {
     void allReplicasStayEqual() {
         StateMachineCheck.run(CounterExample.MACHINE, List.of(new Add(40), new Add(-2)));
     }
+    // @end region=tests
 }

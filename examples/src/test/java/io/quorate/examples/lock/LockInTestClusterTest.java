@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 class LockInTestClusterTest {
     @Test
     void theLockOfAnIsolatedNodeGoesToTheNextCandidate() throws InterruptedException {
+        // @start region=test
         var cluster = TestCluster.of(3, Coordination.MACHINE);
         try (var node = Coordination.of(cluster.replica("n1"));
                 var worker = Coordination.of(cluster.client())) {
@@ -21,5 +22,6 @@ class LockInTestClusterTest {
             assertFalse(lease.held());
             assertTrue(next.join().held());
         }
+        // @end region=test
     }
 }

@@ -23,6 +23,7 @@ final class Seats {
         }
     }
 
+    // @start region=releases
     static final StateMachine<Sql> FIRST = StateMachine.stored(SqliteStore::open)
             .failingAlone()
             .migration((db, context) -> db.update("create table seat(id integer primary key, owner text)"))
@@ -31,6 +32,7 @@ final class Seats {
     static final StateMachine<Sql> SECOND = FIRST.version(2)
             .migration((db, context) -> db.update("alter table seat add column refund integer"))
             .command(2, Refund.class);
+    // @end region=releases
 
     private Seats() {}
 }

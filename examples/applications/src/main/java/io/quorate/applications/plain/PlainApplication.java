@@ -18,15 +18,16 @@ import org.springframework.core.env.Environment;
 @SpringBootApplication
 @Import(CounterController.class)
 public class PlainApplication {
+    // @start region=bean
     /** Starts the replica of this node with the section {@code quorate} of application.yaml. Spring closes it. */
     @Bean
     Replica<Counter> replica(Environment environment) {
         Map<String, Object> settings = Binder.get(environment)
                 .bind("quorate", Bindable.mapOf(String.class, Object.class))
                 .get();
-        return Quorate.start(
-                ConfigFactory.parseMap(Map.of("quorate", settings), "application.yaml"), Counter.MACHINE);
+        return Quorate.start(ConfigFactory.parseMap(Map.of("quorate", settings), "application.yaml"), Counter.MACHINE);
     }
+    // @end region=bean
 
     public static void main(String[] args) {
         SpringApplication.run(PlainApplication.class, args);

@@ -14,11 +14,13 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 @EnableScheduling
 @Import(CounterController.class)
 public class CounterApplication {
+    // @start region=bean
     /** The starter makes a {@code Replica<Counter>} of this bean. */
     @Bean
     StateMachine<Counter> machine() {
         return Counter.MACHINE;
     }
+    // @end region=bean
 
     public static void main(String[] args) {
         SpringApplication.run(CounterApplication.class, args);

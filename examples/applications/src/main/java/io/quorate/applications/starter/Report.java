@@ -16,6 +16,7 @@ class Report {
         this.replica = replica;
     }
 
+    // @start region=task
     @Scheduled(fixedDelay = 200)
     @SchedulerLock(name = "report")
     public void write() throws InterruptedException {
@@ -24,4 +25,5 @@ class Report {
         long sum = replica.read(Counter::sum).join().orThrow();
         System.out.println("report ends on " + replica.status().node() + " with " + sum);
     }
+    // @end region=task
 }

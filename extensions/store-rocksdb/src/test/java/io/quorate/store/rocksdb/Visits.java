@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 
 /** The example of the manual: counts the visits of each page. */
 final class Visits {
+    // @start region=machine
     record Visit(String page) implements Command<KeyValues, Long> {
         @Override
         public Long apply(KeyValues db, Context context) {
@@ -22,6 +23,7 @@ final class Visits {
 
     static final StateMachine<KeyValues> MACHINE =
             StateMachine.stored(RocksStore::open).command(1, Visit.class);
+    // @end region=machine
 
     private Visits() {}
 }
