@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("process")
 class TutorialTest {
     private static final Pattern BLOCK = Pattern.compile(
-            "(?:`([^`\\s]+)`[^\\n/]*:\\n\\n<!-- source: (\\S+) -->\\n)?```(\\w+)\\n(.*?)```", Pattern.DOTALL);
+            "(?:`([\\w/]+\\.\\w+)`[^\\n/]*:\\n\\n<!-- source: (\\S+) -->\\n)?```(\\w+)\\n(.*?)```", Pattern.DOTALL);
     private static final String REPEAT = "# repeat until you see this";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
