@@ -88,10 +88,11 @@ final class PartsFactory {
      *
      * @param machine describes the application
      * @param observer observes the replica
+     * @param heap the replica's share of the heap, which this method takes; the caller releases it
      * @return all parts
      * @throws ConfigurationException if there is any problem
      */
-    <S> ReplicaParts<S> create(StateMachine<S> machine, ReplicaObserver observer) {
+    <S> ReplicaParts<S> create(StateMachine<S> machine, ReplicaObserver observer, HeapCheck.Share heap) {
         LOG.info(
                 "{} starts with Quorate {} and version {} of the application",
                 replica.config().hasPath("node")
@@ -116,11 +117,7 @@ final class PartsFactory {
         Optional<ReconfigurationPolicy> policy = draft.policy.make();
         transport.ifPresent(way -> checkFrames(draft.settings.limits(), way));
         problems.throwIfAny(plugins.leftOut());
-        HeapCheck.warning(
-                        draft.settings,
-                        transport.orElseThrow(),
-                        Runtime.getRuntime().maxMemory())
-                .ifPresent(LOG::warn);
+        heap.take(draft.settings, transport.orElseThrow());
         return new ReplicaParts<>(
                 draft.settings,
                 draft.protocols,

@@ -10,8 +10,12 @@ import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.recovery.NodeDirectory;
 import io.quorate.internal.replica.LocalReplica;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.Hello;
+import io.quorate.spi.MalformedException;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReplicaObserver;
+import io.quorate.spi.Status;
 import io.quorate.spi.plugin.Plugin;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,11 +143,21 @@ public final class ReplicaBuilder {
      * @throws StartException if the storage or the address cannot be used, or another node uses it
      */
     public <S> Replica<S> start(Config config, StateMachine<S> machine) {
+        return start(config, machine, HeapCheck.PROCESS);
+    }
+
+    <S> Replica<S> start(Config config, StateMachine<S> machine, HeapCheck heap) {
         PartsFactory factory = factory(config);
+        HeapCheck.Share share = heap.share();
         try {
-            return LocalReplica.start(factory.create(machine, observer));
-        } catch (StartException e) {
-            throw factory.placed(e);
+            ReplicaObserver releasing = new ReleaseAtHalt(share, observer);
+            return LocalReplica.start(factory.create(machine, releasing, share), share::release);
+        } catch (RuntimeException | Error e) {
+            share.release();
+            if (e instanceof StartException failure) {
+                throw factory.placed(failure);
+            }
+            throw e;
         }
     }
 
@@ -224,5 +238,39 @@ public final class ReplicaBuilder {
     ReplicaBuilder undecorated() {
         return new ReplicaBuilder(
                 plugins, loader, observer, new Overrides(overrides.objects(), overrides.replacements(), Map.of()));
+    }
+
+    /** Passes all calls to an observer, and releases the share of a replica that halts: its buffers no longer fill. */
+    private record ReleaseAtHalt(HeapCheck.Share share, ReplicaObserver observer) implements ReplicaObserver {
+        @Override
+        public void halted(Throwable cause) {
+            share.release();
+            observer.halted(cause);
+        }
+
+        @Override
+        public void opened(long number) {
+            observer.opened(number);
+        }
+
+        @Override
+        public void turned(Status status) {
+            observer.turned(status);
+        }
+
+        @Override
+        public void decided(long first, EntryBlock entries) {
+            observer.decided(first, entries);
+        }
+
+        @Override
+        public void degraded(Throwable cause) {
+            observer.degraded(cause);
+        }
+
+        @Override
+        public void unreadable(Hello from, MalformedException cause) {
+            observer.unreadable(from, cause);
+        }
     }
 }

@@ -32,6 +32,7 @@ import picocli.CommandLine.Spec;
             SubscribersCommand.class,
             LocksCommand.class,
             IdleCommand.class,
+            GroupsCommand.class,
             StoredCommand.class,
             CatchUpCommand.class,
             MicroCommand.class

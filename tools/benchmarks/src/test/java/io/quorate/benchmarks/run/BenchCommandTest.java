@@ -35,8 +35,9 @@ class BenchCommandTest {
 
     private static void isOneSentence(List<String> args, String why) {
         Answer answer = bench(args);
-        String command =
-                List.of("life", "idle", "stored", "catch-up").contains(args.get(0)) ? "bench " + args.get(0) : "bench";
+        String command = List.of("life", "idle", "groups", "stored", "catch-up").contains(args.get(0))
+                ? "bench " + args.get(0)
+                : "bench";
         assertThat(answer.exitCode()).as("%s", answer).isEqualTo(2);
         assertThat(answer.err().lines()).hasSize(2);
         assertThat(answer.err())
@@ -77,6 +78,12 @@ class BenchCommandTest {
                 "catch-up --entries=0 | --entries must be from 1 to 5000000, not 0",
                 "catch-up --snapshot-mib=5000 | --snapshot-mib must be from 1 to 4096, not 5000",
                 "catch-up --rounds=0 | --rounds must be 1 or more, not 0",
+                "groups --groups=1 | --groups must be from 2 to 64, not 1",
+                "groups --groups=65 | --groups must be from 2 to 64, not 65",
+                "groups --commands=0 | --commands must be from 1 to 200000, not 0",
+                "groups --commands=200001 | --commands must be from 1 to 200000, not 200001",
+                "groups --seconds=0 | --seconds must be 0.001 or more",
+                "groups --protocol=ideal | no protocol is called ideal",
                 "life --windows=0 | 0 cannot be measured",
                 "life --payload=-1 | -1 cannot be measured",
                 "life --seconds=0 | --seconds must be 0.001 or more",
@@ -89,7 +96,15 @@ class BenchCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--directory", "--out", "life --directory", "idle --directory", "stored --directory"})
+    @ValueSource(
+            strings = {
+                "--directory",
+                "--out",
+                "life --directory",
+                "idle --directory",
+                "groups --directory",
+                "stored --directory"
+            })
     void aFileIsNoDirectory(String option) throws IOException {
         Path file = Files.createFile(directory.resolve("file"));
         List<String> args = new ArrayList<>(List.of(option.split(" ")));

@@ -1,0 +1,135 @@
+package io.quorate.benchmarks.run;
+
+import com.google.common.util.concurrent.Uninterruptibles;
+import io.quorate.benchmarks.cluster.Holdings;
+import io.quorate.benchmarks.cluster.ManyGroups;
+import io.quorate.cli.UsageException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Measures the costs of replicas that share a process. */
+@Command(
+        name = "groups",
+        description = "Starts independent groups of three replicas in this process. Prints the threads, file"
+                + " descriptors, heap and idle processor time of a replica, and the syncs for the same load on one"
+                + " group and on all.")
+final class GroupsCommand implements Callable<Integer> {
+    /** The replicas and their log caches must fit into the heap that the launcher gives. */
+    private static final int MOST_GROUPS = 64;
+
+    private static final int MOST_COMMANDS = 200_000;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private SmallCluster cluster;
+
+    @Option(names = "--groups", description = "Number of groups; ${DEFAULT-VALUE} by default.", defaultValue = "16")
+    private int groups;
+
+    @Option(
+            names = "--commands",
+            description = "Least number of commands in each load; ${DEFAULT-VALUE} by default.",
+            defaultValue = "100000")
+    private int commands;
+
+    @Option(
+            names = "--seconds",
+            description =
+                    "Seconds to measure the idle replicas, after a warm-up of the same length; ${DEFAULT-VALUE} by"
+                            + " default.",
+            defaultValue = "15")
+    private double seconds;
+
+    @Override
+    public Integer call() throws Exception {
+        UsageException.check(
+                groups >= 2 && groups <= MOST_GROUPS, "--groups must be from 2 to " + MOST_GROUPS + ", not " + groups);
+        UsageException.check(
+                commands >= 1 && commands <= MOST_COMMANDS,
+                "--commands must be from 1 to " + MOST_COMMANDS + ", not " + commands);
+        Mistakes.checkSeconds(seconds);
+        return cluster.measure(ManyGroups::new, this::measure);
+    }
+
+    private void measure(ManyGroups many) throws IOException {
+        out().printf(
+                        Locale.ROOT,
+                        "%d groups of %d replicas in one process. Each idle replica takes:%n",
+                        groups,
+                        ManyGroups.REPLICAS);
+        measureHoldings(many);
+        pause();
+        out().printf(Locale.ROOT, "%9.2f %% of a core%n", 100 * busyCores() / (groups * ManyGroups.REPLICAS));
+        out().printf(
+                        Locale.ROOT,
+                        "syncs of all replicas for 1,000 commands, with %d outstanding:%n",
+                        ManyGroups.WINDOW);
+        many.syncsPerThousand(1, commands); // Warms up the JIT compiler.
+        double one = many.syncsPerThousand(1, commands);
+        out().printf(Locale.ROOT, "%9.1f in one group%n", one);
+        double all = many.syncsPerThousand(groups, commands);
+        out().printf(Locale.ROOT, "%9.1f spread over %d groups (%.1f times as many)%n", all, groups, all / one);
+    }
+
+    /** Leaves out the first group, because it also pays for the classes and threads that all replicas share. */
+    private void measureHoldings(ManyGroups many) throws IOException {
+        many.growTo(1);
+        Holdings first = Holdings.now();
+        many.growTo(groups);
+        Holdings all = Holdings.now();
+        double added = (groups - 1.0) * ManyGroups.REPLICAS;
+        out().printf(Locale.ROOT, "%9.1f threads%n", (all.threads() - first.threads()) / added);
+        all.descriptors()
+                .ifPresent(open -> out().printf(
+                                Locale.ROOT,
+                                "%9.1f file descriptors%n",
+                                (open - first.descriptors().orElseThrow()) / added));
+        out().printf(
+                        Locale.ROOT,
+                        "%9.1f MiB of heap after a collection%n",
+                        (all.heapBytes() - first.heapBytes()) / added / (1 << 20));
+    }
+
+    /** Returns the cores that the Java threads use during a pause. The JIT compiler and the collector are not among them. */
+    private double busyCores() {
+        Map<Long, Long> before = threadNanos();
+        long begin = System.nanoTime();
+        pause();
+        long used = threadNanos().entrySet().stream()
+                .mapToLong(thread -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
+                .sum();
+        return (double) used / (System.nanoTime() - begin);
+    }
+
+    private static Map<Long, Long> threadNanos() {
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        Map<Long, Long> nanos = new HashMap<>();
+        for (long id : threads.getAllThreadIds()) {
+            nanos.put(id, threads.getThreadCpuTime(id));
+        }
+        return nanos;
+    }
+
+    private void pause() {
+        Uninterruptibles.sleepUninterruptibly(Duration.ofMillis((long) (seconds * 1000)));
+    }
+
+    /** Returns a writer that shows each line at once. */
+    private PrintWriter out() {
+        return new PrintWriter(spec.commandLine().getOut(), true);
+    }
+}
