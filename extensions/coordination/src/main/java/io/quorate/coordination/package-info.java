@@ -1,5 +1,8 @@
 /**
- * Coordination inside your own service: locks, leadership for a task, counters and maps, on replicas that run in the
- * service itself. {@link io.quorate.coordination.Coordination} is the entry point.
+ * Locks, leadership for a task, counters and maps, on replicas that run inside your own service.
+ * {@link io.quorate.coordination.Coordination} is the entry point.
+ *
+ * <p>A process that is no member, such as a worker, uses the same objects through a {@link io.quorate.api.Client}: see
+ * {@link io.quorate.coordination.Coordination#of(io.quorate.api.Client)}.
  */
 package io.quorate.coordination;

@@ -17,7 +17,6 @@
  * {@code Plugin.module} instead.
  *
  * <p>All mistakes in a configuration are collected as {@link io.quorate.api.Problem}s and reported together.
- * Only this package, the entry point and the packages of plugins use HOCON and Guice. An application can also create
- * every part with {@code new}.
+ * Only this package, the entry point and the packages of plugins use HOCON and Guice.
  */
 package io.quorate.internal.config;

@@ -1,0 +1,43 @@
+// Derives the sidebar from the table of documents in README.md, so that the navigation has one source.
+import { HOME, addressOf } from './repository.js';
+
+const TABLE = `the table under "## Documents" in ${HOME}`;
+
+/** Returns the cells of each row, without the header. */
+function rows(readme) {
+    const section = readme.split(/^## /m).find((text) => text.startsWith('Documents\n')) ?? '';
+    const lines = section.split('\n').filter((line) => line.startsWith('|'));
+    return lines.slice(2).map((line) => line.split(/(?<!\\)\|/).slice(1).map((cell) => cell.trim()));
+}
+
+function label(text) {
+    return text.replaceAll('`', '').replace(/^./, (first) => first.toUpperCase());
+}
+
+/**
+ * Returns the groups of the sidebar. The first column names a group, and an empty cell continues it. The second column
+ * links to its pages. Throws if one of the pages is in no group.
+ */
+export function sidebar(readme, pages) {
+    const groups = [];
+    const unlisted = new Set(pages.filter((page) => page !== HOME));
+    for (const [group, links] of rows(readme)) {
+        if (group) {
+            groups.push({ text: label(group), collapsed: false, items: [] });
+        } else if (groups.length === 0) {
+            throw new Error(`The first row of ${TABLE} names no group in its first column.`);
+        }
+        for (const [, text, page, anchor] of links.matchAll(/\[([^\]]+)\]\(([^)#]+)(#[^)]*)?\)/g)) {
+            if (!pages.includes(page)) {
+                throw new Error(`${page} is no page of the manual, but ${TABLE} lists it.`);
+            }
+            unlisted.delete(page);
+            groups.at(-1).items.push({ text: label(text), link: addressOf(page) + (anchor ?? '') });
+        }
+    }
+    if (unlisted.size > 0) {
+        throw new Error(`These pages are in no group of the sidebar: ${[...unlisted].join(', ')}. `
+            + `Link to each one in the second column of ${TABLE}.`);
+    }
+    return groups;
+}
