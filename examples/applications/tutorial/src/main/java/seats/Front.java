@@ -20,6 +20,7 @@ public final class Front {
 
     public static void main(String[] args) throws IOException {
         Client<Sql> seats = Clients.to(args).open(Seats.MACHINE);
+        System.setProperty("sun.net.httpserver.maxReqTime", "10"); // A stalled upload frees its thread after 10 s.
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 8080), 0);
         server.setExecutor(Executors.newFixedThreadPool(64));
         server.createContext("/seats/", exchange -> {
@@ -49,6 +50,8 @@ public final class Front {
                             isYours -> isYours ? new Reply(200, "reserved") : new Reply(409, "taken"));
                 default -> new Reply(405, "use GET or PUT");
             };
+        } catch (NumberFormatException noSeat) {
+            return new Reply(404, "use /seats/NUMBER");
         } catch (IllegalArgumentException badInput) {
             return new Reply(400, badInput.getMessage());
         } catch (CompletionException failed) {

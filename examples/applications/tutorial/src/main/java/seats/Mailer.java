@@ -6,10 +6,11 @@ import io.quorate.client.Clients;
 public final class Mailer {
     public static void main(String[] args) {
         try (var seats = Clients.to(args).connect(Seats.MACHINE)) {
+            var session = seats.session().join();
             while (true) {
                 Seats.Mail mail = seats.watch(new Seats.NextMail()).join();
                 System.out.println("mail to " + mail.owner() + ": seat " + mail.seat() + " is yours");
-                seats.propose(new Seats.Mailed(mail.seat())).join();
+                session.propose(new Seats.Mailed(mail.seat())).join().orThrow();
             }
         }
     }

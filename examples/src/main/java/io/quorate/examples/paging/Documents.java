@@ -9,16 +9,27 @@ import java.util.TreeMap;
 
 /** Texts by their names. A client reads them in pages, because together they may exceed the limit of an answer. */
 final class Documents {
+    /** The limit of a text with its name, so that a page that ends with it still fits into an answer. */
+    static final int TEXT_CHARACTERS = 600_000;
+
     private static final int PAGE_CHARACTERS = 500_000;
 
     private final TreeMap<String, String> texts = new TreeMap<>();
 
-    /** Appends to a text. */
-    record Append(String name, String text) implements Command<Documents, Void> {
+    /** Appends to a text. Returns false, and changes nothing, if the text would be too long. */
+    record Append(String name, String text) implements Command<Documents, Boolean> {
         @Override
-        public Void apply(Documents documents, Context context) {
-            documents.texts.merge(name, text, String::concat);
-            return null;
+        public Boolean apply(Documents documents, Context context) {
+            return applyTo(documents.texts);
+        }
+
+        boolean applyTo(Map<String, String> texts) {
+            String longer = texts.getOrDefault(name, "") + text;
+            if (name.length() + longer.length() > TEXT_CHARACTERS) {
+                return false;
+            }
+            texts.put(name, longer);
+            return true;
         }
     }
 

@@ -28,7 +28,7 @@ final class PagedCopy implements Subscriber {
     public synchronized void applied(long index, Command<?, ?> command) {
         if (command instanceof Append append
                 && index > pageIndexes.floorEntry(append.name()).getValue()) {
-            texts.merge(append.name(), append.text(), String::concat);
+            append.applyTo(texts);
         }
     }
 

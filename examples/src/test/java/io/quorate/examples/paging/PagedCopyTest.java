@@ -73,6 +73,8 @@ class PagedCopyTest {
             }));
             client.subscribe(0, copy);
             await().atMost(Duration.ofSeconds(120)).until(() -> !copy.texts().isEmpty());
+            Append tooLong = new Append("a", "x".repeat(Documents.TEXT_CHARACTERS - 500_000));
+            assertThat(replica.propose(tooLong).join().orThrow()).isFalse();
             append(replica, "last", "command");
             await().atMost(Duration.ofSeconds(120)).until(() -> copy.texts().containsKey("last"));
 

@@ -14,8 +14,8 @@ public final class Seats {
 
     record Reserve(int seat, String owner) implements Command<Sql, Boolean> {
         Reserve {
-            if (seat < 1 || seat > 10_000 || owner.isBlank() || owner.length() > 100) {
-                throw new IllegalArgumentException("seats are 1 to 10000, and an owner has 1 to 100 characters");
+            if (seat < 1 || seat > 10_000 || !owner.matches("\\p{L}[\\p{L}\\p{M}\\p{P}0-9 ]{0,99}")) {
+                throw new IllegalArgumentException("seats are 1 to 10000, and an owner is a name of up to 100 letters");
             }
         }
 
