@@ -70,7 +70,9 @@ class SeatsTest {
             node.propose(new Reserve(1, "ann")).join().orThrow();
             assertThatThrownBy(node.propose(new Reserve(1, "bob"))::join)
                     .hasCauseInstanceOf(CommandFailedException.class);
-            assertThat(admin("status")).isZero();
+            // A node that has just started answers commands a few ticks before it reports that it serves.
+            await().atMost(Duration.ofMinutes(1)).until(() -> node.status().canServe());
+            assertThat(admin("status")).as(printed::toString).isZero();
             assertThat(printed.toString()).contains("the command Reserve at index", "Seats.java:", "UNIQUE");
         }
         try (Replica<Sql> node = start(Seats.SECOND)) {
