@@ -115,6 +115,7 @@ final class TransportMutantsTest {
             theEndOfAConnectionIsTold | leaves connections open | StreamTransport | open.forEach(FrameChannel::close); |
             theReceiverMayUseTheTransport | dials only between calls | StreamTransport | Map<NodeId, PeerStream> next = new HashMap<>(); | Map<NodeId, PeerStream> next = new HashMap<>();\\ncalls.writeLock().lock();\\ncalls.writeLock().unlock();
             aPeerThatDoesNotReadCostsBoundedMemory | writes replies at once | StreamTransport | channel.send(frame); | try { channel.write(frame); } catch (IOException e) { channel.close(); }
+            aPeerThatDoesNotReadCostsBoundedMemory | throws if too many replies wait | StreamTransport | channel.send(frame); | if (!channel.send(frame)) { throw new IllegalStateException("full"); }
             aReplyReachesANodeThatHasReconnected | replies over the first connection | StreamTransport | accepted.put(channel, from); | if (!accepted.containsValue(from)) { accepted.put(channel, from); }
             anotherClusterIsRefused | stops listening after a refusal | StreamTransport | channel.write(Greeting.refused(refusal.get())); | channel.write(Greeting.refused(refusal.get()));\\nlistener.get().close();
             closeCanBeRepeated | throws if it is closed | StreamTransport | Map<NodeId, PeerStream> next = new HashMap<>(); | if (isClosed) { throw new IllegalStateException("closed"); }\\nMap<NodeId, PeerStream> next = new HashMap<>();

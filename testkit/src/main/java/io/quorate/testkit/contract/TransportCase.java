@@ -23,7 +23,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -229,12 +232,19 @@ abstract class TransportCase {
         } while (!to.hasText(text, Duration.ofMillis(50)));
     }
 
+    /** Fails if an action blocks or throws. */
     final void within(String what, Runnable action) throws InterruptedException {
-        Thread thread = new Thread(action, what);
+        FutureTask<Void> task = new FutureTask<>(action, null);
+        Thread thread = new Thread(task, what);
         thread.setDaemon(true);
         thread.start();
-        thread.join(patience().toMillis());
-        assertThat(thread.isAlive()).as("not within %s: %s", patience(), what).isFalse();
+        try {
+            task.get(patience().toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new AssertionError("not within " + patience() + ": " + what, e);
+        } catch (ExecutionException e) {
+            throw new AssertionError(what + ", but throws " + e.getCause(), e.getCause());
+        }
     }
 
     /** False if JUnit runs several tests at the same time. Then each thread and file may belong to any of them. */
