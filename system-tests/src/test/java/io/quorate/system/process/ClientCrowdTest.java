@@ -86,15 +86,22 @@ class ClientCrowdTest {
 
             assertThat(leaderChanges()).as(cluster::outputs).isEqualTo(leaderChanges);
             assertThat(cluster.leader()).isEqualTo(leader);
-            Clients oneMore = Clients.to(address).deadline(PATIENCE).dialer(dialer(certificate));
-            assertThatThrownBy(() -> oneMore.connect(KvTransaction.MACHINE).close())
-                    .isInstanceOfSatisfying(
-                            StartException.class,
-                            e -> assertThat(e.subject()).isEqualTo(StartException.Subject.REFUSED))
-                    .hasMessage(
-                            address + " refuses this client: it has " + MOST + " clients already, which is the limit"
-                                    + " quorate.clients.max: use another node, close clients, or raise the limit");
+            assertOneMoreIsRefused(address, certificate);
         }
+    }
+
+    /** A client that returns to its own address gives up its place for a moment, so a single attempt may be admitted. */
+    private static void assertOneMoreIsRefused(String address, Optional<Path> certificate) throws IOException {
+        Clients oneMore = Clients.to(address).deadline(Duration.ofSeconds(2)).dialer(dialer(certificate));
+        String refusal = address + " refuses this client: it has " + MOST + " clients already, which is the limit"
+                + " quorate.clients.max: use another node, close clients, or raise the limit (a retry can help)";
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThatThrownBy(
+                                () -> oneMore.connect(KvTransaction.MACHINE).close())
+                        .isInstanceOfSatisfying(
+                                StartException.class,
+                                e -> assertThat(e.subject()).isEqualTo(StartException.Subject.REFUSED))
+                        .hasMessage(refusal));
     }
 
     private void start(KvCluster cluster, String node, String certificate) {
