@@ -76,7 +76,8 @@ class RemoteLocksTest {
         SimSetup setup = SimSetup.of(Quorate.with().protocol("raft"), 1);
         cluster = new SimCluster(setup.withNodes(1).withDeadline(6_000), Optional.of(CoordinationState.MACHINE));
         holder = new RemoteWorker(cluster, 1, 1_000);
-        holder.process.moveAway(15);
+        // Even the widest window needs longer than the lease to send the import over this distance.
+        holder.process.moveAway(150);
         CompletableFuture<Lease> request = holder.coordination.lock("a").request(Duration.ofSeconds(10));
         assertThat(cluster.runUntil(request::isDone, 10_000)).isTrue();
         long begin = cluster.nowMillis();
