@@ -1,6 +1,7 @@
 package io.quorate.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.quorate.Quorate;
 import io.quorate.api.Replica;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +70,7 @@ final class OperatorCommandsTest {
             try (Replica<CounterExample> n2 = Quorate.start(file("n2"), CounterExample.MACHINE)) {
                 n2.propose(new Add(40)).join().orThrow();
                 n1.propose(new Add(2)).join().orThrow();
+                await().atMost(Duration.ofMinutes(1)).until(() -> n1.status().canServe());
                 assertThat(admin("status")).contains("n1", second);
                 assertThat(admin("backup", backup)).contains("done");
                 assertThat(admin("reconfigure", "--voters=n1", "--retain")).contains("learners [n2]");
