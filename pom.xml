@@ -58,7 +58,6 @@
     <!-- Higher where tests mostly wait. -->
     <tests.per-core>1</tests.per-core>
     <tests.heap>1g</tests.heap>
-    <tests.timeout>10 m</tests.timeout>
     <!-- The level of the tests, which the profiles quick and deep change. CONTRIBUTING.md explains the tags. -->
     <tests.level>verify</tests.level>
     <tests.excluded>mutant,search</tests.excluded>
@@ -253,7 +252,7 @@
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
-              <configurationParameters>junit.jupiter.execution.timeout.default = ${tests.timeout}
+              <configurationParameters>junit.jupiter.execution.timeout.default = 10 m
                 junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
                 junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.enabled = ${tests.parallel}
@@ -394,8 +393,6 @@
       <id>deep</id>
       <properties>
         <tests.level>deep</tests.level>
-        <!-- Searches share the common fork-join pool, so a short one can wait until the longest one has ended. -->
-        <tests.timeout>1 h</tests.timeout>
         <tests.scenario-seeds/>
         <tests.search-seeds/>
         <maven.javadoc.skip>false</maven.javadoc.skip>

@@ -15,15 +15,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -252,9 +249,8 @@ public final class LifeSearch {
      */
     public Reach run(long from, int count, Predicate<Reach> goesOn) {
         AtomicReference<Reach> total = new AtomicReference<>(nothing());
-        AtomicLong next = new AtomicLong();
         NavigableSet<Long> failed = new ConcurrentSkipListSet<>();
-        LongPredicate goesOnAfter = seed -> {
+        SeedThreads.SHARED.run(from, count, seed -> {
             try {
                 LifeReach run = life(seed, plan(seed)).run();
                 synchronized (total) {
@@ -264,19 +260,7 @@ public final class LifeSearch {
                 failed.add(seed);
                 return false;
             }
-        };
-        IntStream.range(0, Runtime.getRuntime().availableProcessors())
-                .parallel()
-                .forEach(thread -> {
-                    try {
-                        long done = next.getAndIncrement();
-                        while (done < count && goesOnAfter.test(from + done)) {
-                            done = next.getAndIncrement();
-                        }
-                    } finally {
-                        next.set(count); // Whatever ends one thread, the others begin no further seed.
-                    }
-                });
+        });
         if (!failed.isEmpty()) {
             throw shortest(failed.first());
         }

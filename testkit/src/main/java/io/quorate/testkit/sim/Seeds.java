@@ -8,7 +8,6 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 
 /** Runs many simulations with one thread for each processor. Each simulation is deterministic. */
 public final class Seeds {
@@ -65,26 +64,23 @@ public final class Seeds {
     /** Runs seeds until one fails. Repeats the lowest seed that failed, and records its events. */
     static <R> List<R> results(LongFunction<SimSetup> setups, long from, int count, Function<SimSetup, R> run) {
         Map<Long, SimFailure> failures = new ConcurrentSkipListMap<>();
-        List<R> results = LongStream.range(from, from + count)
-                .parallel()
-                .filter(seed -> failures.isEmpty())
-                .mapToObj(seed -> {
-                    try {
-                        return Optional.of(run.apply(setups.apply(seed)));
-                    } catch (SimFailure e) {
-                        failures.put(seed, e);
-                        return Optional.<R>empty();
-                    }
-                })
-                .flatMap(Optional::stream)
-                .toList();
+        Map<Long, R> results = new ConcurrentSkipListMap<>();
+        SeedThreads.SHARED.run(from, count, seed -> {
+            try {
+                results.put(seed, run.apply(setups.apply(seed)));
+                return true;
+            } catch (SimFailure e) {
+                failures.put(seed, e);
+                return false;
+            }
+        });
         for (long seed : failures.keySet()) {
             R repeated = run.apply(setups.apply(seed).recorded());
             throw new SimFailure(
                     "seed " + seed + " failed only once, so it is not deterministic; repeated: " + repeated,
                     failures.get(seed));
         }
-        return results;
+        return List.copyOf(results.values());
     }
 
     /**
