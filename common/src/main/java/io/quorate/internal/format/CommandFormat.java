@@ -20,7 +20,7 @@ import java.util.function.IntUnaryOperator;
 public final class CommandFormat {
     /** The rule by which a command needs a newer version than its class, as text for the developer. */
     public static final String DEFAULTS =
-            "A component with @Since needs its version unless it has its default: 0 or false"
+            "If only a component with @Since needs that version, you can leave it at its default: 0 or false"
                     + " for a primitive type, empty for a collection or an Optional, and null for all other types";
 
     private final Map<Class<?>, Kind> byType = new HashMap<>();
