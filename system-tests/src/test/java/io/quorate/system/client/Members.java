@@ -38,13 +38,24 @@ final class Members<S> implements AutoCloseable {
     }
 
     void start(String node) {
+        start(node, settings);
+    }
+
+    /** Restarts a node with other settings, and waits until it serves. */
+    void restart(String node, String changed) {
+        replica(node).close();
+        start(node, changed);
+        await().atMost(PATIENCE).until(() -> replica(node).status().canServe());
+    }
+
+    private void start(String node, String own) {
         String members = addresses.entrySet().stream()
                 .map(one -> one.getKey() + " = \"" + one.getValue() + "\"")
                 .collect(Collectors.joining(", "));
         String text = "quorate { cluster = bank, protocol = raft, node = " + node + ", members { " + members + " }\n"
                 + "storage-file.directory = "
                 + ConfigUtil.quoteString(directory.resolve(node).toString()) + "\n"
-                + settings.replace("NODE", node) + "\n}";
+                + own.replace("NODE", node) + "\n}";
         replicas.put(node, Quorate.start(ConfigFactory.parseString(text), machine));
     }
 

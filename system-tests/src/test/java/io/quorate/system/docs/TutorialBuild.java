@@ -44,7 +44,7 @@ final class TutorialBuild {
         pack(classes, project.resolve("target/app/seats.jar"));
     }
 
-    private static void compile(List<Path> sources, Path classes) {
+    static void compile(List<Path> sources, Path classes) {
         List<String> arguments = new ArrayList<>(List.of("-Xlint:all,-classfile,-path", "-Werror", "-proc:none"));
         arguments.addAll(List.of("-cp", CLASS_PATH, "-d", classes.toString()));
         sources.forEach(source -> arguments.add(source.toString()));
