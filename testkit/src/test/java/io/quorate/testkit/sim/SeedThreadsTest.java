@@ -57,6 +57,9 @@ class SeedThreadsTest {
                     }
                     spareHasBegun.complete(true);
                     callerHasEnded.join();
+                    while (caller.getState() == Thread.State.RUNNABLE) {
+                        Thread.onSpinWait();
+                    }
                     throw failure;
                 }))
                 .isSameAs(failure);
