@@ -176,7 +176,7 @@ public final class VersionSwitch implements Proposals.Versions {
                 + (version == 0
                         ? " does not report its version; start it, or remove it from the cluster"
                         : " has version " + version
-                                + "; upgrade it, or remove max-application-version from its settings");
+                                + "; upgrade it, or remove max-application-version from its settings and restart it");
     }
 
     /** Describes why the version of this node is not in force yet, as text for the operator; empty if it is. */

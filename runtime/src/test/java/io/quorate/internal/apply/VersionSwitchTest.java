@@ -98,7 +98,9 @@ class VersionSwitchTest {
     void theRefusalNamesTheLaggingNode() {
         reports("n2", 1);
         ticks(1);
-        assertThat(refusal(2, 0)).contains("needs version 2").contains("but n2 has version 1; upgrade it");
+        assertThat(refusal(2, 0))
+                .contains("needs version 2")
+                .contains("but n2 has version 1; upgrade it", "and restart it");
         assertThat(versions.waitsFor().orElseThrow()).contains("version 3").contains("n2 has version 1");
         reports("n2", 2);
         ticks(1);
