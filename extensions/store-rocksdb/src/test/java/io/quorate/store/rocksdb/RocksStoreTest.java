@@ -264,7 +264,9 @@ class RocksStoreTest {
         load(image);
         commit();
         assertThat(Arrays.mismatch(export(), image)).isNegative();
+        store.close(); // While a compaction runs, the directory has both its input and its output.
         assertThat(tableBytes()).isBetween(40_000_000L, 45_000_000L);
+        open();
         store.clear();
         assertThat(scan("")).isEmpty();
         assertThat(tableBytes()).isLessThan(100_000);
