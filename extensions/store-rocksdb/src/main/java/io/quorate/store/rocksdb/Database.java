@@ -163,8 +163,6 @@ final class Database implements AutoCloseable {
     void clear(boolean isViewed) throws RocksDBException {
         if (!isViewed) {
             // The position that marks the content as incomplete must not depend on the log when the files are gone.
-            LOG.warn(
-                    "another program has deleted or replaced a *.log file of RocksDB. Stop that program; a new log begins");
             flush();
             Optional<byte[]> last = lastKey();
             if (last.isPresent()) {
