@@ -54,7 +54,7 @@ class ClientsMoveToTlsTest {
             }
             assertThatThrownBy(() -> plain.connect(Bank.MACHINE))
                     .isInstanceOf(StartException.class)
-                    .hasMessageContaining("give the client a certificate");
+                    .hasMessageContaining("give the client a certificate (docs/tls.md)");
         }
     }
 

@@ -136,7 +136,7 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     private String adviceForTls(int format, byte[] body) {
         if (isClient) {
-            return "give the client a certificate (docs/clients.md)";
+            return "give the client a certificate (docs/tls.md)";
         }
         return format == Handshake.VISIT_FORMAT && Handshake.knock(body).stays()
                 ? "add --tls and the directory with your certificate"

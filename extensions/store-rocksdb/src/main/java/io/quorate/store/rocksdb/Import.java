@@ -10,7 +10,7 @@ import org.rocksdb.WriteOptions;
 
 /**
  * Writes an export to a database, in batches that bypass the write-ahead log, and then flushes them. The keys ascend, so
- * compactions only move most of the new files.
+ * a compaction can move most of the new files without rewriting them.
  *
  * <p>Ingestion of SST files is not safe: if the sync of the manifest fails, RocksDB deletes a file that the manifest names,
  * and cannot open the database again.
