@@ -122,6 +122,7 @@ class TypeHistoryTest {
                 arguments(second(Longer.Order.class, Size.class).version(3), "mark it with @Since(NEXT)"),
                 arguments(second(Stale.Order.class, Stale.Size.class), "constant LARGE is new, but has the @Since"),
                 arguments(second(Unmarked.Order.class, Size.class), "component note has moved from version 2 to 1"),
+                arguments(second(Unmarked.Order.class, Size.class), "Restore version 2, unless it was a mistake"),
                 arguments(
                         StateMachine.of(First::new)
                                 .value(2, Size.class)

@@ -67,7 +67,9 @@ public final class ShapeDoubts {
                 .or(() -> ShapeEdits.lostVersion(before, release).map(edit -> before.title() + ": " + edit))
                 .or(() -> now.filter(one -> declaresVersion(one) && one.since() != before.since())
                         .map(one -> subject(one, release) + " has moved from version " + before.since() + " to "
-                                + one.since() + ", so releases disagree about when commands may use it"));
+                                + one.since()
+                                + ", so releases disagree about when commands may use it. Restore version "
+                                + before.since() + ", unless it was a mistake that this release corrects"));
     }
 
     private static boolean declaresVersion(Element one) {

@@ -103,7 +103,8 @@ public final class ClientServer implements Reception {
             return Optional.of((visitor.client().isEmpty()
                             ? "it admits no client without a certificate"
                             : "it does not admit the client " + name)
-                    + ": list its rights in quorate.clients.allow." + name + " on all nodes (docs/clients.md)");
+                    + ": list its rights in quorate.clients.allow." + name
+                    + " on all nodes, and restart them one by one (docs/clients.md)");
         }
         if (visitor.client().isEmpty() && !visitor.isLocal() && !settings.insecure()) {
             return Optional.of("it refuses clients from other machines, because there is no authentication: use"

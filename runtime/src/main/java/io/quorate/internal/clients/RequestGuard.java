@@ -100,7 +100,8 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
     private static <T> T withoutNull(T request) {
         Optional<String> place = Nulls.find(request);
         if (place.isPresent()) {
-            throw new Refusal(place.get() + " is null, which a remote client may not send; use Optional instead");
+            throw new Refusal(place.get() + " is null, which a remote client may not send; use Optional instead."
+                    + " A component that older clients lack needs @Since");
         }
         return request;
     }

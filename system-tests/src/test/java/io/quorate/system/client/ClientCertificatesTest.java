@@ -111,7 +111,10 @@ class ClientCertificatesTest {
 
     @Test
     void anUnlistedNameDoesNotCountAsAnonymous() throws IOException {
-        assertRefused(clients().tls(certificate(Role.CLIENT, "guest")), Subject.REFUSED, "quorate.clients.allow.guest");
+        assertRefused(
+                clients().tls(certificate(Role.CLIENT, "guest")),
+                Subject.REFUSED,
+                "quorate.clients.allow.guest on all nodes, and restart them one by one");
     }
 
     @Test
