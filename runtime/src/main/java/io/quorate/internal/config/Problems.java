@@ -3,6 +3,7 @@ package io.quorate.internal.config;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigOriginFactory;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import io.quorate.api.ConfigurationException;
@@ -13,6 +14,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Collects the problems of one configuration, and finds the place of each key in it. */
@@ -22,6 +25,8 @@ final class Problems {
      * unreadable.
      */
     private static final int SHORTEST_SECRET = 4;
+
+    private static final Pattern FIRST_PLACE = Pattern.compile("merge of ((.+?): (\\d{1,9}))");
 
     private final Config given;
     private final List<Found> found = new ArrayList<>();
@@ -101,7 +106,26 @@ final class Problems {
             }
             at = next;
         }
-        return given.isEmpty() && at.origin().filename() == null ? Optional.empty() : Optional.of(at.origin());
+        return given.isEmpty() && at.origin().filename() == null
+                ? Optional.empty()
+                : Optional.of(withoutVariables(at.origin()));
+    }
+
+    /**
+     * Returns the line of a value that contains environment variables. The library keeps it only in a description such as
+     * {@code merge of n1.conf: 8,env variables,n1.conf: 8}. Other origins stay as they are.
+     */
+    private static ConfigOrigin withoutVariables(ConfigOrigin origin) {
+        String places = origin.description().replace("env variables,", "").replace(",env variables", "");
+        Matcher first = FIRST_PLACE.matcher(places);
+        boolean isOneLine = !places.equals(origin.description())
+                && first.lookingAt()
+                && places.substring(first.end())
+                        .replace("," + first.group(1), "")
+                        .isEmpty();
+        return isOneLine
+                ? ConfigOriginFactory.newSimple(first.group(2)).withLineNumber(Integer.parseInt(first.group(3)))
+                : origin;
     }
 
     /**
