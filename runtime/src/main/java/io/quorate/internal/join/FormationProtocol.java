@@ -340,10 +340,18 @@ final class FormationProtocol {
             return "the settings of " + disagree + " differ from those of " + self + " in cluster, members, protocol or"
                     + " quorums; make them equal";
         }
+        return waitsForFirstMembers();
+    }
+
+    private String waitsForFirstMembers() {
         TreeSet<NodeId> missing = new TreeSet<>(plan.members().keySet());
         missing.removeAll(blank.keySet());
-        return missing.isEmpty()
-                ? "waits for " + plan.members().firstKey() + " to form the cluster"
-                : "waits for " + missing + " to start, and then forms the cluster" + ifTheyRun();
+        if (missing.isEmpty()) {
+            return "waits for " + plan.members().firstKey() + " to form the cluster";
+        }
+        String next = isOutside()
+                ? " to answer. This node is no first member, so it must then be added"
+                : " to start, and then forms the cluster";
+        return "waits for " + missing + next + ifTheyRun();
     }
 }

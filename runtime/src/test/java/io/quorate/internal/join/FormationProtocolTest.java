@@ -188,6 +188,13 @@ class FormationProtocolTest {
     }
 
     @Test
+    void aNodeOutsideTheFirstMembersDoesNotPromiseToFormTheCluster() {
+        FormationProtocol n4 = forming("n4", plan("raft", "n1", "n2"));
+        assertThat(n4.waitsFor())
+                .isEqualTo("waits for [n1, n2] to answer. This node is no first member, so it must then be added");
+    }
+
+    @Test
     void strangersDoNotCount() {
         InitialCluster plan = plan("raft", "n1", "n2");
         FormationProtocol n1 = founder(plan);
