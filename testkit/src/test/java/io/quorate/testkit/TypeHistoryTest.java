@@ -119,7 +119,9 @@ class TypeHistoryTest {
                 arguments(released.command(3, Reset.class).version(3), "add it after .version(NEXT)"),
                 arguments(released.with(100, PART), "part 100 is new without a new version"),
                 arguments(second(Longer.Order.class, Size.class), "component by is new, but has the @Since of a known"),
-                arguments(second(Longer.Order.class, Size.class).version(3), "mark it with @Since(NEXT)"),
+                arguments(
+                        second(Longer.Order.class, Size.class).version(3),
+                        "mark it with @Since(NEXT), and append .version(NEXT)"),
                 arguments(second(Stale.Order.class, Stale.Size.class), "constant LARGE is new, but has the @Since"),
                 arguments(second(Unmarked.Order.class, Size.class), "component note has moved from version 2 to 1"),
                 arguments(second(Unmarked.Order.class, Size.class), "Restore version 2, unless it was a mistake"),

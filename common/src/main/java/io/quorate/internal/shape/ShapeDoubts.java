@@ -86,10 +86,11 @@ public final class ShapeDoubts {
         }
         return mistake(now, stored)
                 .map(mistake -> subject(now, release) + " " + mistake + ", so nodes with the previous release may be"
-                        + " degraded when a command uses it. Unless version " + now.since() + " is still unreleased, "
+                        + " degraded when a command uses it, and calls of clients with that release may fail."
+                        + " Unless version " + now.since() + " is still unreleased, "
                         + (now.path().equals(now.subject())
                                 ? "add it after .version(NEXT)"
-                                : "mark it with @Since(NEXT)"));
+                                : "mark it with @Since(NEXT), and append .version(NEXT)"));
     }
 
     /** Describes an addition to a known version. The members of a new class need no version of their own. */

@@ -127,7 +127,10 @@ class ShapeEditsTest {
         assertThat(ShapeDoubts.of(before, shape(Account.class, Kind.class)))
                 .singleElement()
                 .asString()
-                .contains("constant EXPENSE has no @Since");
+                .contains(
+                        "constant EXPENSE has no @Since",
+                        "nodes with the previous release",
+                        "clients with that release");
     }
 
     @Test
