@@ -1,6 +1,6 @@
 package io.quorate.cli;
 
-import io.quorate.api.Configuration;
+import io.quorate.api.NodeId;
 import io.quorate.cli.Answer.Outcome;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.recovery.NodeDirectory;
@@ -14,6 +14,8 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -71,12 +73,17 @@ final class RestoreCommand implements Callable<Integer> {
                         BackupText.values(backup)));
             }
             String members = "";
+            Set<NodeId> restored = new TreeSet<>();
             for (Path configuration : configurations) {
-                members = restore(backup, configuration, printer);
+                NodeDirectory node = Main.builder(spec.commandLine()).directory(configuration);
+                members = restore(backup, node);
+                printer.progress("restored", configuration.toString());
+                restored.add(node.settings().node());
             }
             return printer.print(Answer.done(
                     "the directories begin with " + BackupText.of(backup) + ". The new cluster has the members "
                             + members + ". Start them when each one is restored from this backup"
+                            + ". This command has restored " + restored
                             + BackupText.noteOnTypes(backup, file),
                     BackupText.values(backup)));
         } catch (AccessDeniedException | NoSuchFileException | NotDirectoryException e) {
@@ -94,15 +101,12 @@ final class RestoreCommand implements Callable<Integer> {
                 Files.isReadable(file), "the backup " + file + " cannot be read; check its path and its permissions");
     }
 
-    private String restore(BackupFile backup, Path configuration, AnswerPrinter printer) throws IOException {
-        NodeDirectory node = Main.builder(spec.commandLine()).directory(configuration);
+    private String restore(BackupFile backup, NodeDirectory node) throws IOException {
         try (RestoredDirectory directory = new RestoredDirectory(node, file, backup)) {
             if (node.settings().stateDirectory().isPresent()) {
                 checkIsEmpty(node.settings().stateDirectory().get());
             }
-            Configuration members = directory.restore();
-            printer.progress("restored", configuration.toString());
-            return members.voterIds().toString();
+            return directory.restore().voterIds().toString();
         }
     }
 

@@ -93,7 +93,12 @@ class DisasterTest {
                     .contains("needs another name");
             ends(ExitCode.FAILED, "restore", damaged(file), "-c", restored.file("n1"));
             assertThatThrownBy(() -> restored.start("n1")).hasMessageContaining("has not ended");
-            ends(ExitCode.OK, "restore", file, "-c", restored.file("n1"), "-c", restored.file("n2"));
+            assertThat(ends(ExitCode.OK, "restore", file, "-c", restored.file("n1"), "-c", restored.file("n1"))
+                            .out())
+                    .contains("This command has restored [n1]");
+            assertThat(ends(ExitCode.OK, "restore", file, "-c", restored.file("n1"), "-c", restored.file("n2"))
+                            .out())
+                    .contains("This command has restored [n1, n2]");
             ends(ExitCode.OK, "restore", file, "-c", restored.file("n2"), "-c", restored.file("n3"));
 
             NODES.forEach(restored::start);
