@@ -25,6 +25,7 @@ public final class Baseline {
     private static final String RELEASES = """
             0.1.0 8957476f
             0.2.0 23984f7f
+            0.3.0 b4f11a9c
             """;
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
