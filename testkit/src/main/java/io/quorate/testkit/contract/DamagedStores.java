@@ -95,9 +95,12 @@ final class DamagedStores<S> {
                 return true;
             }
         } catch (IOException e) {
-            assertThat(e.getMessage())
-                    .as("the message for the operator in %s, %s", e, when)
-                    .isNotBlank();
+            // Without a message, the operator sees the class, and one such as EOFException names the cause.
+            if (e.getClass() == IOException.class || e.getMessage() != null) {
+                assertThat(e.getMessage())
+                        .as("the message for the operator in %s, %s", e, when)
+                        .isNotBlank();
+            }
             return true;
         } catch (RuntimeException e) {
             throw new AssertionError(when + ", the store must refuse with an IOException, but throws " + e, e);

@@ -1,8 +1,11 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.quorate.api.Store;
+import java.io.EOFException;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -39,6 +42,28 @@ final class StoreContractBitesTest {
             throw skipped;
         }
         assertThat(caught.getCause().toString()).contains(flaw.verdict).hasSizeLessThan(1000);
+    }
+
+    /** {@code DataInputStream} throws such an exception for a shortened file. */
+    @Test
+    void aRefusalNeedsNoMessageIfItsClassNamesTheCause() {
+        assertThatCode(() -> damageAStoreThatRefusesWith(new EOFException())).doesNotThrowAnyException();
+    }
+
+    private void damageAStoreThatRefusesWith(IOException refusal) throws Exception {
+        StoreContract<?> contract = new ToyStoreContractTest() {
+            @Override
+            protected Store<ToyStore.Table> open(Path directory) throws IOException {
+                try {
+                    return super.open(directory);
+                } catch (IOException e) {
+                    throw refusal;
+                }
+            }
+        };
+        contract.root = root;
+        contract.triesEveryStep = false;
+        contract.aClosedStoreWithDamagedFilesHasAWholeCommitOrRefuses();
     }
 
     @Test
