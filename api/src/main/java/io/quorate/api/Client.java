@@ -70,12 +70,13 @@ public interface Client<S> extends AutoCloseable {
      * Waits until a query has an answer. A node asks it at once, and again when the state has changed; for a remote
      * client, at most every 10 ms. So an answer that lasts only for a short time may be missed.
      *
-     * <p>There is no deadline. Use {@link CompletableFuture#orTimeout} for one, or cancel the future.
+     * <p>There is no deadline. Use {@link CompletableFuture#orTimeout} for one, or cancel the future. If the cluster
+     * loses history, the watch of a remote client goes on with the state that the cluster has then.
      *
      * @param query a query that the {@link StateMachine} contains; empty if there is no answer yet
      * @param <A> the type of the answer
-     * @return the answer. The future fails if the query throws or is refused, if this client is closed, if the cluster has lost
-     *     history that a remote client has seen, or if too many watches wait: 64 on a remote client, including its subscriptions
+     * @return the answer. The future fails if the query throws or is refused, if this client is closed, or if too many
+     *     watches wait: 64 on a remote client, including its subscriptions
      * @throws IllegalArgumentException if the state machine does not contain the query, or if it cannot be encoded
      */
     <A> CompletableFuture<A> watch(Query<S, Optional<A>> query);

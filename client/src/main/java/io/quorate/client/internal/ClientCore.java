@@ -328,7 +328,7 @@ public final class ClientCore {
     }
 
     private void historyLost(String reason) {
-        LOG.warn("{}. Recent writes may be missing; leases, sessions, watches and subscriptions end", reason);
+        LOG.warn("{}. Recent writes may be missing; leases, sessions and subscriptions end", reason);
         List.copyOf(active).forEach(source -> source.historyLost(reason));
     }
 }

@@ -19,20 +19,11 @@ import java.util.function.Consumer;
  * </ul>
  */
 final class ClusterHistory {
-    /**
-     * What a node says about its cluster.
-     *
-     * @param restoredFrom empty if the cluster was not restored
-     * @param lineage 0 if it is not known yet
-     */
-    record Claim(String name, String restoredFrom, long lineage) {}
-
     private final Consumer<String> lost;
-    /** The names of the clusters that the client has followed, and of those from which they were restored. */
-    private final Set<String> family = new HashSet<>();
+    /** The lineages of the clusters that the client has left. It never returns to one of them. */
+    private final Set<Long> left = new HashSet<>();
 
-    private Optional<String> name = Optional.empty();
-    private long lineage;
+    private Optional<Claim> own = Optional.empty();
     private long seen;
     /** The era of {@link #seen}. */
     private Era era = Era.UNKNOWN;
@@ -48,7 +39,7 @@ final class ClusterHistory {
 
     /** Returns the name of the cluster; empty until a node has admitted the client. */
     Optional<String> name() {
-        return name;
+        return own.map(Claim::name);
     }
 
     /** Returns the highest index that the client has seen. No answer may come from an older state. */
@@ -66,7 +57,7 @@ final class ClusterHistory {
         long reached = Math.max(index, newest.first());
         if (reached > seen) {
             seen = reached;
-            era = newest;
+            era = newest.completedBy(era);
         }
     }
 
@@ -76,17 +67,21 @@ final class ClusterHistory {
     }
 
     /**
-     * Returns the reason why the client must not use a node. The address of a member may mean another machine here, so the
-     * client goes over to another cluster only at an address that it was given.
+     * Returns the reason why the client must not use a node, even if its own cluster is gone. The address of a member may mean
+     * another machine here, so the client goes over to a successor only at an address that it was given.
      */
     Optional<String> objection(Claim claim, boolean isGiven) {
-        if (name.isEmpty() || isSame(claim)) {
+        if (isSame(claim)) {
             return Optional.empty();
         }
-        String other = "belongs to cluster " + ForeignText.cut(claim.name);
-        if (!family.contains(claim.name) && !family.contains(claim.restoredFrom)) {
-            return Optional.of(other + ", not to " + name.get() + ", and is not known to be restored from it. Check the"
-                    + " address; to use that cluster, create a new client");
+        Claim present = own.orElseThrow();
+        String other = "belongs to cluster " + ForeignText.cut(claim.name());
+        if ((claim.lineage() != 0 && left.contains(claim.lineage())) || !claim.succeeds(present)) {
+            return Optional.of(other
+                    + (claim.name().equals(present.name())
+                            ? ", but to an earlier or differently recovered one than the client has used"
+                            : ", not to " + present.name() + ", and is not known to be restored from it")
+                    + ". Check the address; to use that cluster, create a new client");
         }
         return isGiven
                 ? Optional.empty()
@@ -97,32 +92,36 @@ final class ClusterHistory {
 
     /** True unless a node is known to belong to another cluster than the one that the client follows. */
     boolean isSame(Claim claim) {
-        return name.equals(Optional.of(claim.name)) && (claim.lineage == 0 || lineage == 0 || claim.lineage == lineage);
+        return own.map(claim::mayBe).orElse(true);
     }
 
-    /** Notes a node without an objection. The first one fixes the cluster, even if it does not serve. */
+    /** True if a cluster was recovered from the one that the client follows. */
+    boolean isRecovery(Claim claim) {
+        return own.filter(claim::isRecoveredFrom).isPresent();
+    }
+
+    /**
+     * Notes a node without an objection. The first one fixes the cluster, even if it does not serve. A later one may know
+     * more about the same cluster, because it has started completely, or runs a newer release.
+     */
     void meet(Claim claim) {
-        if (name.isEmpty() || isSame(claim)) {
-            name = Optional.of(claim.name);
-            lineage = lineage == 0 ? claim.lineage : lineage;
-            family.add(claim.name);
-            if (!claim.restoredFrom.isEmpty()) {
-                family.add(claim.restoredFrom);
-            }
+        boolean knowsMore = own.map(known -> known.lineage() == 0).orElse(true)
+                || (claim.lineage() != 0 && claim.descent().isComplete());
+        if (isSame(claim) && knowsMore) {
+            own = Optional.of(claim);
         }
     }
 
     /** Notes a node without an objection that serves. Its cluster is the client's from now on. */
     void follow(Claim claim) {
         if (!isSame(claim)) {
-            boolean isRenamed = !name.equals(Optional.of(claim.name));
-            name = Optional.of(claim.name);
-            lineage = claim.lineage;
-            meet(claim);
+            Claim before = own.orElseThrow();
+            left.add(before.lineage());
+            own = Optional.of(claim);
             lose(
-                    isRenamed
-                            ? "it was restored from a backup, and is now called " + ForeignText.cut(claim.name)
-                            : "it was recovered, restored again, or started with empty directories");
+                    claim.name().equals(before.name())
+                            ? "it was recovered, restored again, or started with empty directories"
+                            : "it was restored from a backup, and is now called " + ForeignText.cut(claim.name()));
         }
     }
 
@@ -139,6 +138,7 @@ final class ClusterHistory {
     private void lose(String cause) {
         lostUpTo = Math.max(lostUpTo, seen);
         seen = 0;
+        era = Era.UNKNOWN;
         losses.incrementAndGet();
         lost.accept("the cluster has lost history: " + cause);
     }

@@ -25,6 +25,10 @@ final class NodeChoice {
     /** The number of rounds that have begun since a node served. */
     private int rounds;
 
+    private boolean isSurveyDue;
+    /** True if the present round was begun by {@link #survey}. */
+    private boolean isSurvey;
+
     NodeChoice(List<String> seeds, Randomness random) {
         this.seeds = List.copyOf(seeds);
         this.random = random;
@@ -40,10 +44,11 @@ final class NodeChoice {
 
     /** Returns the next address. The node that the client has just left comes last in a new round. */
     String next() {
-        if (round.isEmpty()) {
-            List<String> others = members.stream().filter(one -> !isSeed(one)).toList();
-            round.addAll(random.some(seeds, seeds.size()));
-            round.addAll(random.some(others, others.size()));
+        if (round.isEmpty() || isSurveyDue) {
+            isSurvey = isSurveyDue;
+            isSurveyDue = false;
+            addMissing(seeds);
+            addMissing(members.stream().filter(one -> !isSeed(one)).toList());
             if (round.remove(last)) {
                 round.add(last);
             }
@@ -53,9 +58,33 @@ final class NodeChoice {
         return last;
     }
 
+    private void addMissing(List<String> addresses) {
+        List<String> missing = addresses.stream()
+                .distinct()
+                .filter(one -> !round.contains(one))
+                .toList();
+        round.addAll(random.some(missing, missing.size()));
+    }
+
+    /** Lets all other known addresses come next, and then the present one again. */
+    void survey() {
+        isSurveyDue = true;
+    }
+
+    /** True if further addresses of a survey follow the present one. */
+    boolean isSurveying() {
+        return isSurvey && !round.isEmpty();
+    }
+
+    /** True if the present address is the last one of a survey. */
+    boolean hasSurveyed() {
+        return isSurvey && round.isEmpty();
+    }
+
     /** Lets an address come next. If its node does not serve, the one that the client leaves for it follows. */
     void prefer(String address) {
         round.clear();
+        isSurvey = false;
         round.add(address);
         round.add(last);
     }
@@ -89,6 +118,7 @@ final class NodeChoice {
     /** Notes that the present node serves well. */
     void served() {
         round.clear();
+        isSurvey = false;
         rounds = 0;
     }
 }

@@ -2,7 +2,6 @@ package io.quorate.client.internal;
 
 import io.quorate.api.StartException;
 import io.quorate.api.StartException.Subject;
-import io.quorate.client.internal.ClusterHistory.Claim;
 import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Service;
@@ -40,6 +39,7 @@ final class NodeContact {
     private final ClientCore core;
     private final ClientNetwork network;
     private final NodeChoice choice;
+    private final Succession succession;
     private final Shape types;
 
     /** Null between two attempts. */
@@ -76,6 +76,7 @@ final class NodeContact {
         this.core = core;
         this.network = network;
         this.choice = new NodeChoice(core.setup.seeds(), core.setup.random());
+        this.succession = new Succession(choice);
         this.homecoming = new Homecoming(network, core.setup.seeds(), core.setup.random());
         this.types = types;
     }
@@ -100,7 +101,7 @@ final class NodeContact {
         return isOpen ? link : null;
     }
 
-    /** Returns the newest admission. */
+    /** Returns the newest admission to the cluster that the client follows. */
     Optional<Welcome> welcome() {
         return welcome;
     }
@@ -186,6 +187,7 @@ final class NodeContact {
         isOpen = true;
         int checksum = RemoteCodec.checksum(types.sharedText());
         link.tell(RemoteRequest.Cancel.NEWER_CLIENT);
+        link.tell(RemoteRequest.Cancel.READS_DESCENT);
         ask(new RemoteRequest.Greet(link.nextId(), checksum), link.patience().toMillis() / Ticks.MILLIS);
     }
 
@@ -210,7 +212,10 @@ final class NodeContact {
         } else if (answer instanceof Welcome admitted) {
             welcomed(admitted);
         } else if (!isWelcome) {
+            succession.answered(link.address(), false);
             leaveAfterAnswer("is overloaded");
+        } else if (answer instanceof RemoteAnswer.Descent descent) {
+            link.descent = Optional.of(descent);
         } else if (answer instanceof Standing standing) {
             stands(standing);
         } else if (resumeId != 0 && answer.id() == resumeId) {
@@ -223,7 +228,8 @@ final class NodeContact {
     }
 
     private void welcomed(Welcome admitted) {
-        Claim claim = claim(admitted, 0);
+        link.welcome = Optional.of(admitted);
+        Claim claim = link.claim(0);
         if (leavesForeign(claim)) {
             return;
         }
@@ -242,7 +248,7 @@ final class NodeContact {
         isDoubted = false;
         answerDue = 0;
         due = core.now() + ANSWER_TICKS;
-        welcome = Optional.of(admitted);
+        welcome = welcome.or(() -> link.welcome);
         reader = new AnswerReader(core.formats, ofNode);
         admission.complete(null);
     }
@@ -251,10 +257,6 @@ final class NodeContact {
         return Optional.of(ShapeEdits.conflicts(ofNode, types))
                 .filter(edits -> !edits.isEmpty() && !edits.areAcceptedByWriter())
                 .map(edits -> ForeignText.cut(edits.line()));
-    }
-
-    private Claim claim(Welcome admitted, long lineage) {
-        return new Claim(admitted.cluster(), link.restoredFrom.orElse(""), lineage);
     }
 
     private boolean leavesForeign(Claim claim) {
@@ -266,25 +268,44 @@ final class NodeContact {
         return objection.isPresent();
     }
 
+    /** Leaves a node of a successor, unless the client's own cluster is gone. */
+    private boolean leavesSuccessor(Claim claim) {
+        Optional<String> objection = succession.objection(core.history.isRecovery(claim));
+        objection.ifPresent(this::leaveAfterAnswer);
+        return objection.isPresent();
+    }
+
     private void stands(Standing standing) {
-        Claim claim = claim(welcome.orElseThrow(), standing.lineage());
+        Claim claim = link.claim(standing.lineage());
         if (leavesForeign(claim)) {
             return;
         }
         obstacles.admitted();
-        core.history.meet(claim);
+        if (core.history.isSame(claim)) {
+            meetOwn(claim, standing);
+        } else if (leavesSuccessor(claim)) {
+            return;
+        }
         if (standing.service() != Service.SERVES) {
             cannotServe(standing);
         } else if (service != Service.SERVES) {
             core.history.follow(claim);
+            meetOwn(claim, standing);
             service = Service.SERVES;
             isDoubted = false;
             resume();
         }
-        if (standing.lineage() != 0
-                && core.history.isSame(claim)
-                && !standing.members().isEmpty()) {
-            choice.members(standing.members());
+    }
+
+    /** A node without a lineage has only the name of the client's cluster. It may wait to join a successor. */
+    private void meetOwn(Claim claim, Standing standing) {
+        core.history.meet(claim);
+        welcome = link.welcome;
+        if (standing.lineage() != 0) {
+            succession.answered(link.address(), standing.service() == Service.SERVES);
+            if (!standing.members().isEmpty()) {
+                choice.members(standing.members());
+            }
         }
     }
 
@@ -337,6 +358,7 @@ final class NodeContact {
 
     /** Leaves a node that does not admit this client. */
     void refused(Subject subject, String reason) {
+        succession.answered(link.address(), false);
         obstacles.refused(link.address(), subject, reason);
         moveOn();
     }

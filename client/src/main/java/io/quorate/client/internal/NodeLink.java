@@ -39,6 +39,10 @@ public final class NodeLink {
 
     /** Present if the node runs 0.3.0 or later; see {@link RemoteAnswer.Ancestry}. */
     Optional<String> restoredFrom = Optional.empty();
+    /** Present if the node runs 0.4.0 or later, and knows its cluster. */
+    Optional<RemoteAnswer.Descent> descent = Optional.empty();
+    /** Present since the node has admitted the client. */
+    Optional<RemoteAnswer.Welcome> welcome = Optional.empty();
     /** The newest era that the node has named. An earlier release names none. */
     Era era = Era.UNKNOWN;
 
@@ -103,6 +107,14 @@ public final class NodeLink {
 
     boolean hasRoomForWait() {
         return waiting < RemoteLimits.WAITING_REQUESTS;
+    }
+
+    /** Returns what the node has said about its cluster since its welcome. */
+    Claim claim(long lineage) {
+        return new Claim(
+                welcome.orElseThrow().cluster(),
+                lineage,
+                descent.orElseGet(() -> RemoteAnswer.Descent.of(restoredFrom.orElse(""))));
     }
 
     /** True if the node reads the requests of 0.3.0. */

@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A watch. It asks about the state and not about events, so a move to another node loses nothing.
+ * A watch. It asks about the state and not about events, so a move to another node loses nothing, and after lost history
+ * it asks the state that the cluster has then.
  *
  * @param <A> the type of the answer
  */
@@ -45,11 +46,6 @@ final class RemoteWatch<A> extends RepeatedCalls.Repeated {
         } else {
             repeat(ClientCore.RETRY_TICKS);
         }
-    }
-
-    @Override
-    void historyLost(String reason) {
-        abandon(reason + ". Read the state, and watch again");
     }
 
     @Override

@@ -7,6 +7,7 @@
  * <tr><td>{@code NodeContact}, {@code NodeChoice}<td>keep a connection to one node that serves, and choose the next one
  * <tr><td>{@code Obstacles}, {@code Homecoming}<td>know why none serves, and lead back to the given addresses
  * <tr><td>{@code ClusterHistory}<td>decides which cluster the client follows, and notices when that has lost history
+ * <tr><td>{@code Claim}, {@code Succession}<td>tell if another cluster is a successor, and if the own one is gone
  * <tr><td>{@code NodeLink}, {@code WideWindow}<td>number the requests of one connection, and decide how many are under way
  * <tr><td>{@code CommandStream}<td>sends the commands of a session in order, and repeats them
  * <tr><td>{@code ImplicitSession}, {@code RemoteSession}<td>the session behind {@code propose}, and those with tokens

@@ -17,6 +17,11 @@ public record Era(long first, long leader, long mark) {
         return differ(leader, other.leader) || differ(mark, other.mark);
     }
 
+    /** Returns this era with the mark of another description of it. A node that began with a snapshot lacks the mark. */
+    public Era completedBy(Era other) {
+        return mark == 0 && leader != 0 && leader == other.leader ? new Era(first, leader, other.mark) : this;
+    }
+
     private static boolean differ(long one, long other) {
         return one != 0 && other != 0 && one != other;
     }

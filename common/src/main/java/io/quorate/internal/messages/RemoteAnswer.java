@@ -76,11 +76,31 @@ public sealed interface RemoteAnswer {
 
     /**
      * Comes before the welcome of a {@linkplain RemoteRequest.Cancel#NEWER_CLIENT newer client}. Only such a client gets this
-     * answer and the next three.
+     * answer, {@link InEra}, {@link Lent} and {@link Room}.
      *
      * @param restoredFrom the name of the cluster from whose backup this one was made; empty if there is none
      */
     record Ancestry(long id, String restoredFrom) implements RemoteAnswer {}
+
+    /**
+     * Comes before the first {@link Standing} with a lineage, for a client that {@linkplain RemoteRequest.Cancel#READS_DESCENT
+     * reads it}.
+     *
+     * @param restoredFrom as in {@link Ancestry}
+     * @param restoredAt the first index after that backup; 0 if there is none, or if it is not known
+     * @param formerLineages the lineages before each recovery, the newest one first
+     */
+    record Descent(long id, String restoredFrom, long restoredAt, List<Long> formerLineages) implements RemoteAnswer {
+        /** Returns what a client knows from a node of an earlier release. */
+        public static Descent of(String restoredFrom) {
+            return new Descent(UNASKED, restoredFrom, 0, List.of());
+        }
+
+        /** True if this says more than a node of an earlier release can. */
+        public boolean isComplete() {
+            return restoredAt != 0 || !formerLineages.isEmpty();
+        }
+    }
 
     /** Names the newest era. Until the next one of these, each index in an answer is in this era or before it. */
     record InEra(long id, Era era) implements RemoteAnswer {}

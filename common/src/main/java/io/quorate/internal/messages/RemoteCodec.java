@@ -5,6 +5,7 @@ import io.quorate.internal.messages.RemoteAnswer.Applied;
 import io.quorate.internal.messages.RemoteAnswer.Behind;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Commands;
+import io.quorate.internal.messages.RemoteAnswer.Descent;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.InEra;
 import io.quorate.internal.messages.RemoteAnswer.Lent;
@@ -172,7 +173,16 @@ public final class RemoteCodec {
                     12,
                     Room.class,
                     (it, out) -> out.number(it.id()).number(it.bytes()),
-                    in -> new Room(in.number(), in.number(Integer.MAX_VALUE)));
+                    in -> new Room(in.number(), in.number(Integer.MAX_VALUE)))
+            .add(
+                    13,
+                    Descent.class,
+                    RemoteCodec::write,
+                    in -> new Descent(
+                            in.number(),
+                            in.text(MAX_TEXT_BYTES),
+                            in.number(),
+                            in.list(in.remaining(), WireInput::bits)));
 
     private RemoteCodec() {}
 
@@ -220,6 +230,11 @@ public final class RemoteCodec {
 
     private static void write(Welcome it, WireOutput out) {
         out.number(it.id()).text(it.cluster()).flag(it.maySubscribe()).text(it.types());
+    }
+
+    private static void write(Descent it, WireOutput out) {
+        out.number(it.id()).text(it.restoredFrom()).number(it.restoredAt());
+        out.list(it.formerLineages(), (lineage, to) -> to.bits(lineage));
     }
 
     private static void write(Standing it, WireOutput out) {

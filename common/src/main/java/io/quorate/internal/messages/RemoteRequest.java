@@ -73,6 +73,9 @@ public sealed interface RemoteRequest extends FramePart {
     record Cancel(long id) implements RemoteRequest {
         /** Comes before the greeting, and says that the client reads the answers of 0.3.0. Earlier nodes ignore it. */
         public static final Cancel NEWER_CLIENT = new Cancel(RemoteAnswer.UNASKED);
+
+        /** Comes before the greeting, and says that the client reads a {@link RemoteAnswer.Descent}. Nodes before 0.4.0 ignore it. */
+        public static final Cancel READS_DESCENT = new Cancel(Long.MAX_VALUE);
     }
 
     // Only for a node that has sent a RemoteAnswer.Ancestry. An earlier one would dismiss the client.

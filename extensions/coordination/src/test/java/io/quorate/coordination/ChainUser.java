@@ -7,6 +7,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
+import io.quorate.internal.lanes.SeenHistory;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -61,15 +62,18 @@ final class ChainUser implements Subscriber {
     long hash;
     /** The highest index that this client has seen since the last loss that it has noticed. */
     long highest;
-    /** The number of losses that have ended its watch. */
-    int losses;
+
+    private int losses;
+    private SeenHistory<Chain> history;
 
     ChainUser(Client<Chain> client, RemoteWorker worker, Set<Step> steps, List<String> violations) {
         this.client = client;
         this.worker = worker;
         this.steps = steps;
         this.violations = violations;
-        watch();
+        this.history = SeenHistory.of(client);
+        CompletionStage<Long> watch = client.watch(new Never());
+        watch.whenComplete((answer, failure) -> violations.add("a watch has ended: " + failure));
         subscribe(0);
     }
 
@@ -85,13 +89,14 @@ final class ChainUser implements Subscriber {
         return hash * 1_000_003 + value;
     }
 
-    private void watch() {
-        CompletionStage<Long> watch = client.watch(new Never());
-        watch.whenComplete((answer, failure) -> {
+    /** Returns the number of losses that the client has noticed. */
+    int losses() {
+        if (history.isLost()) {
+            history = SeenHistory.of(client);
             losses++;
             highest = 0;
-            watch();
-        });
+        }
+        return losses;
     }
 
     private void subscribe(long after) {
@@ -102,6 +107,7 @@ final class ChainUser implements Subscriber {
         CompletionStage<Outcome<Void>> end = client.propose(new Append(value));
         end.thenAccept(outcome -> {
             if (outcome instanceof Outcome.Decided<Void> decided) {
+                losses();
                 highest = Math.max(highest, decided.index());
             }
         });

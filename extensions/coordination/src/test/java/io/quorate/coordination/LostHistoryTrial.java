@@ -127,7 +127,7 @@ final class LostHistoryTrial {
                 violations.add("a request has failed: " + failure);
                 return;
             }
-            granted(user, lease, new Holding(lock, user.losses));
+            granted(user, lease, new Holding(lock, user.losses()));
             user.worker.after(random.below(random.chance(0.2) ? 3_000 : 200), () -> {
                 lease.close();
                 leases.remove(lease);
@@ -215,7 +215,9 @@ final class LostHistoryTrial {
 
     private void runFor(long millis) {
         cluster.runFor(millis);
-        users.stream().filter(user -> user.losses > losses).forEach(user -> violations.add("a worker imagines a loss"));
+        users.stream()
+                .filter(user -> user.losses() > losses)
+                .forEach(user -> violations.add("a worker imagines a loss"));
         if (!violations.isEmpty()) {
             throw new AssertionError(violations.get(0) + ", after " + story);
         }
@@ -237,7 +239,7 @@ final class LostHistoryTrial {
     }
 
     private void awaitWork() {
-        await("notice of the loss", () -> users.stream().allMatch(user -> user.losses == losses));
+        await("notice of the loss", () -> users.stream().allMatch(user -> user.losses() == losses));
         served.clear();
         await("lock for each worker", () -> served.size() == WORKERS);
         await("service", () -> statuses().stream().allMatch(ReplicaStatus::canServe));

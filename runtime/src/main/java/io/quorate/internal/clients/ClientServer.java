@@ -14,6 +14,7 @@ import io.quorate.internal.messages.ClientFrame;
 import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.messages.FramePart;
 import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Descent;
 import io.quorate.internal.messages.RemoteAnswer.Service;
 import io.quorate.internal.messages.RemoteAnswer.Standing;
 import io.quorate.internal.messages.RemoteAnswer.Welcome;
@@ -58,7 +59,7 @@ public final class ClientServer implements Reception {
     private final Queue<RemoteCaller> unflushed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushIsComing = new AtomicBoolean();
     private volatile long lineage;
-    private volatile String restoredFrom = "";
+    private volatile Descent descent = Descent.of("");
 
     /** What the clients were told last. Owned by the loop. */
     private Service toldService = Service.NONE;
@@ -175,7 +176,7 @@ public final class ClientServer implements Reception {
                     caller.admit(run).ifPresent(commands -> admitted.add(() -> handler.handle(commands)));
                 } else if (part instanceof RemoteRequest.Ping ping) {
                     require(pings++ == 0, "several pings in a frame");
-                    caller.send(standing(ping.id(), status.get(), caller));
+                    caller.stand(standing(ping.id(), status.get(), caller), descent);
                 } else {
                     read(caller, (RemoteRequest) part, admitted);
                 }
@@ -197,6 +198,8 @@ public final class ClientServer implements Reception {
                     new RemoteAnswer.Room(request.id(), caller.rights.mayWrite() ? rooms.grant(caller, spare()) : 0));
         } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
             caller.noteNewer(handler::newestEra);
+        } else if (request.equals(RemoteRequest.Cancel.READS_DESCENT)) {
+            caller.noteReadsDescent();
         } else if (request instanceof RemoteRequest.Cancel) {
             caller.cancel(id -> id == request.id()).forEach(ticket -> work.add(() -> handler.cancel(ticket)));
         } else {
@@ -221,9 +224,11 @@ public final class ClientServer implements Reception {
     private void welcome(RemoteCaller caller, RemoteRequest.Greet greeting) {
         String shown = greeting.types() == typesChecksum ? "" : types;
         require(
-                caller.welcome(new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown), restoredFrom),
+                caller.welcome(
+                        new Welcome(greeting.id(), cluster, caller.rights.maySubscribe(), shown),
+                        descent.restoredFrom()),
                 "a second greeting");
-        caller.send(standing(RemoteAnswer.UNASKED, status.get(), caller));
+        caller.stand(standing(RemoteAnswer.UNASKED, status.get(), caller), descent);
     }
 
     /** The requests keep their places until the applier has reached them. Otherwise a client could fill its queue. */
@@ -284,13 +289,18 @@ public final class ClientServer implements Reception {
             synchronized (callers) {
                 all = List.copyOf(callers.values());
             }
-            all.forEach(caller -> caller.tell(standing(RemoteAnswer.UNASKED, now, caller)));
+            all.forEach(caller -> caller.stand(standing(RemoteAnswer.UNASKED, now, caller), descent));
         }
         flush();
     }
 
     private void formed(Configuration first) {
-        restoredFrom = Lineage.restoredFrom(first);
+        String restoredFrom = Lineage.restoredFrom(first);
+        descent = new Descent(
+                RemoteAnswer.UNASKED,
+                restoredFrom,
+                restoredFrom.isEmpty() ? 0 : Lineage.datedFrom(first),
+                Lineage.formerFingerprints(cluster, first));
         lineage = Lineage.fingerprint(cluster, first);
     }
 

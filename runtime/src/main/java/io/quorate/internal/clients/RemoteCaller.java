@@ -123,6 +123,7 @@ final class RemoteCaller {
 
     private Era toldEra = Era.UNKNOWN;
     private boolean isGreeted;
+    private boolean awaitsDescent;
     private boolean awaitsFlush;
     private boolean isGone;
 
@@ -145,6 +146,10 @@ final class RemoteCaller {
     /** Notes that the client reads the answers of 0.3.0. */
     synchronized void noteNewer(Supplier<Era> newestEra) {
         eras = Optional.of(newestEra);
+    }
+
+    synchronized void noteReadsDescent() {
+        awaitsDescent = true;
     }
 
     synchronized boolean isNewer() {
@@ -278,10 +283,14 @@ final class RemoteCaller {
         enqueue(answer.id(), RemoteCodec.ANSWERS.encode(answer), false);
     }
 
-    /** Sends an answer without a request, unless the client has not been welcomed yet. */
-    synchronized void tell(RemoteAnswer news) {
-        if (isGreeted) {
-            send(news);
+    /** Describes the node. Before its welcome, a client gets only the answer to a ping. */
+    synchronized void stand(RemoteAnswer.Standing standing, RemoteAnswer.Descent descent) {
+        if (isGreeted && awaitsDescent && standing.lineage() != 0) {
+            awaitsDescent = false;
+            send(descent);
+        }
+        if (isGreeted || standing.id() != RemoteAnswer.UNASKED) {
+            send(standing);
         }
     }
 

@@ -39,6 +39,9 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
     /** Keeps directories apart that the first release has restored, because their fencing numbers lack the date. */
     private static final String DATED = "dated";
 
+    /** Keeps the directories of a copy apart from those of a successor, so that no cluster is both. */
+    private static final String COPY = "copy";
+
     private static final String UNFINISHED = "the restore of this directory has not ended; repeat the command";
 
     /**
@@ -49,12 +52,22 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
      * @throws IOException if the backup is damaged, or if a disk fails. The command can be repeated
      */
     public Configuration restore() throws IOException {
+        return restore(true);
+    }
+
+    /** Works like {@link #restore()}, but the new cluster does not name the old one, so no client of that one follows. */
+    public Configuration restoreAsCopy() throws IOException {
+        return restore(false);
+    }
+
+    private Configuration restore(boolean isSuccessor) throws IOException {
         InitialCluster plan = directory.settings().initialCluster();
         NodeId node = directory.settings().node();
         checkSettings(plan, node);
         Map<NodeId, UUID> incarnations = new TreeMap<>();
-        plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member)));
-        Configuration first = Lineage.restored(plan.genesis(incarnations), backup.cluster());
+        plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member, isSuccessor)));
+        Configuration plain = plan.genesis(incarnations);
+        Configuration first = isSuccessor ? Lineage.restored(plain, backup.cluster()) : plain;
         Configuration genesis =
                 Lineage.dated(first, first, backup.snapshot().mark().index() + 1);
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);
@@ -130,7 +143,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
      * Returns the incarnation of a member. All nodes compute the same one. Other settings or another backup give another
      * one, so that different clusters of the same name ignore each other.
      */
-    private UUID incarnation(InitialCluster plan, NodeId member) {
+    private UUID incarnation(InitialCluster plan, NodeId member, boolean isSuccessor) {
         Snapshot snapshot = backup.snapshot();
         return UUID.nameUUIDFromBytes(String.join(
                         " ",
@@ -139,7 +152,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
                         String.valueOf(snapshot.mark().index()),
                         String.valueOf(snapshot.checksum()),
                         String.valueOf(plan.fingerprint()),
-                        DATED,
+                        isSuccessor ? DATED : COPY,
                         member.text())
                 .getBytes(StandardCharsets.UTF_8));
     }

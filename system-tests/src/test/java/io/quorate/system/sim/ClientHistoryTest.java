@@ -1,7 +1,6 @@
 package io.quorate.system.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
@@ -75,12 +74,12 @@ class ClientHistoryTest {
         "RESTORE, OMNIPAXOS, true", "RECOVERY, RAFT, true", "WIPE, OMNIPAXOS, true", "PUT_BACK, RAFT, true",
         "PUT_BACK, OMNIPAXOS, true", "PUT_BACK, RAFT, false"
     })
-    void eachLossEndsSessionsWatchesAndSubscriptionsAndTheClientGoesOn(Loss loss, Protocols protocol, boolean isLate) {
+    void eachLossEndsSessionsAndSubscriptionsAndTheClientGoesOn(Loss loss, Protocols protocol, boolean isLate) {
         start(protocol);
         Session<Journal> session = service.await(client.session());
         Events events = new Events();
         client.subscribe(0, events);
-        CompletableFuture<String> watch = client.watch(new Containing("!"));
+        CompletableFuture<String> watch = client.watch(new Containing("c"));
         cluster.runFor(100);
         Runnable event = prepare(loss);
         service.write(client, "b");
@@ -96,9 +95,9 @@ class ClientHistoryTest {
 
         service.until(() -> events.seen.size() > 2);
         assertThat(events.last()).startsWith("behind: the cluster has lost history");
-        assertThatThrownBy(() -> service.await(watch)).hasMessageContaining("lost history");
         assertThat(service.await(session.propose(new Write("x")))).isInstanceOf(Session.Answer.Unanswered.class);
         assertThat(service.write(client, "c")).isEqualTo(loss == Loss.WIPE ? "c" : "ac");
+        assertThat(service.await(watch)).isEqualTo(loss == Loss.WIPE ? "c" : "ac");
         assertThat(client.isAlive()).isTrue();
         assertThat(events.seen).hasSize(3);
     }
@@ -114,7 +113,7 @@ class ClientHistoryTest {
         cluster.restart("n1");
         process = service.process();
         service.write(process.client(), "a");
-        CompletableFuture<String> watch = process.client().watch(new Containing("!"));
+        Events events = subscribe(process.client());
         process.cutOff(8_000);
 
         putBack.run();
@@ -122,7 +121,47 @@ class ClientHistoryTest {
             service.write(service.replica("n1"), "b");
         }
 
-        assertThatThrownBy(() -> service.await(watch)).hasMessageContaining("older directories");
+        service.until(() -> events.last().startsWith("behind"));
+        assertThat(events.last()).contains("older directories");
+    }
+
+    private Events subscribe(Client<Journal> subscriber) {
+        Events events = new Events();
+        Outcome<Optional<String>> state = service.await(subscriber.query(SimulatedService.ALL));
+        subscriber.subscribe(((Outcome.Decided<Optional<String>>) state).index(), events);
+        return events;
+    }
+
+    /** A snapshot does not have the mark of its era, so the client must keep the one that it knows. */
+    @ParameterizedTest
+    @EnumSource
+    void imagesAreNoticedAfterAVisitToANodeThatBeganWithASnapshot(Protocols protocol) {
+        service = new SimulatedService(SimSetup.of(protocol.factory(), 1));
+        cluster = service.cluster;
+        cluster.names().forEach(cluster::crash);
+        Runnable putBack = new SimDisasters(cluster).images();
+        cluster.names().forEach(cluster::restart);
+        service.until(() -> cluster.names().stream().allMatch(service::serves));
+        String follower = cluster.others(service.leader()).get(0);
+        process = service.process(follower);
+        service.write(process.client(), "a");
+        service.await(cluster.snapshot(follower).toCompletableFuture());
+        cluster.crash(follower);
+        cluster.restart(follower);
+        cluster.runFor(10_000);
+        service.write(process.client(), "a");
+        assertThat(process.node()).contains(follower);
+        Events events = subscribe(process.client());
+        process.cutOff(8_000);
+
+        putBack.run();
+        service.until(() -> cluster.names().stream().allMatch(service::serves));
+        for (int i = 0; i < 20; i++) {
+            service.write(service.replica("n1"), "b");
+        }
+
+        service.until(() -> !events.seen.isEmpty());
+        assertThat(events.seen.get(0)).contains("older directories");
     }
 
     @ParameterizedTest
@@ -130,6 +169,7 @@ class ClientHistoryTest {
     void aRestartOfAllNodesIsNoLoss(Protocols protocol) {
         start(protocol);
         CompletableFuture<String> watch = client.watch(new Containing("b"));
+        Events events = subscribe(client);
         process.cutOff(8_000);
         cluster.names().forEach(cluster::crash);
         cluster.runFor(2_000);
@@ -139,6 +179,7 @@ class ClientHistoryTest {
         service.write(service.replica("n1"), "b");
 
         assertThat(service.await(watch)).isEqualTo("ab");
+        assertThat(events.last()).doesNotContain("lost history");
     }
 
     /** The mark of such a snapshot has round 0, but the stop-sign has the round of its leader. */
@@ -149,7 +190,7 @@ class ClientHistoryTest {
         CompletableFuture<String> watch = client.watch(new Containing("b"));
         cluster.epochs().handOver(same -> same);
         service.until(() -> cluster.epochs().converged(cluster.names(), 1));
-        service.await(client.query(SimulatedService.ALL)).orThrow();
+        Events events = subscribe(client);
         cluster.names().forEach(node -> service.await(cluster.snapshot(node).toCompletableFuture()));
         cluster.runFor(500);
         process.cutOff(8_000);
@@ -160,6 +201,7 @@ class ClientHistoryTest {
         service.write(service.replica("n1"), "b");
 
         assertThat(service.await(watch)).isEqualTo("ab");
+        assertThat(events.last()).doesNotContain("lost history");
     }
 
     @Test
@@ -212,20 +254,21 @@ class ClientHistoryTest {
     }
 
     @Test
-    void aClientFollowsASecondRestoreOfTheSameBackupAndTheRecoveryOfARestoredCluster() {
+    void aClientFollowsTheRecoveryOfARestoredClusterButNoSecondRestoreOfItsOriginal() {
         start(Protocols.OMNIPAXOS);
+        process.cutOff(25_000);
         prepare(Loss.RESTORE).run();
         service.until(() -> service.serves("n1"));
         Client<Journal> later = service.process().client();
         service.write(later, "b");
-        process.cutOff(15_000);
 
         disasters.restore(directory.resolve("backup"), "second");
         service.until(() -> service.serves("n1"));
-        assertThat(service.write(later, "c")).isEqualTo("ac");
+        assertThat(service.await(later.propose(new Write("x")))).isInstanceOf(Outcome.Dropped.class);
+        assertThat(service.write(service.replica("n1"), "c")).isEqualTo("ac");
         cluster.runFor(100);
         disasters.recover("n1");
-        cluster.runFor(15_000);
+        cluster.runFor(25_000);
 
         assertThat(service.write(client, "d")).isEqualTo("acd");
     }

@@ -48,6 +48,10 @@ enum Ingredient {
     BACKUP(Kind.CHORE),
     /** A directory is restored from an older image, or copied. */
     OLD_DIRECTORY(Kind.CHORE),
+    /** A backup is restored beside the running cluster, at an address that a client was given. */
+    RESTORED_COPY(Kind.CHORE),
+    /** After a recovery, the old majority returns and serves, too. */
+    OLD_MAJORITY(Kind.CHORE),
     /** Machines and disks are lost and replaced, and only the autopilot repairs that. */
     CHURN(Kind.CHORE),
 
@@ -89,7 +93,7 @@ enum Ingredient {
         return Optional.ofNullable(
                 switch (this) {
                     case FAILING_MIGRATION -> MIGRATIONS;
-                    case SLOW_QUERIES, WATCHES, SUBSCRIBERS -> REMOTE_CLIENTS;
+                    case SLOW_QUERIES, WATCHES, SUBSCRIBERS, RESTORED_COPY, OLD_MAJORITY -> REMOTE_CLIENTS;
                     case CHURN -> AUTOPILOT;
                     default -> null;
                 });

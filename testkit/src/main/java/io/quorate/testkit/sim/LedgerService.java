@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Client;
 import io.quorate.api.CommandFailedException;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.spi.support.Randomness;
@@ -35,6 +36,7 @@ final class LedgerService implements LifeService {
     private Optional<RemoteJob> job = Optional.empty();
     private Optional<SimSessions> sessions = Optional.empty();
     private boolean isCalm;
+    private boolean hasSibling;
 
     LedgerService(Life life, Optional<Supplier<LifeSearch.Part>> part) {
         this.life = life;
@@ -166,7 +168,7 @@ final class LedgerService implements LifeService {
         } else if (kind < 40) {
             var unused = user.query(random.chance(0.7) ? 0 : history.highest);
         } else if (kind < 50 && has(Ingredient.WATCHES)) {
-            CompletableFuture<?> answer = user.watch(random.between(-20, 4));
+            CompletableFuture<?> answer = user.watch(random.between(-20, RemoteUser.MOST_AWAITED));
             if (random.chance(0.2)) {
                 cluster.at(cluster.nowMillis() + random.below(200), () -> answer.cancel(false));
             }
@@ -220,6 +222,27 @@ final class LedgerService implements LifeService {
     }
 
     @Override
+    public List<NodeId> givenAddresses() {
+        return users.stream().flatMap(user -> user.seeds.stream()).distinct().toList();
+    }
+
+    /** A client that has not yet noticed a recovery rightly uses the old majority, but no oracle could judge its answers. */
+    @Override
+    public void learnOf(SimNeighbour neighbour) {
+        life.waitFor(() -> users.stream().allMatch(this::isServed), SEARCH_MILLIS);
+        users.stream().filter(this::isServed).forEach(user -> user.process.learnOf(neighbour));
+    }
+
+    private boolean isServed(RemoteUser user) {
+        return life.members().stream().anyMatch(member -> user.process.node().equals(Optional.of(member.place.text())));
+    }
+
+    @Override
+    public void reconnect() {
+        users.forEach(user -> user.process.breakConnection());
+    }
+
+    @Override
     public void calm() {
         isCalm = true;
     }
@@ -244,6 +267,11 @@ final class LedgerService implements LifeService {
         history.lost(kept);
         users.forEach(user -> user.lost(kept));
         partUsers.ifPresent(PartUsers::lost);
+    }
+
+    @Override
+    public void restoredAsSibling() {
+        hasSibling = true;
     }
 
     // The end
@@ -271,10 +299,11 @@ final class LedgerService implements LifeService {
         noteReach();
     }
 
-    /** The manual asks the operator to restart a client that has none of the present addresses. */
+    /** The manual asks the operator to restart a client that has none of the present addresses, or whose cluster has no successor. */
     private void restartIfLeftBehind(RemoteUser user) {
         boolean hasAddress = life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
-        if (!hasAddress && !life.waitFor(() -> user.process.node().isPresent(), SEARCH_MILLIS)) {
+        if ((!hasAddress || hasSibling)
+                && !life.waitFor(() -> user.process.node().isPresent(), SEARCH_MILLIS)) {
             life.tell(user.process.name + " is restarted with the present addresses");
             user.process.kill();
             history.killed(user.process.name);

@@ -34,6 +34,7 @@ final class Life extends RandomScenario {
     final LifeTrouble trouble = new LifeTrouble(this);
     final LifeAutopilot autopilot;
     final LifeDisasters disasters = new LifeDisasters(this);
+    private final LifeNeighbours neighbours = new LifeNeighbours(this);
     /** The random numbers of the present step. */
     Randomness choices;
 
@@ -159,6 +160,8 @@ final class Life extends RandomScenario {
                         entry(Ingredient.RESTORE, disasters::restore),
                         entry(Ingredient.RECOVERY, disasters::recover),
                         entry(Ingredient.OLD_DIRECTORY, disasters::startOldDirectory),
+                        entry(Ingredient.RESTORED_COPY, neighbours::restoreBeside),
+                        entry(Ingredient.OLD_MAJORITY, neighbours::returnOldMajority),
                         entry(Ingredient.CHURN, autopilot::churn),
                         entry(Ingredient.DEAD_VOTER, changes::countOnADeadVoter),
                         entry(Ingredient.UNDECIDED_CHANGE, changes::leaveOneUndecided),

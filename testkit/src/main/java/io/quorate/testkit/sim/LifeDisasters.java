@@ -8,7 +8,9 @@ import io.quorate.testkit.internal.platform.TemporaryDirectory;
 import io.quorate.testkit.model.CoreWatch;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -28,6 +30,9 @@ final class LifeDisasters {
     /** The backups of the present history, by their last index. */
     private final NavigableMap<Long, Path> backups = new TreeMap<>();
 
+    /** The name of the cluster in each backup. */
+    private final Map<Path, String> clusters = new HashMap<>();
+
     private int files;
 
     LifeDisasters(Life life) {
@@ -42,7 +47,9 @@ final class LifeDisasters {
 
     private Path newFile() {
         directory = directory.or(() -> Optional.of(TemporaryDirectory.create()));
-        return directory.get().resolve("backup" + ++files);
+        Path file = directory.get().resolve("backup" + ++files);
+        clusters.put(file, life.cluster.name);
+        return file;
     }
 
     /** A careful operator copies the last good state of a degraded node before its repair. It has none after a failed load. */
@@ -82,6 +89,14 @@ final class LifeDisasters {
         }
     }
 
+    /** Returns any backup of the present history. Takes one if there is none. */
+    Optional<Path> anyBackup() {
+        if (backups.isEmpty()) {
+            takeBackup(false);
+        }
+        return backups.isEmpty() ? Optional.empty() : Optional.of(life.choices.any(List.copyOf(backups.values())));
+    }
+
     /** Loses all machines, and restores any backup as a new cluster at the first addresses. */
     boolean restore() {
         if (backups.isEmpty()) {
@@ -94,6 +109,9 @@ final class LifeDisasters {
         long index = life.choices.any(List.copyOf(backups.keySet()));
         stopAll();
         life.machines.all().forEach(life.machines::lose);
+        if (!clusters.get(backups.get(index)).equals(life.cluster.name)) {
+            life.service.restoredAsSibling();
+        }
         life.cluster.name = "copy" + ++files;
         SortedMap<NodeId, String> members = new TreeMap<>();
         for (int left = life.choices.chance(0.2) ? 1 : 3; left > 0; left--) {
@@ -101,7 +119,7 @@ final class LifeDisasters {
         }
         life.tell("restores the backup up to " + index + " as " + members.keySet());
         for (NodeId name : members.keySet()) {
-            SimDisasters.restore(backups.get(index), life.machines.setUp(name, name, members), life.choices);
+            SimDisasters.restore(backups.get(index), life.machines.setUp(name, name, members), life.choices, false);
         }
         life.cluster
                 .world
@@ -122,6 +140,11 @@ final class LifeDisasters {
             life.trouble.takeAway(List.of(survivor));
             life.pass(life.choices.below(3_000));
         }
+        return recover(survivor, returning);
+    }
+
+    /** Loses all machines but one. Returns false if that one was the only member, so that nothing is recovered. */
+    boolean recover(SimNode survivor, Optional<SimNode> returning) {
         stopAll();
         SimDirectories directories = life.cluster.directories();
         Optional<SimDirectories.Image> image = returning.map(old -> directories.image(old.id.text()));

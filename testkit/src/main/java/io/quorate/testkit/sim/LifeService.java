@@ -1,6 +1,8 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.NodeId;
 import io.quorate.api.StateMachine;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -39,6 +41,17 @@ interface LifeService {
     /** Lets the connections of the users fail at random for some time. */
     default void disturb(long millis) {}
 
+    /** Returns the addresses that the remote clients were given. */
+    default List<NodeId> givenAddresses() {
+        return List.of();
+    }
+
+    /** Lets the remote clients that the cluster serves also reach another one. */
+    default void learnOf(SimNeighbour neighbour) {}
+
+    /** Breaks the connection of each remote client. */
+    default void reconnect() {}
+
     /** Ends the calls that keep a replica from serving: slow queries, and commands that throw. */
     default void calm() {}
 
@@ -53,6 +66,9 @@ interface LifeService {
 
     /** Notes that the cluster has lost the entries after an index. */
     default void lost(long kept) {}
+
+    /** Notes that the next cluster begins with the backup of an ancestor. It is no successor, so no client follows it. */
+    default void restoredAsSibling() {}
 
     /** Checks after all faults that each user is served, and that each call ends. */
     default void finish() {}

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Runs the users of a {@link LifeSearch.Part} in virtual time: one in each remote client, and one in each process of a member. */
 final class PartUsers {
@@ -39,7 +40,8 @@ final class PartUsers {
         this.world = life.cluster.world;
         this.part = part;
         // After lost history, the manual promises rising fencing numbers only with right clocks.
-        if (life.plan.has(Ingredient.RESTORE) || life.plan.has(Ingredient.RECOVERY)) {
+        if (Stream.of(Ingredient.RESTORE, Ingredient.RECOVERY, Ingredient.OLD_MAJORITY)
+                .anyMatch(life.plan::has)) {
             IntStream.rangeClosed(1, 6).forEach(number -> world.clocks.set(NodeId.of("n" + number), 0));
         }
         repeat(() -> {

@@ -6,12 +6,19 @@ import io.quorate.api.Outcome;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.support.Invariant;
 import io.quorate.testkit.sim.Ledger.View;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** An application with a remote client. Checks that no answer is older than what it had seen before it asked. */
 final class RemoteUser {
+    /** A watch waits for at most so many further commands. */
+    static final int MOST_AWAITED = 4;
+
+    /** A watch for a number of commands. */
+    private record Watch(CompletableFuture<View> answer, long count) {}
+
     final SimClient<Ledger> process;
     final Client<Ledger> client;
     private final SimCluster cluster;
@@ -21,15 +28,14 @@ final class RemoteUser {
     /** The addresses that the client was given. */
     final List<NodeId> seeds;
 
+    private final List<Watch> watches = new ArrayList<>();
+
     private long seen;
-    /** The losses of history that the client has certainly noticed. */
-    private int noticed;
 
     RemoteUser(SimCluster cluster, RemoteHistory history, SimRelease release, List<String> names) {
         StateMachine<Ledger> machine = new Ledger(NodeId.of("client"), release, cluster.world).machine();
         this.release = release;
         this.seeds = names.stream().map(name -> cluster.node(name).place).toList();
-        this.noticed = history.losses;
         this.cluster = cluster;
         this.history = history;
         this.process = new SimClient<>(cluster, machine, names);
@@ -42,8 +48,11 @@ final class RemoteUser {
         history.highest = Math.max(history.highest, index);
     }
 
+    /** The watches go on, except those that wait for more commands than the run may still have. */
     void lost(long kept) {
         seen = Math.min(seen, kept);
+        long reachable = cluster.world.applied.viewAt(kept).count() + MOST_AWAITED;
+        watches.stream().filter(watch -> watch.count > reachable).forEach(watch -> watch.answer.cancel(false));
     }
 
     Operation propose(String command) {
@@ -67,7 +76,6 @@ final class RemoteUser {
     void ended(Operation operation, Outcome<View> outcome) {
         history.end(operation, outcome);
         saw(operation.index());
-        noticed = operation.isDecided() ? history.losses : noticed;
     }
 
     /** Asks for a state that is at least as new as an index, which some client has seen. */
@@ -91,8 +99,8 @@ final class RemoteUser {
     CompletableFuture<View> watch(long more) {
         long known = cluster.world.applied.viewAt(seen).count();
         CompletableFuture<View> answer = client.watch(new Ledger.Reached(known + more));
-        int before = noticed;
-        history.expect(process.name, "a watch", answer, failure -> before < history.losses, view -> {
+        watches.add(new Watch(answer, known + more));
+        history.expect(process.name, "a watch", answer, view -> {
             Invariant.check(
                     view.count() >= known + Math.max(0, more),
                     () -> process.name + " knew " + known + " commands and waited for " + more + " more, but got "

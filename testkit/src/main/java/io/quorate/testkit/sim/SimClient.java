@@ -90,8 +90,7 @@ public final class SimClient<S> {
         public void knock(NodeLink link) {
             NodeId place = SimTransport.place(link.address());
             world.scheduler.after(link.patience().toMillis() * MICROS, () -> {
-                boolean answers =
-                        route.reaches(place) && world.network.listener(place).isPresent();
+                boolean answers = route.reaches(place) && route.listener(place).isPresent();
                 input(() -> core.knocked(link, answers));
             });
         }
@@ -164,6 +163,15 @@ public final class SimClient<S> {
      */
     public Optional<String> node() {
         return client.health().state() == Health.State.SERVING ? Optional.of(visit.node.text()) : Optional.empty();
+    }
+
+    /** Lets the client reach another cluster wherever no node of its own one listens. */
+    void learnOf(SimNeighbour other) {
+        route.otherCluster = Optional.of(other);
+    }
+
+    void breakConnection() {
+        visit.reset();
     }
 
     /** Kills the process. Its futures never complete, and its last requests may still arrive. */

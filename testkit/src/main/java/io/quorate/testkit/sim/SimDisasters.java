@@ -89,16 +89,16 @@ public final class SimDisasters {
         Randomness random = Randomness.of(cluster.world.setup.seed(), "restore " + cluster.nowMillis());
         for (String node : cluster.names()) {
             SimNode next = cluster.node(node).inCluster(name);
-            restore(file, next, random);
+            restore(file, next, random, false);
             start(next);
         }
     }
 
     /** Restores a backup into the empty directory of one machine. */
-    static void restore(Path file, SimNode machine, Randomness random) {
+    static void restore(Path file, SimNode machine, Randomness random, boolean asCopy) {
         try (RestoredDirectory directory =
                 new RestoredDirectory(machine.directory(random), file, BackupFile.read(file))) {
-            directory.restore();
+            var unused = asCopy ? directory.restoreAsCopy() : directory.restore();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

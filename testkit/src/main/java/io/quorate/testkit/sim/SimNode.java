@@ -315,6 +315,21 @@ final class SimNode {
         return other;
     }
 
+    /** The name, file, place and directory of a machine. */
+    record Blueprint(NodeId id, InitialCluster file, NodeId place, MemoryStorage disk) {}
+
+    /** Describes this machine, with an image of its directory. */
+    Blueprint blueprint() {
+        return new Blueprint(id, plan, place, disk.image());
+    }
+
+    /** Creates a machine with the release of this one in another world. */
+    SimNode inWorld(SimWorld other, Blueprint machine) {
+        SimNode node = new SimNode(other, machine.id, machine.file, machine.place, Optional.of(machine.disk));
+        node.installLike(this);
+        return node;
+    }
+
     /** Creates the same node with an empty disk, and with the name of another cluster in its file. */
     SimNode inCluster(String name) {
         InitialCluster file = new InitialCluster(name, plan.protocol(), plan.members(), plan.quorums());

@@ -12,6 +12,8 @@ final class SimRoute {
     final Randomness random;
     /** The node whose partitions this client shares. Empty if partitions of the cluster do not affect it. */
     Optional<NodeId> neighbour = Optional.empty();
+    /** Listens where no node of the client's cluster does. */
+    Optional<SimNeighbour> otherCluster = Optional.empty();
     /** The size of the answers that a node's transport keeps for this client. */
     long bufferBytes = USUAL_BUFFER_BYTES;
     /** The longest additional delay of a frame. */
@@ -37,6 +39,11 @@ final class SimRoute {
 
     SimPipe from(NodeId place) {
         return new SimPipe(world.scheduler, this::delay, () -> works(place, place, neighbour.orElse(place)));
+    }
+
+    /** Returns the process that the client finds at a place. */
+    Optional<SimTransport> listener(NodeId place) {
+        return world.network.listener(place).or(() -> otherCluster.flatMap(other -> other.listener(place)));
     }
 
     /** True if a connection to a place would work now. */

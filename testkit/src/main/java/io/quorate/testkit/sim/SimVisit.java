@@ -78,7 +78,7 @@ final class SimVisit implements Reception.Visitor {
     // The node's side
 
     private void knocked() {
-        Optional<SimTransport> there = world.network.listener(node);
+        Optional<SimTransport> there = route.listener(node);
         Optional<String> refusal = there.flatMap(process -> process.admit(this));
         if (there.isEmpty()) {
             answers.end(onClient(() -> core.failed(link, "connection refused")));
@@ -100,6 +100,9 @@ final class SimVisit implements Reception.Visitor {
         }
         host.ifPresent(process -> {
             world.trace.add(SimTrace.of(frame), () -> name + " -> " + node + ": " + size + " bytes");
+            route.otherCluster
+                    .filter(other -> other.listener(node).equals(host))
+                    .ifPresent(other -> other.asked(name, frame));
             process.reception().asked(this, frame);
         });
     }

@@ -66,12 +66,21 @@ final class SimWorld {
     private boolean losesData;
 
     SimWorld(SimSetup setup, Optional<StateMachine<?>> application, boolean hasRemoteLedger, boolean hasStoredLedger) {
+        this(setup, application, hasRemoteLedger, hasStoredLedger, new SimScheduler(setup.seed()));
+    }
+
+    private SimWorld(
+            SimSetup setup,
+            Optional<StateMachine<?>> application,
+            boolean hasRemoteLedger,
+            boolean hasStoredLedger,
+            SimScheduler scheduler) {
+        this.scheduler = scheduler;
         this.hasStoredLedger = hasStoredLedger;
         this.hasRemoteLedger = hasRemoteLedger;
         this.setup = setup;
         this.application = application;
         setup.protocols().forEach((name, factory) -> protocols.put(name, WatchedFactory.ofOneCluster(factory)));
-        scheduler = new SimScheduler(setup.seed());
         clocks = new SimClocks(scheduler, setup.seed());
         times = new TimeOracle(clocks);
         trace = new SimTrace(scheduler, setup.recording());
@@ -82,6 +91,15 @@ final class SimWorld {
         safety = new SafetyOracle(
                 directories,
                 new ActingOracle(protocol -> protocols.get(protocol).changesVoters()));
+    }
+
+    /** Returns a world with the same time and application, but with a network of its own, and without oracles. */
+    SimWorld beside() {
+        SimWorld other = new SimWorld(setup, application, hasRemoteLedger, hasStoredLedger, scheduler);
+        other.features = features;
+        other.losesData();
+        other.protocols.values().forEach(factory -> CoreWatch.of(factory).end());
+        return other;
     }
 
     boolean admitsClients() {

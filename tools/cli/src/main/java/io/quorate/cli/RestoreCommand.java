@@ -51,6 +51,12 @@ final class RestoreCommand implements Callable<Integer> {
             description = "The configuration file of a node of the new cluster. Can be repeated.")
     private List<Path> configurations = new ArrayList<>();
 
+    @Option(
+            names = "--copy",
+            description = "Makes a copy, for instance for tests, which no client of the original cluster follows."
+                    + " Use it for all nodes of the new cluster, or for none.")
+    private boolean copy;
+
     @Option(names = "--inspect", description = "Only shows the content of the backup and verifies its checksum.")
     private boolean inspect;
 
@@ -106,7 +112,9 @@ final class RestoreCommand implements Callable<Integer> {
             if (node.settings().stateDirectory().isPresent()) {
                 checkIsEmpty(node.settings().stateDirectory().get());
             }
-            return directory.restore().voterIds().toString();
+            return (copy ? directory.restoreAsCopy() : directory.restore())
+                    .voterIds()
+                    .toString();
         }
     }
 

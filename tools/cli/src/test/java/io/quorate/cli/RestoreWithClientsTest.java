@@ -88,4 +88,36 @@ class RestoreWithClientsTest {
             }
         }
     }
+
+    private Path prepareWithoutTls(String cluster) throws IOException {
+        return Files.writeString(
+                directory.resolve(cluster + ".conf"),
+                "quorate { cluster = " + cluster + ", node = n1, protocol = raft, members.n1 = \"" + address + "\"\n"
+                        + "storage-file.directory = " + quoted(directory.resolve(cluster)) + "\n"
+                        + "clients.allow.anonymous = [coordination] }");
+    }
+
+    @Test
+    void noClientFollowsACopyEvenIfItsClusterIsDown() throws IOException {
+        Path backup = directory.resolve("shop.backup");
+        Path file = prepareWithoutTls("shop");
+        try (Client<?> client = Clients.to(address).deadline(LEASE).open(Coordination.MACHINE);
+                Coordination worker = Coordination.of(client)) {
+            try (Coordination original = Coordination.start(file)) {
+                worker.counter("orders").add(5).join().orThrow();
+                quorate("admin", "--connect", address, "backup", backup);
+            }
+
+            Path staging = prepareWithoutTls("staging");
+            quorate("restore", backup, "--copy", "--config", staging);
+            try (Coordination copy = Coordination.start(staging)) {
+                assertThat(copy.counter("orders").add(100).join().orThrow()).isEqualTo(105);
+                await().atMost(LEASE).until(() -> !client.isAlive());
+            }
+
+            try (Coordination original = Coordination.start(file)) {
+                assertThat(worker.counter("orders").add(1).join().orThrow()).isEqualTo(6);
+            }
+        }
+    }
 }

@@ -74,6 +74,7 @@ final class ClientSamples {
                 new RemoteAnswer.Ancestry(300, "orders"),
                 new RemoteAnswer.InEra(300, new Era(4, -6, 7)),
                 new RemoteAnswer.Lent(300, 6, 4, 5),
-                new RemoteAnswer.Room(300, 70_000));
+                new RemoteAnswer.Room(300, 70_000),
+                new RemoteAnswer.Descent(300, "orders", 4, List.of(-5L, 6L)));
     }
 }

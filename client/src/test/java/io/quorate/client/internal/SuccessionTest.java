@@ -1,0 +1,268 @@
+package io.quorate.client.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.quorate.api.StateMachine;
+import io.quorate.internal.format.RequestFormats;
+import io.quorate.internal.messages.RemoteAnswer;
+import io.quorate.internal.messages.RemoteAnswer.Descent;
+import io.quorate.internal.messages.RemoteAnswer.Service;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.spi.support.Randomness;
+import io.quorate.spi.support.Ticks;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Which cluster a client follows, and when. The client was given one address, and its cluster has two more. */
+class SuccessionTest {
+    private static final String GIVEN = "a:1";
+    private static final List<String> MEMBERS = List.of(GIVEN, "b:1", "c:1");
+
+    private static final Claim PRODUCTION = new Claim("production", 1, Descent.of(""));
+    private static final Claim RECOVERED = recovered(2, 1L);
+    private static final Claim STAGING = restored("staging", 3, "production", 100);
+
+    /** A process at an address. A full one refuses the client, and so does not name its cluster. */
+    private record Node(Claim claim, Service service, boolean isFull) {}
+
+    private final Map<String, Node> nodes = new HashMap<>();
+    private final Deque<Runnable> events = new ArrayDeque<>();
+    private final ClientCore core = new ClientCore(
+            RequestFormats.of(StateMachine.of(Object::new)),
+            new ClientCore.Setup(List.of(GIVEN), Ticks.ofMillis(5_000), new Randomness(1), events::add, events::add),
+            new Network());
+    private int dials;
+
+    private static Claim recovered(long lineage, Long... former) {
+        return new Claim("production", lineage, new Descent(0, "", 0, List.of(former)));
+    }
+
+    private static Claim restored(String name, long lineage, String from, long at) {
+        return new Claim(name, lineage, new Descent(0, from, at, List.of()));
+    }
+
+    private final class Network implements ClientNetwork {
+        @Override
+        public void dial(NodeLink link) {
+            dials++;
+            events.add(() -> answer(link, nodes.get(link.address())));
+        }
+
+        @Override
+        public void knock(NodeLink link) {
+            events.add(() -> core.knocked(link, nodes.containsKey(link.address())));
+        }
+
+        @Override
+        public void wake(NodeLink link) {
+            events.add(() -> core.poll(link).ifPresent(ping -> stand(link)));
+        }
+
+        @Override
+        public void hangUp(NodeLink link) {}
+
+        private void answer(NodeLink link, Node node) {
+            if (node == null) {
+                core.failed(link, "connection refused");
+            } else if (node.isFull) {
+                core.refused(link, "it has 1 clients already");
+            } else {
+                core.opened(link);
+                send(link, new RemoteAnswer.Ancestry(0, node.claim.descent().restoredFrom()));
+                send(link, new RemoteAnswer.Welcome(1, node.claim.name(), true, ""));
+                send(link, node.claim.descent());
+                stand(link);
+            }
+        }
+
+        private void stand(NodeLink link) {
+            Node node = nodes.get(link.address());
+            if (node != null) {
+                send(link, new RemoteAnswer.Standing(0, node.claim.lineage(), node.service, "", MEMBERS));
+            }
+        }
+
+        private void send(NodeLink link, RemoteAnswer answer) {
+            byte[] bytes = RemoteCodec.ANSWERS.encode(answer);
+            ByteBuffer frame = ByteBuffer.allocate(1 + Integer.BYTES + bytes.length);
+            core.received(
+                    link,
+                    frame.put(RemoteCodec.MESSAGES)
+                            .putInt(bytes.length)
+                            .put(bytes)
+                            .flip());
+        }
+    }
+
+    private void run(long millis) {
+        for (int left = Ticks.ofMillis(millis); left > 0; left--) {
+            core.tick();
+            while (!events.isEmpty()) {
+                events.remove().run();
+            }
+        }
+    }
+
+    private void beginIn(Claim cluster) {
+        MEMBERS.forEach(address -> serve(address, cluster));
+        core.start();
+        run(2_000);
+        assertThat(clusterInUse()).contains(cluster);
+    }
+
+    private void serve(String address, Claim cluster) {
+        nodes.put(address, new Node(cluster, Service.SERVES, false));
+    }
+
+    /** Ends all processes, and so the client's connection. */
+    private void stopAll() {
+        nodes.clear();
+        Optional.ofNullable(core.contact.open()).ifPresent(link -> core.failed(link, "connection reset"));
+    }
+
+    private Optional<Claim> clusterInUse() {
+        return Optional.ofNullable(core.contact.serving()).map(link -> nodes.get(link.address()).claim);
+    }
+
+    static Stream<Arguments> successors() {
+        return Stream.of(
+                arguments("its recovery", PRODUCTION, RECOVERED),
+                arguments("two recoveries later", PRODUCTION, recovered(4, 2L, 1L)),
+                arguments("its restored backup", PRODUCTION, STAGING),
+                arguments("restored, on nodes of 0.3.0", PRODUCTION, restored("staging", 3, "production", 0)),
+                arguments("restored under the earlier name", STAGING, restored("production", 4, "staging", 200)),
+                arguments("empty directories", RECOVERED, new Claim("production", 4, Descent.of(""))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("successors")
+    void aClientFollowsASuccessorWhenItsClusterIsGone(String relation, Claim own, Claim next) {
+        beginIn(own);
+        stopAll();
+        serve(GIVEN, next);
+
+        run(500);
+
+        assertThat(clusterInUse()).contains(next);
+        assertThat(core.history.losses()).isOne();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("successors")
+    void aClientStaysWhileItsClusterServes(String relation, Claim own, Claim next) {
+        beginIn(own);
+        stopAll();
+        serve(GIVEN, next);
+        serve("c:1", own);
+
+        run(600_000);
+
+        assertThat(clusterInUse()).contains(own);
+        assertThat(core.history.losses()).isZero();
+        assertThat(dials).as("the returns to the given address become rare").isLessThan(30);
+    }
+
+    static Stream<Arguments> otherRelatives() {
+        return Stream.of(
+                arguments("the majority before the recovery", RECOVERED, PRODUCTION),
+                arguments("another recovery of the same cluster", RECOVERED, recovered(4, 1L)),
+                arguments("the original of a restored cluster", STAGING, PRODUCTION),
+                arguments("another restore of the original", STAGING, restored("other", 4, "production", 100)),
+                arguments("an original with an earlier name", restored("production", 4, "staging", 200), STAGING),
+                arguments("a copy", PRODUCTION, new Claim("staging", 4, Descent.of(""))));
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("otherRelatives")
+    void aClientFollowsNoOtherRelativeEvenIfItsClusterIsGone(String relation, Claim own, Claim other) {
+        beginIn(own);
+        stopAll();
+        serve(GIVEN, other);
+
+        run(60_000);
+
+        assertThat(core.history.losses()).isZero();
+        assertThat(core.isAlive()).isFalse();
+        assertThat(core.health().detail()).contains("create a new client");
+    }
+
+    /** Nodes of 0.3.0 do not name their recoveries, so both clusters look like successors of each other. */
+    @Test
+    void aClientNeverReturnsToAClusterThatItHasLeft() {
+        Claim next = new Claim("production", 2, Descent.of(""));
+        beginIn(PRODUCTION);
+        stopAll();
+        serve(GIVEN, next);
+        run(500);
+        assertThat(clusterInUse()).contains(next);
+
+        stopAll();
+        serve(GIVEN, PRODUCTION);
+        run(60_000);
+
+        assertThat(clusterInUse()).isEmpty();
+    }
+
+    static Stream<Node> nodesThatDoNotServe() {
+        return Stream.of(
+                new Node(PRODUCTION, Service.AWAITS_LEADER, false),
+                new Node(PRODUCTION, Service.NONE, false),
+                new Node(PRODUCTION, Service.SERVES, true));
+    }
+
+    @ParameterizedTest
+    @MethodSource("nodesThatDoNotServe")
+    void aSingleOldNodeKeepsAClientFromARestoredClusterUntilItIsStopped(Node old) {
+        beginIn(PRODUCTION);
+        stopAll();
+        serve(GIVEN, STAGING);
+        nodes.put("c:1", old);
+
+        run(60_000);
+        assertThat(core.history.losses()).isZero();
+        assertThat(dials).as("the client pauses between its rounds").isLessThan(400);
+
+        nodes.remove("c:1");
+        run(5_000);
+        assertThat(clusterInUse()).contains(STAGING);
+    }
+
+    @ParameterizedTest
+    @MethodSource("nodesThatDoNotServe")
+    void anOldNodeThatDoesNotServeKeepsNoClientFromARecoveredCluster(Node old) {
+        beginIn(PRODUCTION);
+        stopAll();
+        serve(GIVEN, RECOVERED);
+        nodes.put("c:1", old);
+
+        run(5_000);
+
+        assertThat(clusterInUse()).contains(RECOVERED);
+    }
+
+    @Test
+    void aClientThatWasCutOffDoesNotTakeItsClusterForGone() {
+        beginIn(PRODUCTION);
+        for (int millis = 1_000; millis < 4_000; millis += 100) {
+            stopAll();
+            run(millis);
+
+            serve(GIVEN, STAGING);
+            serve("c:1", PRODUCTION);
+            run(3_000);
+
+            assertThat(clusterInUse()).contains(PRODUCTION);
+        }
+    }
+}
