@@ -22,6 +22,10 @@ public final class Level {
         return choose(newest, newest, releases);
     }
 
+    public static boolean isDeep() {
+        return choose(false, false, true);
+    }
+
     private static <T> T choose(T quick, T verify, T deep) {
         String level = System.getProperty("tests.level", "verify");
         return switch (level) {

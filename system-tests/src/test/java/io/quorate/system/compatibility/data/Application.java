@@ -7,36 +7,53 @@ import java.util.Locale;
 
 /** The applications of the package {@code program}. Each has the ledger and coordination. */
 enum Application {
-    /** Uses only what release 0.1.0 had. All others are services with remote clients. */
-    LEDGER("Ledger", ""),
-    EVERYDAY("Everyday", "everydayValues"),
-    SQLITE("Tables", "database"),
-    ROCKSDB("SortedKeys", "database");
+    /** Uses only what release 0.1.0 had. */
+    LEDGER("Ledger", "", false),
+    EVERYDAY("second.Everyday", "everydayValues", false),
+    SQLITE("second.Tables", "database", true),
+    ROCKSDB("second.SortedKeys", "database", true),
+    FAILING_MEMORY("third.NotesInMemory", "", false),
+    FAILING_SQLITE("third.NotesInSqlite", "", true),
+    FAILING_ROCKSDB("third.NotesInRocks", "", true),
+    /** The ledger in a {@link JoinedCluster}. */
+    AUTOPILOT("Ledger", "", false);
 
     private final String program;
+    /** The right that remote clients need for its own commands; empty if it has no such clients. */
     private final String right;
 
-    Application(String program, String right) {
+    private final boolean isStored;
+
+    Application(String program, String right, boolean isStored) {
         this.program = program;
         this.right = right;
+        this.isStored = isStored;
     }
 
     /** Returns the applications that cover what a release can store. */
     static List<Application> of(Baseline release) {
+        if (Baseline.since("0.3.0").contains(release)) {
+            return List.of(EVERYDAY, SQLITE, ROCKSDB, FAILING_MEMORY, FAILING_SQLITE, FAILING_ROCKSDB, AUTOPILOT);
+        }
         return Baseline.since("0.2.0").contains(release) ? List.of(EVERYDAY, SQLITE, ROCKSDB) : List.of(LEDGER);
     }
 
-    /** Returns the simple name of its class. */
+    /** Returns the name of its class below the package {@code program}. */
     String program() {
         return program;
     }
 
     boolean isService() {
-        return this != LEDGER;
+        return !right.isEmpty();
     }
 
     boolean isStored() {
-        return right.equals("database");
+        return isStored;
+    }
+
+    /** True if it can have {@link FailedEntries}. */
+    boolean failsAlone() {
+        return program.startsWith("third.");
     }
 
     /** Returns its own settings for the node with this directory. */
@@ -52,6 +69,6 @@ enum Application {
 
     @Override
     public String toString() {
-        return name().toLowerCase(Locale.ROOT);
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -32,6 +32,10 @@ record Build(String name, Path program, List<Path> libraries) {
     private static final Path MODULE = Repository.ROOT.resolve("system-tests");
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
 
+    /** The packages of the program, each with the oldest release that has the API which it uses. */
+    private static final Map<String, String> OLDEST_RELEASES =
+            Map.of("program", "0.1.0", "second", "0.2.0", "third", "0.3.0");
+
     static Build of(Baseline release) {
         return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
     }
@@ -70,8 +74,7 @@ record Build(String name, Path program, List<Path> libraries) {
         String classPath = joined(release.classPath());
         Path sources = MODULE.resolve("src/test/java")
                 .resolve(Host.class.getPackageName().replace('.', '/'));
-        int depth = Baseline.since("0.2.0").contains(release) ? 2 : 1;
-        try (Stream<Path> files = Files.walk(sources, depth)) {
+        try (Stream<Path> files = Files.walk(sources, 2)) {
             Path classes =
                     Files.createDirectories(MODULE.resolve("target/programs").resolve(release.commit()));
             Files.copy(
@@ -79,7 +82,10 @@ record Build(String name, Path program, List<Path> libraries) {
                     classes.resolve("logback-test.xml"),
                     StandardCopyOption.REPLACE_EXISTING);
             List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
-            files.filter(Files::isRegularFile).map(Path::toString).forEach(arguments::add);
+            files.filter(Files::isRegularFile)
+                    .filter(file -> hasApiFor(release, file))
+                    .map(Path::toString)
+                    .forEach(arguments::add);
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
             int exitCode =
                     ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
@@ -92,6 +98,11 @@ record Build(String name, Path program, List<Path> libraries) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean hasApiFor(Baseline release, Path source) {
+        String oldest = OLDEST_RELEASES.get(source.getParent().getFileName().toString());
+        return Baseline.since(oldest).contains(release);
     }
 
     private static String joined(List<Path> classPath) {

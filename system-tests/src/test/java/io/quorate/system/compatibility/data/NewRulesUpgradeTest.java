@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -35,7 +37,7 @@ class NewRulesUpgradeTest {
     @MethodSource("protocols")
     void aStateInMemoryOfTheFirstReleaseGetsBothRules(String protocol) throws IOException {
         Cluster cluster = Cluster.create(directory, protocol, protocol);
-        upgrade(Baseline.named("0.1.0"), cluster, "next.MigratedLedger", node -> {
+        upgrade(Baseline.named("0.1.0"), cluster, "second.next.MigratedLedger", node -> {
             assertThatThrownBy(() -> node.ask("append-and-throw", "undone")).hasMessageContaining(FAILED);
             assertThat(node.lines())
                     .extracting(Line::name)
@@ -44,11 +46,17 @@ class NewRulesUpgradeTest {
         });
     }
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("protocols")
-    void aDatabaseGetsBothRulesAndAReleasedClientGoesOnAfterAFailure(String protocol) throws IOException {
+    static Stream<Arguments> releasesWithDatabases() {
+        return Baseline.since("0.2.0").stream()
+                .flatMap(release -> protocols().stream().map(protocol -> Arguments.of(release, protocol)));
+    }
+
+    @ParameterizedTest(name = "{0} under {1}")
+    @MethodSource("releasesWithDatabases")
+    void aDatabaseGetsBothRulesAndAReleasedClientGoesOnAfterAFailure(Baseline baseline, String protocol)
+            throws IOException {
         Cluster cluster = Cluster.create(directory, protocol, protocol, Application.SQLITE, "");
-        upgrade(Baseline.named("0.2.0"), cluster, "next.MigratedTables", client -> {
+        upgrade(baseline, cluster, "second.next.MigratedTables", client -> {
             // The statement changes a row, and then its result cannot be read as one text.
             assertThatThrownBy(() -> client.ask("select", "insert into migrated values('undone') returning 1, 2"))
                     .hasMessageContaining(FAILED);

@@ -52,6 +52,15 @@ final class Node implements Caller {
         return file;
     }
 
+    /** Returns the directory of its log and its snapshots. */
+    Path directory() {
+        return file.resolveSibling(name);
+    }
+
+    String cluster() {
+        return file.getParent().getFileName().toString();
+    }
+
     /** Sets the newest version of the application that the node accepts from its next start on. */
     void limitVersion(int newest) throws IOException {
         Files.writeString(file, settings + "quorate.max-application-version = " + newest);
@@ -61,7 +70,7 @@ final class Node implements Caller {
         start(process, application.program());
     }
 
-    /** Starts another release of the application, by the name of its class below the package {@code second}. */
+    /** Starts another release of the application, by the name of its class below the package {@code program}. */
     void start(HostProcess process, String program) {
         process.ask(words("start", program));
         host = process;
@@ -70,6 +79,21 @@ final class Node implements Caller {
     /** Closes the replica, and returns the last index of its log. */
     long stop() {
         return number("stop");
+    }
+
+    /** Closes the replica, and starts it in the same process with its present settings. */
+    void restart() {
+        stop();
+        start(host);
+    }
+
+    /** Returns the output of {@code admin status}, in the build of this node. */
+    String adminStatus() {
+        List<String> command = List.of("quorate", "admin", "--connect", address, "status");
+        // The command fails while the node cannot serve, as during an election.
+        return await("prints its status")
+                .ignoreException(AssertionError.class)
+                .until(() -> host.ask(command), text -> !text.isEmpty());
     }
 
     CompletableFuture<String> send(String operation, Object... args) {
@@ -136,6 +160,6 @@ final class Node implements Caller {
 
     @Override
     public String toString() {
-        return name + " of " + file.getParent().getFileName();
+        return name + " of " + cluster();
     }
 }

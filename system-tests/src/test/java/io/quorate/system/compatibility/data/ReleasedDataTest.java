@@ -18,8 +18,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The real code of a release writes directories and a backup of each application, and the present build opens them. The
- * newest release also opens those of the present build, as after a rollback.
+ * The real code of a release writes directories and a backup of each application, and the present build opens them. A
+ * release also opens those of the present build, as after a rollback.
  */
 @Tag(Baseline.TAG)
 @Order(3)
@@ -35,6 +35,9 @@ class ReleasedDataTest {
             StoredContent inLog,
             List<Line> lines) {}
 
+    /** A cluster that still runs in the writing process, and the checks for the process that opens its data. */
+    private record Left(Cluster cluster, Parallel.Action<HostProcess> open) {}
+
     static Stream<Arguments> releasesAndProtocols() {
         return Baseline.atThisLevel().stream()
                 .flatMap(release -> Cluster.PROTOCOLS.stream().map(protocol -> Arguments.of(release, protocol)));
@@ -44,18 +47,30 @@ class ReleasedDataTest {
     @MethodSource("releasesAndProtocols")
     void theDirectoriesAndTheBackupOfAReleaseOpenCompletely(Baseline baseline, String protocol) throws IOException {
         Build release = Build.of(baseline);
-        writeAndOpen(release, release.upgraded(), Application.of(baseline), protocol);
+        boolean all = Level.protocols("omnipaxos").contains(protocol);
+        writeAndOpen(release, release.upgraded(), applications(baseline, all), protocol);
     }
 
-    static List<String> protocolsOfRollback() {
-        return Level.protocols("omnipaxos");
+    /** Below the deep level, only one run has the failures and the autopilot. */
+    private static List<Application> applications(Baseline baseline, boolean all) {
+        return Application.of(baseline).stream()
+                .filter(application -> all || application.isService())
+                .toList();
     }
 
-    @ParameterizedTest(name = "under {0}")
-    @MethodSource("protocolsOfRollback")
-    void theNewestReleaseOpensTheDirectoriesAndTheBackupOfThePresentBuild(String protocol) throws IOException {
-        Build release = Build.of(Baseline.newest());
-        writeAndOpen(release.upgraded(), release, Application.of(Baseline.newest()), protocol);
+    /** Release 0.1.0 cannot restore a backup that contains the types. */
+    static Stream<Arguments> releasesAndProtocolsOfRollback() {
+        return Level.newestOrAll(Baseline.since("0.2.0")).stream()
+                .flatMap(release ->
+                        Level.protocols("omnipaxos").stream().map(protocol -> Arguments.of(release, protocol)));
+    }
+
+    @ParameterizedTest(name = "{0} under {1}")
+    @MethodSource("releasesAndProtocolsOfRollback")
+    void aReleaseOpensTheDirectoriesAndTheBackupOfThePresentBuild(Baseline baseline, String protocol)
+            throws IOException {
+        Build release = Build.of(baseline);
+        writeAndOpen(release.upgraded(), release, applications(baseline, Level.isDeep()), protocol);
     }
 
     /** The applications share the two processes, because starting a JVM takes most of the time. */
@@ -64,24 +79,111 @@ class ReleasedDataTest {
         try (HostProcess writer = new HostProcess(writing, directory.resolve("writer.log"));
                 HostProcess reader = new HostProcess(reading, directory.resolve("reader.log"))) {
             writer.assertRuns(writing);
-            List<Written> all = Parallel.map(
-                    applications,
-                    application -> write(
-                            Cluster.create(directory, application.toString(), protocol, application, ""), writer));
-            all.forEach(written -> written.cluster().node(3).stop());
-            writer.kill(); // n1 and n2 leave their directories as after a crash.
+            List<Left> all = Parallel.map(applications, application -> write(application, protocol, writer));
+            all.forEach(left -> left.cluster().node(3).stop());
+            writer.kill(); // The other nodes leave their directories as after a crash.
 
             reader.assertRuns(reading);
-            Parallel.forEach(all, written -> open(written, reader));
+            Parallel.forEach(all, left -> left.open().run(reader));
         }
+    }
+
+    private Left write(Application application, String protocol, HostProcess writer) throws IOException {
+        if (application == Application.AUTOPILOT) {
+            return writeMembers(JoinedCluster.form(directory, protocol, "", writer), writer);
+        }
+        Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, "");
+        if (application.failsAlone()) {
+            return writeVerdicts(cluster, writer);
+        }
+        Written written = write(cluster, writer);
+        return new Left(cluster, reader -> open(written, reader));
+    }
+
+    /** n2 and the standby n4 have their members in a snapshot, and the other nodes in the log. */
+    private Left writeMembers(JoinedCluster joined, HostProcess writer) {
+        Cluster cluster = joined.cluster();
+        cluster.nodes().forEach(node -> node.ask("append", "a." + node.name()));
+        List<Line> inBackup = cluster.node(2).lines();
+        takeBackup(cluster, 2, writer);
+        List.of(2, 4)
+                .forEach(number ->
+                        cluster.node(number).cutLogAfter(inBackup.get(0).index()));
+        cluster.nodes().forEach(node -> node.ask("append", "b." + node.name()));
+        List<Line> lines = cluster.node(1).lines();
+        assertThat(cluster.node(3).status().snapshot()).isZero();
+        return new Left(cluster, reader -> {
+            cluster.start(reader);
+            Cluster restored = restore(cluster, reader);
+            restored.start(reader);
+            joined.assertMembersAreUnchanged();
+            joined.addNode(reader).cluster().nodes().forEach(node -> assertBeginsWith(node, lines));
+            restored.nodes().forEach(node -> assertBeginsWith(node, inBackup));
+            cluster.assertStatesAreEqual(reader, 1);
+        });
+    }
+
+    /** The first failures are in the backup and the snapshots. The others are in the log or in the position of a database. */
+    private Left writeVerdicts(Cluster cluster, HostProcess writer) throws IOException {
+        Node first = cluster.node(1);
+        FailedEntries.begin(cluster, writer);
+        FailedEntries inSnapshot = FailedEntries.write(cluster, first, "a");
+        long written = Line.parse(first.ask("append", "a.end")).index();
+        first.ask("append", "a.beyond"); // Without a later entry, the log could not begin after that index.
+        takeBackup(cluster, 1, writer);
+        assertThat(StoredHead.ofBackup(Path.of(backup(cluster))).format()).isEqualTo(StoredHead.WITH_FAILURES);
+        cluster.nodes().forEach(node -> node.cutLogAfter(written));
+
+        inSnapshot.correctMigration(cluster);
+        FailedEntries later = FailedEntries.write(cluster, first, "b");
+        StoredContent content = StoredContent.write(cluster, first, "c");
+        long last = Line.parse(first.ask("append", "c.end")).index();
+        for (Node node : cluster.nodes()) {
+            if (cluster.application().isStored()) {
+                StoredHead.awaitPositionInPieces(node, last);
+            } else {
+                StoredHead head = StoredHead.ofSnapshot(node);
+                assertThat(head.format()).isEqualTo(StoredHead.WITH_FAILURES);
+                assertThat(head.index())
+                        .isLessThan(later.notes().get(inSnapshot.notes().size()).index());
+            }
+        }
+        return new Left(cluster, reader -> openVerdicts(cluster, reader, List.of(inSnapshot, later), content));
+    }
+
+    /** The reader has a corrected application. All its nodes offer the version whose migration has failed. */
+    private void openVerdicts(Cluster cluster, HostProcess reader, List<FailedEntries> written, StoredContent content)
+            throws IOException {
+        FailedEntries inBackup = written.get(0);
+        FailedEntries last = written.get(1);
+        cluster.start(reader);
+        Cluster restored = restore(cluster, reader);
+        restored.node(2).limitVersion(inBackup.version() + 1);
+        restored.start(reader);
+
+        last.assertAreLastIn(cluster);
+        if (cluster.application().isStored()) {
+            assertThat(cluster.nodes())
+                    .extracting(node -> StoredHead.Position.parse(node.ask("position-at-start"))
+                            .format())
+                    .as("the formats of the positions after a kill, and after the close of n3")
+                    .containsExactly(2, 2, 1);
+        }
+        written.forEach(failed -> failed.assertSessionContinues(cluster.node(1)));
+        content.assertIsIn(cluster.node(1));
+        content.assertSessionContinues(cluster, cluster.node(1));
+        cluster.assertStatesAreEqual(reader, 1);
+        last.correctMigration(cluster);
+
+        inBackup.assertAreLastIn(restored);
+        inBackup.correctMigration(restored);
+        restored.assertStatesAreEqual(reader, 1);
     }
 
     private void open(Written written, HostProcess reader) throws IOException {
         Cluster cluster = written.cluster();
-        Cluster restored =
-                Cluster.create(directory, "restored-" + cluster.name(), cluster.protocol(), cluster.application(), "");
         startWithoutVersionSwitch(cluster, reader);
-        restore(backup(cluster), restored, reader);
+        Cluster restored = restore(cluster, reader);
         startWithoutVersionSwitch(restored, reader);
         assertDirectoriesAreComplete(cluster, written, reader);
         assertBackupIsComplete(restored, written);
@@ -99,7 +201,7 @@ class ReleasedDataTest {
         beginEpoch(cluster, 1, 2);
         long written = Line.parse(cluster.node(1).ask("append", "a.end")).index();
         List<Line> linesOfBackup = cluster.node(1).lines();
-        writer.ask(List.of("quorate", "admin", "--connect", cluster.node(1).address(), "backup", backup(cluster)));
+        takeBackup(cluster, 1, writer);
         cluster.nodes().forEach(node -> node.cutLogAfter(written));
 
         cluster.node(3).stop();
@@ -137,11 +239,19 @@ class ReleasedDataTest {
         return directory.resolve(cluster.name() + ".backup").toString();
     }
 
-    private static void restore(String backup, Cluster cluster, HostProcess process) {
-        List<String> command = new ArrayList<>(List.of("quorate", "restore", backup));
-        cluster.nodes()
+    private void takeBackup(Cluster cluster, int number, HostProcess process) {
+        process.ask(
+                List.of("quorate", "admin", "--connect", cluster.node(number).address(), "backup", backup(cluster)));
+    }
+
+    /** Restores the backup of a cluster as another one, and starts nothing. */
+    private Cluster restore(Cluster of, HostProcess process) throws IOException {
+        Cluster restored = Cluster.create(directory, "restored-" + of.name(), of.protocol(), of.application(), "");
+        List<String> command = new ArrayList<>(List.of("quorate", "restore", backup(of)));
+        restored.nodes()
                 .forEach(node -> command.addAll(List.of("--config", node.file().toString())));
         process.ask(command);
+        return restored;
     }
 
     /** A cluster that had lost its version would otherwise switch again, and hide the loss. */
@@ -170,14 +280,20 @@ class ReleasedDataTest {
     }
 
     private static void assertHolds(Node node, List<Line> written, int version) {
+        List<Line> lines = assertBeginsWith(node, written);
+        assertThat(lines.get(lines.size() - 1).version())
+                .as("the version of the application")
+                .isEqualTo(version);
+    }
+
+    /** Appends a line, and returns the ledger. */
+    private static List<Line> assertBeginsWith(Node node, List<Line> written) {
         node.assertServes();
         node.ask("append", "upgraded." + node.name());
         List<Line> lines = node.lines();
         assertThat(lines).as("the ledger of %s", node).startsWith(written.toArray(Line[]::new));
         assertThat(lines).extracting(Line::name).doesNotHaveDuplicates();
         assertThat(lines).extracting(Line::time).as("the time of the cluster").isSorted();
-        assertThat(lines.get(lines.size() - 1).version())
-                .as("the version of the application")
-                .isEqualTo(version);
+        return lines;
     }
 }

@@ -53,13 +53,65 @@ class SameLogTest {
             old.assertRuns(release);
             present.assertRuns(release.upgraded());
             Parallel.forEach(Application.of(baseline), application -> {
+                if (application == Application.AUTOPILOT) {
+                    compareMembers(JoinedCluster.form(directory, protocol, SETTINGS, old), old, present);
+                    return;
+                }
                 Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, SETTINGS);
-                writeLog(cluster, old);
-                replay(cluster, present);
-                StoredContent written = writeInMixedCluster(cluster, present);
-                rollBack(cluster, old, written);
+                if (application.failsAlone()) {
+                    compareVerdicts(cluster, old, present);
+                } else {
+                    compareCommands(cluster, old, present);
+                }
             });
         }
+    }
+
+    private static void compareCommands(Cluster cluster, HostProcess old, HostProcess present) throws IOException {
+        writeLog(cluster, old);
+        replay(cluster, present);
+        StoredContent written = writeInMixedCluster(cluster, present);
+        rollBack(cluster, old);
+        written.assertIsIn(cluster.node(3));
+        written.assertSessionContinues(cluster, cluster.node(3));
+    }
+
+    /** At the replay, the present process has a corrected application, so only the verdicts let it skip most entries. */
+    private static void compareVerdicts(Cluster cluster, HostProcess old, HostProcess present) throws IOException {
+        Node third = cluster.node(3);
+        FailedEntries.begin(cluster, old);
+        FailedEntries ofRelease = FailedEntries.write(cluster, cluster.node(1), "a");
+        replay(cluster, present);
+        ofRelease.assertAreLastIn(cluster);
+        ofRelease.assertSessionContinues(third);
+
+        third.lead();
+        ofRelease.correctMigration(cluster);
+        FailedEntries ofPresent = FailedEntries.write(cluster, third, "b");
+        assertSameEffects(cluster, present);
+
+        rollBack(cluster, old);
+        ofPresent.assertAreLastIn(cluster);
+        ofPresent.assertSessionContinues(third);
+        if (!cluster.application().isStored()) {
+            assertThat(StoredHead.ofSnapshot(third).format()).isEqualTo(StoredHead.WITH_FAILURES);
+        }
+    }
+
+    /** A command counts only if its node is a member, so each node proposes one. */
+    private static void compareMembers(JoinedCluster first, HostProcess old, HostProcess present) throws IOException {
+        Cluster cluster = first.cluster();
+        cluster.nodes().forEach(SameLogTest::mark);
+        replay(cluster, present);
+        first.assertMembersAreUnchanged();
+
+        cluster.node(3).lead();
+        JoinedCluster larger = first.addNode(old);
+        larger.cluster().nodes().forEach(SameLogTest::mark);
+        assertSameEffects(cluster, present);
+
+        rollBack(cluster, old);
+        larger.assertMembersAreUnchanged();
     }
 
     private static void writeLog(Cluster cluster, HostProcess old) {
@@ -110,7 +162,7 @@ class SameLogTest {
         third.lines(); // Its own log now has all entries.
         third.stop();
         if (cluster.application().isStored()) {
-            Path node = third.file().resolveSibling(third.name());
+            Path node = third.directory();
             Files.move(Application.database(node), node.resolveSibling("unused database"));
         }
         third.start(present);
@@ -129,7 +181,7 @@ class SameLogTest {
     }
 
     /** The release continues from a snapshot or a database of the present build, and from the log after it. */
-    private static void rollBack(Cluster cluster, HostProcess old, StoredContent written) {
+    private static void rollBack(Cluster cluster, HostProcess old) {
         Node third = cluster.node(3);
         third.ask("snapshot");
         long last = mark(third);
@@ -140,8 +192,6 @@ class SameLogTest {
                 .as("the release uses the stored state, instead of a replay")
                 .hasMessageContaining("has not applied the log");
         cluster.assertStatesAreEqual(old, 3);
-        written.assertIsIn(third);
-        written.assertSessionContinues(cluster, third);
     }
 
     private static void assertSameEffects(Cluster cluster, HostProcess operator) {

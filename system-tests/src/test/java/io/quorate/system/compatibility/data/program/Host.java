@@ -17,7 +17,8 @@ import java.util.concurrent.Executors;
 
 /**
  * A process that runs replicas for a test. This package is compiled against the jars of each release, so it may use only
- * the published API of the oldest one. The package {@code second} may use that of release 0.2.0.
+ * the published API of the oldest one. The package {@code second} may use that of release 0.2.0, and
+ * {@code third} that of 0.3.0.
  *
  * <p>A request is a line on standard input: a number, an operation and its arguments, separated by tabs. The answer is
  * a line with the same number, {@code ok} or {@code failed}, and a text. Requests run concurrently.
@@ -25,7 +26,7 @@ import java.util.concurrent.Executors;
 public final class Host {
     private final Map<String, Map<String, Operation>> hosted = new ConcurrentHashMap<>();
 
-    /** An application that has remote clients. Both methods return operations by their names. */
+    /** An application of a later release. Both methods return operations by their names. */
     public interface Service {
         Map<String, Operation> start(Path settings);
 
@@ -82,7 +83,7 @@ public final class Host {
 
     /** Finds the class by its name, because this package also has to compile without it. */
     private static Service service(String name) throws ReflectiveOperationException {
-        return Class.forName(Host.class.getPackageName() + ".second." + name)
+        return Class.forName(Host.class.getPackageName() + "." + name)
                 .asSubclass(Service.class)
                 .getConstructor()
                 .newInstance();

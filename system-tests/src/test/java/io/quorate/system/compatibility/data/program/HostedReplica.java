@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** One replica that has a {@link Ledger}, and the operations that a test can request from it. */
 public final class HostedReplica extends LedgerUser {
@@ -41,6 +42,12 @@ public final class HostedReplica extends LedgerUser {
         Map<String, Operation> all = new HashMap<>(hosted.operations());
         all.put("stop", args -> hosted.stop());
         all.put("status", args -> hosted.status());
+        all.put(
+                "members",
+                args -> replica.status()
+                        .configuration()
+                        .map(HostedReplica::members)
+                        .orElse("none"));
         all.put("snapshot", args -> replica.snapshot().join());
         all.put(
                 "lead",
@@ -91,6 +98,18 @@ public final class HostedReplica extends LedgerUser {
                 String.valueOf(status.snapshot()),
                 String.valueOf(status.applied()),
                 status.health().toString());
+    }
+
+    private static String members(Configuration of) {
+        return of.id() + " voters " + text(of.voters()) + " leaving " + text(of.leaving()) + " learners "
+                + text(of.learners());
+    }
+
+    private static String text(List<Member> members) {
+        return members.stream()
+                .map(member -> member.id().text() + "=" + member.incarnation() + "@" + member.address())
+                .sorted()
+                .collect(Collectors.joining(" ", "[", "]"));
     }
 
     /** Makes the first members voters, and the others learners. */
