@@ -12,7 +12,8 @@ import java.util.function.Consumer;
  * Passes signals on to a job, and decides when it has ended. Used by one thread.
  *
  * <p>A command that ends by itself ends the job, so that a script can leave a daemon behind. After any signal, the command
- * may have had no chance to wait for its children, and the job lasts until all descendants have ended.
+ * may have had no chance to wait for its children, and the job lasts until all descendants have ended. The signals that
+ * count are those that this process or its group has received. A command that gets one alone can catch it, except SIGKILL.
  */
 final class JobWatch {
     private static final long POLL_MILLIS = 20;
@@ -24,10 +25,8 @@ final class JobWatch {
     /** An editor first restores the terminal, and then suspends itself. */
     private static final long RESUME_MILLIS = 500;
 
-    /** The exit code of timeout(1) when it has sent a signal. */
-    private static final int TIMED_OUT = 124;
-
-    private static final int LAST_SIGNAL = 64;
+    /** Java reports the same value for a process that calls {@code exit(137)}. */
+    private static final int ENDED_BY_SIGKILL = Signals.KILLED + 9;
 
     /** A moment that is not set at first. */
     private static final class Timer {
@@ -166,7 +165,7 @@ final class JobWatch {
             return true;
         } else if (!lateSignal.hasPassed()) {
             return false;
-        } else if (!wasSignalled && signals.waiting().isEmpty() && !isCodeOfSignal(command.exitValue())) {
+        } else if (!wasSignalled && signals.waiting().isEmpty() && !hasKilledCommandLeftWork()) {
             return true;
         }
         if (!hasToldOfWait && signals.ending().isEmpty()) {
@@ -177,7 +176,9 @@ final class JobWatch {
         return false;
     }
 
-    private static boolean isCodeOfSignal(int exitCode) {
-        return exitCode == TIMED_OUT || (exitCode > Signals.KILLED && exitCode <= Signals.KILLED + LAST_SIGNAL);
+    /** A process in a session of its own is a daemon, for which the command would not have waited. */
+    private boolean hasKilledCommandLeftWork() {
+        return command.exitValue() == ENDED_BY_SIGKILL
+                && !tree.hasEnded(process -> !ProcessFacts.isInOtherSession(process));
     }
 }

@@ -12,6 +12,7 @@ final class ProcessFacts {
     private static final int STATE = 0;
 
     private static final int GROUP = 2;
+    private static final int SESSION = 3;
     private static final int THREADS = 17;
 
     private ProcessFacts() {}
@@ -24,9 +25,17 @@ final class ProcessFacts {
     }
 
     static boolean isInOtherGroup(ProcessHandle process) {
-        Optional<String> own = stat(ProcessHandle.current()).map(fields -> fields[GROUP]);
+        return differsFromThisProcess(process, GROUP);
+    }
+
+    static boolean isInOtherSession(ProcessHandle process) {
+        return differsFromThisProcess(process, SESSION);
+    }
+
+    private static boolean differsFromThisProcess(ProcessHandle process, int field) {
+        Optional<String> own = stat(ProcessHandle.current()).map(fields -> fields[field]);
         return stat(process)
-                .filter(fields -> !own.equals(Optional.of(fields[GROUP])))
+                .filter(fields -> !own.equals(Optional.of(fields[field])))
                 .isPresent();
     }
 

@@ -46,11 +46,15 @@ final class ProcessTree {
         return List.copyOf(alive);
     }
 
-    /** Searches twice, because one search misses a process that starts its successor and ends meanwhile. */
     boolean hasEnded() {
-        return alive.stream().noneMatch(process -> process.isAlive() && !ProcessFacts.isZombie(process))
-                && processes().isEmpty()
-                && processes().isEmpty();
+        return hasEnded(process -> true);
+    }
+
+    /** Searches twice, because one search misses a process that starts its successor and ends meanwhile. */
+    boolean hasEnded(Predicate<ProcessHandle> chosen) {
+        return alive.stream().filter(chosen).noneMatch(process -> process.isAlive() && !ProcessFacts.isZombie(process))
+                && processes().stream().noneMatch(chosen)
+                && processes().stream().noneMatch(chosen);
     }
 
     /** Sends SIGTERM to all processes, but not to those that they start afterwards to clean up. */

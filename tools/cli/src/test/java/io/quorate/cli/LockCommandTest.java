@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real commands under the locks of a node in this process. */
@@ -172,6 +173,20 @@ class LockCommandTest {
         }
         assertThat(file).doesNotExist();
         assertThat(lock(127, "--lease 3600 --wait 30 a --", file.toString())).contains("Cannot run program");
+        lock(0, "--wait 0 a -- true");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"124, '', timeout 0.01 sleep 9", "141, nohup, exit 141", "143, '', exit 143", "137, setsid, exit 137"})
+    void aScriptThatLeavesAServiceGivesTheLockUp(int exitCode, String detach, String end) throws Exception {
+        start();
+        Path file = directory.resolve("service");
+        lock(
+                exitCode,
+                "a -- sh -c",
+                detach + " sleep 100 > /dev/null 2>&1 & echo $! > \"$0\"; " + end,
+                file.toString());
+        assertThat(runs(awaitChild(file))).isTrue();
         lock(0, "--wait 0 a -- true");
     }
 
