@@ -57,6 +57,8 @@ import picocli.CommandLine.ScopeType;
 final class AdminCommand extends CommandGroup {
     private static final Duration LONGEST = Duration.ofDays(7);
     private static final Duration LEADER_CHECK = Duration.ofSeconds(5);
+    /** Enough for two attempts, and short enough for a watchdog. */
+    private static final Duration CONNECTING = Duration.ofSeconds(15);
 
     @Option(
             names = "--connect",
@@ -91,7 +93,7 @@ final class AdminCommand extends CommandGroup {
             scope = ScopeType.INHERIT,
             description =
                     "The longest time to wait for a slow node and for the result, in seconds or with a unit, such as 30s."
-                            + " Default: 10m.")
+                            + " Default: 15s to connect, and 10m for the result.")
     private Duration timeout;
 
     @Option(
@@ -305,8 +307,10 @@ final class AdminCommand extends CommandGroup {
         String address = String.join(", ", listed);
         try {
             Dialer dialer = dialer();
-            address = new AdminTarget(dialer, listed, timeout).choose();
-            return action.run(new AdminClient(new ReportingDialer(dialer, line().getErr()), address, timeout));
+            Duration connecting = connecting();
+            address = new AdminTarget(dialer, listed, connecting).choose();
+            Dialer reporting = new ReportingDialer(dialer, line().getErr(), connecting, System::nanoTime);
+            return action.run(new AdminClient(reporting, address, timeout));
         } catch (RefusedException e) {
             return Answer.failed(TemporaryRefusal.isCauseOf(e) ? Outcome.TRY_AGAIN : Outcome.REFUSED, e.getMessage());
         } catch (LostException e) {
@@ -319,6 +323,13 @@ final class AdminCommand extends CommandGroup {
                             + " file)"
                             + (configuration == null ? ". For another transport than tcp, add --config FILE" : ""));
         }
+    }
+
+    /** Returns the time limit for connecting. The option may stand before or after the name of the command. */
+    Duration connecting() {
+        boolean isGiven = line().getParseResult().asCommandLineList().stream()
+                .anyMatch(command -> command.getParseResult().hasMatchedOption("--timeout"));
+        return isGiven ? timeout : CONNECTING;
     }
 
     private AnswerPrinter printer() {

@@ -28,8 +28,9 @@ record AdminTarget(Dialer dialer, List<String> addresses, Duration patience) {
             return addresses.get(0);
         }
         long end = System.nanoTime() + patience.toNanos();
+        long slow = addresses.size();
         for (Duration limit = FIRST_LIMIT; ; limit = limit.multipliedBy(2)) {
-            long share = Math.max(1, (end - System.nanoTime()) / addresses.size());
+            long share = Math.max(1, (end - System.nanoTime()) / slow);
             List<IOException> failures = new ArrayList<>();
             Optional<String> chosen = ask(Duration.ofNanos(Math.min(limit.toNanos(), share)), failures);
             if (chosen.isPresent()) {
@@ -37,6 +38,7 @@ record AdminTarget(Dialer dialer, List<String> addresses, Duration patience) {
             } else if (share <= limit.toNanos() || failures.stream().noneMatch(AdminTarget::isSilence)) {
                 throw summary(failures);
             }
+            slow = failures.stream().filter(AdminTarget::hasUsedItsTime).count();
         }
     }
 
@@ -57,8 +59,11 @@ record AdminTarget(Dialer dialer, List<String> addresses, Duration patience) {
 
     /** A machine that is switched off is silent, too, but accepts no connection. */
     private static boolean isSilence(IOException failure) {
-        return (failure instanceof SocketTimeoutException || failure instanceof AdminClient.LostException)
-                && !RunningMemberCheck.isAbsence(failure);
+        return hasUsedItsTime(failure) && !RunningMemberCheck.isAbsence(failure);
+    }
+
+    private static boolean hasUsedItsTime(IOException failure) {
+        return failure instanceof SocketTimeoutException || failure instanceof AdminClient.LostException;
     }
 
     private static IOException summary(List<IOException> failures) {

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -107,6 +108,19 @@ final class SlowHandshakeTest {
             Ended ended = members("127.0.0.1:" + paused.getLocalPort(), hasTls ? certify("certs") : List.of(), 2);
             assertThat(ended.exitCode()).as(ended.err()).isEqualTo(ExitCode.UNREACHABLE);
             assertThat(ended.err()).contains("does not introduce itself");
+        }
+    }
+
+    /** With the limit of ten minutes, the command would exceed the timeout of the test. */
+    @Tag("search")
+    @Timeout(120)
+    @ParameterizedTest
+    @ValueSource(strings = {"admin --connect % status", "admin --connect %,% snapshot", "locks --connect %"})
+    void aPausedNodeIsUnreachableWithoutATimeout(String command) throws IOException {
+        try (ServerSocket paused = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+            Ended ended = quorate(List.of(
+                    command.replace("%", "127.0.0.1:" + paused.getLocalPort()).split(" ", -1)));
+            assertThat(ended.exitCode()).as(ended.err()).isEqualTo(ExitCode.UNREACHABLE);
         }
     }
 
