@@ -212,6 +212,8 @@
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.4.0</version>
+          <!-- Maven Central requires this jar also from a module without sources. -->
+          <configuration><forceCreation>true</forceCreation></configuration>
           <executions>
             <execution><goals><goal>jar-no-fork</goal></goals></execution>
           </executions>

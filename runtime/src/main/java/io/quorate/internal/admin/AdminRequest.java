@@ -58,7 +58,7 @@ public sealed interface AdminRequest {
      * Lets an entry that has thrown fail without the reports of origins that have ended. The answer is its index.
      *
      * @param index the entry at which the node waits
-     * @param dryRun true if the answer is only a {@link DryRun}
+     * @param dryRun true if the answer is only a {@link io.quorate.internal.change.DryRun}
      */
     record Skip(long index, boolean dryRun) implements AdminRequest {}
 
