@@ -85,8 +85,10 @@ public interface Transport extends AutoCloseable {
      *
      * @param address {@code host:port}
      * @return the introduction of the node at that address, which may be this node. Fails with an {@link IOException}
-     *     if no node of this cluster answers in time; its message gives the reason. Never completes if the transport is
-     *     closed meanwhile. A thread of the transport completes it, possibly before this method returns
+     *     if no node of this cluster answers in time; its message gives the reason. If the name cannot be looked up, the
+     *     exception or a cause should be a {@link java.net.UnknownHostException}, because the JVM caches that answer.
+     *     Never completes if the transport is closed meanwhile. A thread of the transport completes it, possibly before
+     *     this method returns
      */
     CompletionStage<Hello> probe(String address);
 

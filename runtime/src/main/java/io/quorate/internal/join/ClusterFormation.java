@@ -133,6 +133,10 @@ public final class ClusterFormation {
         forming.ifPresent(now -> now.probed(address));
     }
 
+    void unresolved(String address) {
+        forming.ifPresent(now -> now.unresolved(address, FailedLookups.cacheTicks()));
+    }
+
     public void blank(Hello from, Blank message) {
         forming.ifPresent(now -> now.blank(from, message));
         formIfPossible();

@@ -64,6 +64,8 @@ final class FormationProtocol {
     private final Map<NodeId, UUID> cleared = new TreeMap<>();
 
     private final Map<String, Integer> probes = new TreeMap<>();
+    /** The tick of the first failed lookup of each address of {@code join}. */
+    private final Map<String, Long> failedLookups = new TreeMap<>();
 
     private long now;
 
@@ -152,8 +154,23 @@ final class FormationProtocol {
         probes.merge(address, 1, (before, one) -> Math.min(before + one, LEAST_PROBES));
     }
 
+    /**
+     * Notes a probe whose name could not be looked up. Such probes count only after the first failure has left the cache,
+     * because until then they do not reach the name server. They must count then: a name may appear only when a node serves.
+     */
+    void unresolved(String address, long cacheTicks) {
+        long since = failedLookups.computeIfAbsent(address, first -> now);
+        if (now - since > cacheTicks) {
+            probed(address);
+        }
+    }
+
     private boolean hasSearched() {
-        return join.stream().allMatch(address -> probes.getOrDefault(address, 0) == LEAST_PROBES);
+        return join.stream().allMatch(this::hasSearched);
+    }
+
+    private boolean hasSearched(String address) {
+        return probes.getOrDefault(address, 0) == LEAST_PROBES;
     }
 
     private void forgetSilent() {
@@ -346,6 +363,13 @@ final class FormationProtocol {
     private String waitsForFirstMembers() {
         TreeSet<NodeId> missing = new TreeSet<>(plan.members().keySet());
         missing.removeAll(blank.keySet());
+        List<String> unknown = failedLookups.keySet().stream()
+                .filter(address -> !hasSearched(address))
+                .toList();
+        if (missing.isEmpty() && isFounder() && !unknown.isEmpty()) {
+            return "could not look up " + unknown + " of join, and asks again after the DNS cache has expired before it"
+                    + " forms a new cluster. If a cluster exists already, correct the name or the name server";
+        }
         if (missing.isEmpty()) {
             return "waits for " + plan.members().firstKey() + " to form the cluster";
         }

@@ -60,7 +60,11 @@ public final class JoinSearch {
             if (failure == null && !there.isSameDirectory(me)) {
                 found(there);
             }
-            formation.probed(address);
+            if (FailedLookups.isCauseOf(failure)) {
+                formation.unresolved(address);
+            } else {
+                formation.probed(address);
+            }
         });
     }
 

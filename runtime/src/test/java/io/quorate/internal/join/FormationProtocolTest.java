@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FormationProtocolTest {
     private final List<String> told = new ArrayList<>();
@@ -69,6 +71,20 @@ class FormationProtocolTest {
         n1.tick();
 
         assertThat(n1.formed()).isPresent();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3", "1, 3", "10, 10", "60, 60", "-1, 10", "'', 10"})
+    void aNameThatNeverResolvesDelaysTheFounderBeyondTheCache(String setting, int seconds) {
+        FormationProtocol n1 = new FormationProtocol(
+                NodeId.of("n1"), incarnation("n1"), plan("raft", "n1"), List.of("late:1"), (to, message) -> {});
+        int ticks = 0;
+        for (; n1.formed().isEmpty() && ticks < Ticks.ofMillis(100_000); ticks++) {
+            n1.unresolved("late:1", FailedLookups.cacheTicks(setting));
+            n1.tick();
+        }
+        int least = Ticks.ofMillis(seconds * 1_000);
+        assertThat(ticks).isBetween(least, least + FormationProtocol.LEAST_PROBES + 1);
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.quorate.testkit.internal.engine.SimScheduler;
 import io.quorate.testkit.internal.engine.SimTrace;
 import io.quorate.testkit.sim.Fault.Kind;
 import java.io.IOException;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
 
 /**
  * Carries frames between processes. Frames can be late, duplicated, out of order or lost. This network is worse than
@@ -77,6 +79,9 @@ final class SimNetwork {
 
     /** The faults that affect all links now. */
     final List<Fault> weather = new ArrayList<>();
+
+    /** Tells if the probe from a place can look up the name in an address. */
+    BiPredicate<NodeId, String> names = (place, address) -> true;
 
     final SimTraffic traffic;
     private final WildNumbers wild;
@@ -206,6 +211,10 @@ final class SimNetwork {
         CompletableFuture<Hello> answer = new CompletableFuture<>();
         long handshake = HANDSHAKE_WAYS * distance(from.place, from.place);
         scheduler.after(1000 + random.below(DIAL_MICROS) + handshake, () -> {
+            if (!names.test(from.place, address)) {
+                answer.completeExceptionally(new UnknownHostException(address));
+                return;
+            }
             List<SimTransport> named = address.equals(ANY_NODE) ? random.some(List.copyOf(up.values()), 1) : List.of();
             Optional<SimTransport> there = up.values().stream()
                     .filter(one -> named.contains(one) || one.hello().address().equals(address))

@@ -8,6 +8,7 @@ import io.quorate.transport.tcp.Handshake.Knock;
 import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +50,7 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
                 why = SocketError.reason(e);
             }
         }
-        IOException failure = new IOException(why);
+        IOException failure = addresses.isEmpty() ? new UnknownHostException(why) : new IOException(why);
         transport.loop().execute(() -> answer.completeExceptionally(failure));
     }
 

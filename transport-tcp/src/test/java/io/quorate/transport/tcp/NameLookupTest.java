@@ -1,6 +1,7 @@
 package io.quorate.transport.tcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.logging.WarningLimiter;
@@ -100,6 +101,17 @@ final class NameLookupTest extends TcpCase {
         assertThat(Probe.of(transport, named()).toCompletableFuture())
                 .succeedsWithin(PATIENCE)
                 .isEqualTo(other.hello());
+    }
+
+    /** A new directory must know which failures may come from the cache of the JVM. */
+    @Test
+    void aProbeTellsAFailedLookupFromAnAbsentNode() throws IOException {
+        other.close();
+        assertThatThrownBy(Probe.of(transport, named()).toCompletableFuture()::join)
+                .hasCauseExactlyInstanceOf(UnknownHostException.class);
+        names.put("two", new InetAddress[] {address(1)});
+        assertThatThrownBy(Probe.of(transport, named()).toCompletableFuture()::join)
+                .hasCauseExactlyInstanceOf(IOException.class);
     }
 
     /** The first address may be that of the asking node. Chance fails this test once in 2^63 runs. */
