@@ -14,8 +14,8 @@ import java.util.function.Function;
  *
  * <p>Callbacks of these futures, and listeners, run on the replica's own threads, one after another. They may throw,
  * block, and use or close the replica. A callback that blocks delays the later ones, so use the {@code Async} methods
- * of the future for longer work. They overtake it only after 3 s, or after 100 ms if it waits for a future of this
- * replica. If too many callbacks wait or block, commands and reads end as {@link Outcome.Overloaded}, and
+ * of the future for longer work. They overtake it after 100 ms if it waits for a future of this replica. Otherwise they do
+ * so only once a result has waited for 3 s, and then until the callbacks keep up again. If too many callbacks wait or block, commands and reads end as {@link Outcome.Overloaded}, and
  * other futures fail with an {@link IllegalStateException}.
  *
  * @param <S> the type of the state

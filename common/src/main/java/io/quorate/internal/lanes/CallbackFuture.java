@@ -22,7 +22,12 @@ public class CallbackFuture<T> extends CompletableFuture<T> {
 
     /** Creates a future that one of these callbacks will complete. */
     public CallbackFuture(Callbacks callbacks) {
+        this(callbacks, false);
+    }
+
+    private CallbackFuture(Callbacks callbacks, boolean isStage) {
         this.callbacks = callbacks;
+        callbacks.callerCreates(this, isStage);
     }
 
     /** Creates a future that depends on answers of a client, which may be any implementation. */
@@ -32,7 +37,7 @@ public class CallbackFuture<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new CallbackFuture<>(callbacks);
+        return new CallbackFuture<>(callbacks, true);
     }
 
     @Override

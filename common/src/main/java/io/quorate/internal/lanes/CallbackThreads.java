@@ -10,8 +10,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.function.Consumer;
 
 /**
- * Runs callbacks one after another. Applications rely on that order, so only a callback that cannot or does not return
- * is overtaken.
+ * Runs callbacks one after another. Applications rely on that order, so a callback is overtaken only if it cannot return
+ * otherwise, or if results wait for seconds. A callback that returns within 100 ms is never overtaken.
  *
  * <p>Waking a thread costs more than a small command. So the applier's thread runs the callbacks that it has caused,
  * between two of its tasks. A thread of a pool runs all others. The thread that takes callbacks from the queue is the
@@ -21,23 +21,30 @@ import java.util.function.Consumer;
  *   <li>Callbacks that wait for a busy applier get a thread of the pool.
  *   <li>The applier's thread passes the queue to the pool after 100 ms. If it has been in one callback for that long, it
  *       stays the runner, and the applier continues on a new thread.
- *   <li>A runner counts as blocked, and another one continues, if its callback has not returned for 3 s. If the callback
- *       {@linkplain #callerWaits waits for a later one}, 100 ms are enough.
+ *   <li>A runner that has been in one callback for 100 ms counts as blocked, and another one continues, if the callback
+ *       {@linkplain #callerWaits waits for a later one}, or if the callback or the queue is 3 s old. The latter begins a
+ *       {@linkplain #backlog backlog}, during which 100 ms are enough.
  * </ul>
  */
 final class CallbackThreads implements Callbacks {
     private static final GuardedLogger LOG = new GuardedLogger(CallbackThreads.class);
 
     static final int PATIENCE_TICKS = Ticks.ofMillis(100);
-    /** The time after which every callback is overtaken. The status has reported the delay by then. */
+    /** The time for which results wait behind slow callbacks. */
     static final int OVERTAKE_TICKS = Ticks.ofMillis(3_000);
+    /** The longest time from the last slow callback to the end of a backlog. */
+    static final int MOST_BACKLOG_TICKS = Ticks.ofMillis(10_000);
     /**
      * The number of blocked callbacks from which new requests are refused. The waiting callbacks still get threads, because
      * the blocked ones may wait for them.
      */
     static final int MOST_BLOCKED = 256;
-    /** The delay of callbacks that counts as a problem of the replica. */
+    /** The delay behind a single callback that counts as a problem of the replica. */
     static final int PROBLEM_TICKS = Ticks.ofMillis(2_400);
+    /** The delay behind several callbacks that counts as a problem, because overtaking has not ended it. */
+    static final int QUEUE_PROBLEM_TICKS = Ticks.ofMillis(3_500);
+    /** A callback that returns so soon after it was overtaken seems to have waited for a later one. */
+    private static final int RELEASE_TICKS = 2;
 
     private static final class Runner {
         /** Null until the pool has begun this runner. */
@@ -47,6 +54,9 @@ final class CallbackThreads implements Callbacks {
         int ticks;
         /** True while its callback waits for a later one. */
         volatile boolean waits;
+
+        final CallbackRequests requests = new CallbackRequests();
+        long overtakenAt;
     }
 
     /** Stands in the queue behind the callbacks that waited at a tick, and so tells their age. */
@@ -62,8 +72,15 @@ final class CallbackThreads implements Callbacks {
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     /** The marks in {@link #waiting}, the oldest first. */
     private final Deque<TickMark> marks = new ArrayDeque<>();
+    /** The blocked runners that would still delay the queue if callbacks had kept their order, the oldest first. */
+    private final Deque<Runner> beside = new ArrayDeque<>();
 
     private int blocked;
+    /**
+     * Estimates the ticks by which the queue would lag if callbacks had kept their order. It falls while they need less than
+     * one thread. Until it is 0, a return to the order would only let results wait for seconds again.
+     */
+    private int backlog;
     /** Null if no thread takes callbacks. */
     private volatile Runner runner;
 
@@ -156,8 +173,12 @@ final class CallbackThreads implements Callbacks {
     private synchronized Runnable next(Runner own) {
         if (own != runner) {
             blocked--;
+            if (beside.remove(own) && now - own.overtakenAt <= RELEASE_TICKS) {
+                backlog = MOST_BACKLOG_TICKS;
+            }
             return null;
         }
+        own.requests.clear();
         if (waiting.isEmpty() || (own.isApplier && own.ticks >= PATIENCE_TICKS)) {
             runner = null;
             startRunner();
@@ -180,21 +201,29 @@ final class CallbackThreads implements Callbacks {
         }
     }
 
+    @Override
+    public void callerCreates(CallbackFuture<?> future, boolean isStage) {
+        Runner now = runner;
+        if (now != null && now.thread == Thread.currentThread()) {
+            now.requests.add(future, isStage);
+        }
+    }
+
     /** Advances time by one tick. */
     void tick() {
         if (advance()) {
             warnings.warn(
                     "overtaken",
-                    () ->
-                            "a callback of the application has not returned for 3 s, so later callbacks overtake it and run"
-                                    + " beside it. " + advice());
+                    () -> "a callback of the application has not returned for 3 s, or several have delayed a result for"
+                            + " that long. Until they keep up again, later callbacks overtake each one that takes"
+                            + " 100 ms, and run beside it. " + advice());
         }
     }
 
     /** Returns true if a callback is overtaken that does not wait for a later one. */
     private synchronized boolean advance() {
         boolean isOvertaken = false;
-        ticksWithoutProgress = isIdle() || begun != begunAtTick ? 0 : ticksWithoutProgress + 1;
+        ticksWithoutProgress = isEmpty() || begun != begunAtTick ? 0 : ticksWithoutProgress + 1;
         begunAtTick = begun;
         if (runner != null) {
             runner.ticks++;
@@ -205,6 +234,7 @@ final class CallbackThreads implements Callbacks {
         if (ticksWithoutProgress > 1) {
             startRunner();
         }
+        measureBacklog();
         measureQueue();
         return isOvertaken;
     }
@@ -220,13 +250,40 @@ final class CallbackThreads implements Callbacks {
             runner.thread.setName(name);
             runner.isApplier = false;
         }
-        boolean waits = runner.waits;
-        if (!waits && ticksWithoutProgress < OVERTAKE_TICKS) {
+        boolean waits = runner.waits || runner.requests.areAwaitedBy(runner.thread);
+        if (!waits && !losesItsTurn()) {
             return false;
         }
         blocked++;
         runner = null;
         return !waits;
+    }
+
+    /** Decides if a slow runner has delayed the queue for long enough. If so, it adds to the backlog. */
+    private boolean losesItsTurn() {
+        boolean isOverdue = Math.max(ticksWithoutProgress, queueTicks()) >= OVERTAKE_TICKS;
+        if (waiting.isEmpty() || (!isOverdue && backlog == 0)) {
+            return isOverdue;
+        }
+        backlog = Math.max(backlog, isOverdue ? OVERTAKE_TICKS : 0);
+        runner.overtakenAt = now;
+        beside.add(runner);
+        return true;
+    }
+
+    /** Returns the time for which the oldest callback has waited. */
+    private long queueTicks() {
+        return marks.isEmpty() ? 0 : now - marks.peek().tick();
+    }
+
+    private void measureBacklog() {
+        while (!beside.isEmpty() && now - beside.peek().overtakenAt >= OVERTAKE_TICKS) {
+            beside.remove();
+        }
+        if (backlog > 0) {
+            int running = beside.size() + (runner == null ? 0 : 1);
+            backlog = Math.min(backlog + running - 1, MOST_BACKLOG_TICKS);
+        }
     }
 
     private void measureQueue() {
@@ -238,11 +295,15 @@ final class CallbackThreads implements Callbacks {
         }
         isFull = !isClosed && (waiting.size() >= MOST_WAITING || blocked >= MOST_BLOCKED);
         isLate = blocked >= MOST_BLOCKED
-                || (!marks.isEmpty() && now - marks.peek().tick() >= PROBLEM_TICKS);
+                || queueTicks() >= (ticksWithoutProgress + 1 >= PROBLEM_TICKS ? PROBLEM_TICKS : QUEUE_PROBLEM_TICKS);
     }
 
     @Override
     public synchronized boolean isIdle() {
+        return isEmpty() && backlog == 0;
+    }
+
+    private boolean isEmpty() {
         return runner == null && waiting.isEmpty();
     }
 
@@ -280,10 +341,10 @@ final class CallbackThreads implements Callbacks {
      */
     synchronized boolean end() {
         startRunner();
-        boolean isIdle = isIdle();
-        if (isIdle) {
+        boolean isEmpty = isEmpty();
+        if (isEmpty) {
             pool.shutdown();
         }
-        return isIdle;
+        return isEmpty;
     }
 }

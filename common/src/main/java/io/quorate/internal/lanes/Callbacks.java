@@ -28,6 +28,13 @@ public interface Callbacks extends Executor {
     default void callerWaits(boolean waits) {}
 
     /**
+     * Notes that the calling thread creates a future, for which it may wait later. Has an effect only within a callback.
+     *
+     * @param isStage true if the future depends on another one, and false for that of a request
+     */
+    default void callerCreates(CallbackFuture<?> future, boolean isStage) {}
+
+    /**
      * True if the replica must refuse new requests, because too many callbacks wait or block.
      *
      * @return false if there is room
@@ -37,7 +44,7 @@ public interface Callbacks extends Executor {
     }
 
     /**
-     * True if no callback waits or runs, so that none needs the ticks that watch it.
+     * True if no ticks are needed, because no callback waits or runs, and they keep their order.
      *
      * @return true also if blocked callbacks were left behind
      */

@@ -139,6 +139,59 @@ class CallbackThreadsTest {
         checkIsOvertakenEarly(reply -> reply.thenApply(String::length).copy().join());
     }
 
+    /** Lets a callback make a request and then block, and returns its thread when the reply waits behind it. */
+    private Thread blockAfterRequest(ThrowingConsumer<CompletableFuture<String>> rest) {
+        CompletableFuture<Reply<String>> request = new CompletableFuture<>();
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        callbacks.execute(() -> {
+            request.complete(new Reply<>(callbacks));
+            thread.complete(Thread.currentThread());
+            rest.accept(request.join());
+            entered.release();
+        });
+        awaitParked(thread.join());
+        request.join().send("answer");
+        return thread.join();
+    }
+
+    @Test
+    void aCallbackThatWaitsForItsRequestThroughAnotherFutureIsOvertakenEarly() {
+        List<ThrowingConsumer<CompletableFuture<String>>> waits = List.of(
+                reply -> CompletableFuture.allOf(reply, reply.copy()).join(),
+                reply -> CompletableFuture.anyOf(reply.thenApply(String::length), unblocked)
+                        .get(),
+                reply -> reply.minimalCompletionStage().toCompletableFuture().get(1, TimeUnit.MINUTES),
+                reply -> CompletableFuture.completedFuture(1)
+                        .thenCompose(one -> reply)
+                        .join());
+        for (ThrowingConsumer<CompletableFuture<String>> wait : waits) {
+            blockAfterRequest(wait);
+            tick(CallbackThreads.PATIENCE_TICKS + 1);
+            entered.acquireUninterruptibly();
+        }
+        assertThat(warnings).isEmpty();
+    }
+
+    @Test
+    void aCallbackThatMakesARequestAndWaitsForSomethingElseKeepsItsOrder() {
+        Semaphore other = new Semaphore(0);
+        checkKeepsOrder(reply -> other.acquire(CompletableFuture.allOf(reply).isDone() ? 0 : 1), other::release);
+        checkKeepsOrder(
+                reply -> {
+                    reply.thenApply(String::length).thenAccept(other::release);
+                    unblocked.join();
+                },
+                () -> unblocked.complete(null));
+    }
+
+    private void checkKeepsOrder(ThrowingConsumer<CompletableFuture<String>> rest, Runnable release) {
+        Thread slow = blockAfterRequest(rest);
+        CompletableFuture<Thread> last = asCallback(Thread::currentThread);
+        tick(CallbackThreads.OVERTAKE_TICKS - 1);
+        release.run();
+        assertThat(last.join()).isSameAs(slow);
+    }
+
     @Test
     void waitsOfOtherThreadsAndForOtherReplicasLetNoCallbackOvertake() {
         Reply<Boolean> own = new Reply<>(callbacks);
