@@ -31,7 +31,11 @@ final class RenewedLease implements Lease, Chore {
      * @param sent the moment from which the lease counts if the command is decided
      * @param wasUncertain the value of {@link #isUncertain} before the command
      */
-    private record Attempt(long sent, boolean wasUncertain, CompletableFuture<Outcome<Optional<Standing>>> answer) {}
+    private record Attempt(
+            long sent,
+            boolean wasUncertain,
+            int unmarkedBefore,
+            CompletableFuture<Outcome<Optional<Standing>>> answer) {}
 
     private final Coordination coordination;
     private final String lock;
@@ -56,6 +60,8 @@ final class RenewedLease implements Lease, Chore {
     private Optional<Place> place = Optional.empty();
     /** True if the log may contain the request, although no answer has arrived. */
     private boolean isUncertain;
+    /** The number of {@linkplain Refusals#isUnmarked unmarked} outcomes in a row. */
+    private int unmarked;
 
     private Optional<Attempt> attempt = Optional.empty();
     private Optional<Withdrawal> withdrawal = Optional.empty();
@@ -206,18 +212,20 @@ final class RenewedLease implements Lease, Chore {
         Command<CoordinationState, Optional<Standing>> command = place.isPresent()
                 ? new Renew(place.get(), leaseMillis)
                 : new Enter(lock, request, leaseMillis, waits, wasUncertain);
-        attempt = Optional.of(new Attempt(now, wasUncertain, Refusals.propose(history, command)));
+        attempt = Optional.of(new Attempt(now, wasUncertain, unmarked, Refusals.propose(history, command)));
         coordination.chores().wakeAfter(attempt.get().answer, this);
     }
 
     /** Handles the outcome of a command. Idempotent. */
     private void answered(Attempt last, long now) {
         Outcome<Optional<Standing>> outcome = Refusals.outcome(last.answer);
+        unmarked = Refusals.isUnmarked(outcome) ? last.unmarkedBefore + 1 : 0;
         if (!(outcome instanceof Outcome.Decided<Optional<Standing>> decided)) {
             isUncertain = place.isEmpty() && (last.wasUncertain || outcome instanceof Outcome.Unknown);
             next = now + Refusals.RETRY_MILLIS;
             if (tenure.phase() == Phase.WAITING && !history.isLost()) {
-                Refusals.ofRequest(lock, outcome, coordination.replica()).ifPresent(this::refuse);
+                Refusals.ofRequest(lock, outcome, unmarked, coordination.replica())
+                        .ifPresent(this::refuse);
             }
             return;
         }

@@ -54,7 +54,7 @@ final class Withdrawal implements Chore {
     }
 
     private boolean isFinal(Outcome<?> outcome) {
-        return outcome instanceof Outcome.Decided || Refusals.isForGood(outcome);
+        return outcome instanceof Outcome.Decided || Refusals.isForGood(outcome, coordination.replica());
     }
 
     @Override

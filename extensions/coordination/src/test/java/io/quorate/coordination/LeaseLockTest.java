@@ -3,9 +3,11 @@ package io.quorate.coordination;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.api.Client;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.spi.support.Randomness;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -255,8 +257,51 @@ class LeaseLockTest {
         node.advance(500);
         node.refuses(Outcome.Dropped.retryable("no leader is known"));
         node.advance(500);
+        node.refuses(new Outcome.Dropped<>("no leader is known"));
+        node.advance(60_000);
         node.heals();
         assertThat(granted(request).held()).isTrue();
+    }
+
+    @Test
+    void aReleaseIsRepeatedAfterAWrapperHasDroppedIt() {
+        Lease first = granted(lock.request(LEASE));
+        node.refuses(new Outcome.Dropped<>("over the rate"));
+        first.close();
+        node.advance(500);
+        node.heals();
+        assertThat(granted(lock.request(LEASE)).held()).isTrue();
+    }
+
+    @Test
+    void aCommandThatIsTooLargeIsNotRepeated() {
+        node.refuses(new Outcome.Dropped<>("at most 64 bytes are allowed (limits.command-bytes)"));
+        CompletableFuture<Lease> request = lock.request(LEASE);
+        node.advance(5_000);
+        assertThat(request).isCompletedExceptionally();
+        assertThat(node.proposals).isEqualTo(1);
+    }
+
+    @Test
+    @SuppressWarnings("unchecked") // The proxy implements the interface.
+    void aRequestThroughAWrappedClientOutlastsAShortRefusalAndFailsWithALastingOne() {
+        Client<CoordinationState> replica = node.replica();
+        Client<CoordinationState> wrapper = (Client<CoordinationState>) Proxy.newProxyInstance(
+                Client.class.getClassLoader(),
+                new Class<?>[] {Client.class},
+                (proxy, method, arguments) -> method.getName().equals("watch")
+                        ? new CompletableFuture<>()
+                        : method.invoke(replica, arguments));
+        Coordination wrapped = new Coordination(wrapper, node, 2);
+        node.refuses(new Outcome.Dropped<>("over the rate"));
+        CompletableFuture<Lease> early = wrapped.lock("a").request(LEASE);
+        node.advance(2_000);
+        CompletableFuture<Lease> late = wrapped.lock("b").request(LEASE);
+        node.advance(2_000);
+        assertThat(early).isDone();
+        assertThatThrownBy(early::join).hasMessageContaining("over the rate");
+        node.heals();
+        assertThat(granted(late).held()).isTrue();
     }
 
     @Test
