@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The methods of a compiled class, and the members that each of them may use. It decodes no instructions, so an operand that
@@ -22,10 +23,19 @@ final class ClassFile {
     private static final int DYNAMIC_CALL = 18;
 
     private static final int GET_STATIC = 0xB2;
+    private static final int PUT_STATIC = 0xB3;
+    private static final int PUT_FIELD = 0xB5;
     private static final int INVOKE_DYNAMIC = 0xBA;
 
     /** A field or a method of a class, whose name has slashes. */
     record Member(String owner, String name) {}
+
+    /**
+     * The code of a method from one assignment of a field to the next, or to the end of the method.
+     *
+     * @param field the field that its last instruction assigns
+     */
+    record Step(String method, List<Member> used, Optional<Member> field) {}
 
     /** An entry of the constant pool. The numbers are positions of other entries. */
     private record Constant(int tag, int first, int second, String text) {}
@@ -36,6 +46,7 @@ final class ClassFile {
     private final List<String> supertypes = new ArrayList<>();
     private final List<Member> handles = new ArrayList<>();
     private final Map<String, List<Member>> uses = new HashMap<>();
+    private final List<Step> steps = new ArrayList<>();
 
     /**
      * Reads a class file.
@@ -95,7 +106,7 @@ final class ClassFile {
                 if (isCode) {
                     in.skipNBytes(4);
                     byte[] code = in.readNBytes(in.readInt());
-                    scan(code, uses.computeIfAbsent(name, first -> new ArrayList<>()));
+                    scan(name, code);
                     length -= 8 + code.length;
                 }
                 in.skipNBytes(length);
@@ -103,7 +114,9 @@ final class ClassFile {
         }
     }
 
-    private void scan(byte[] code, List<Member> used) {
+    private void scan(String method, byte[] code) {
+        List<Member> used = uses.computeIfAbsent(method, first -> new ArrayList<>());
+        int begin = used.size();
         for (int i = 0; i + 2 < code.length; i++) {
             int operation = code[i] & 0xFF;
             Constant operand = at((code[i + 1] & 0xFF) << 8 | (code[i + 2] & 0xFF));
@@ -114,8 +127,22 @@ final class ClassFile {
                     && operand.tag >= FIELD
                     && operand.tag <= INTERFACE_METHOD) {
                 used.add(member(operand));
+                if (isAssignment(operation)) {
+                    List<Member> before = List.copyOf(used.subList(begin, used.size() - 1));
+                    steps.add(new Step(method, before, Optional.of(member(operand))));
+                    begin = used.size();
+                }
             }
         }
+        steps.add(new Step(method, List.copyOf(used.subList(begin, used.size())), Optional.empty()));
+    }
+
+    private static boolean isAssignment(int operation) {
+        return operation == PUT_STATIC || operation == PUT_FIELD;
+    }
+
+    List<Step> steps() {
+        return steps;
     }
 
     List<String> supertypes() {

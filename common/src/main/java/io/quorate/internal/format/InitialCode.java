@@ -19,19 +19,11 @@ import java.util.stream.Stream;
  *
  * @param checksum the checksum of all these class files
  * @param shuffles true if the code uses a collection whose order differs in each process, such as {@code Set.of}
+ * @param sources tells what this code uses for each field
  */
-record InitialCode(int checksum, boolean shuffles) {
+record InitialCode(int checksum, boolean shuffles, FieldSources sources) {
     /** Limits the time of a start. The nearest classes come first. */
     private static final int MOST_CLASSES = 300;
-
-    private static final Set<Member> SHUFFLING = Set.of(
-            new Member("java/util/Set", "of"),
-            new Member("java/util/Set", "copyOf"),
-            new Member("java/util/Map", "of"),
-            new Member("java/util/Map", "ofEntries"),
-            new Member("java/util/Map", "copyOf"),
-            new Member("java/util/stream/Collectors", "toUnmodifiableSet"),
-            new Member("java/util/stream/Collectors", "toUnmodifiableMap"));
 
     /** By the class of the supplier, and then that of the state. A simulation starts many replicas. */
     private static final ClassValue<ClassValue<InitialCode>> KNOWN = new ClassValue<>() {
@@ -76,7 +68,9 @@ record InitialCode(int checksum, boolean shuffles) {
                     classes.values().forEach(file -> file.ifPresent(one -> add(one, next.name())));
                 }
             }
-            return new InitialCode(checksum, seen.stream().anyMatch(SHUFFLING::contains));
+            FieldSources sources = new FieldSources();
+            classes.forEach((name, file) -> file.ifPresent(one -> sources.add(name, one, called)));
+            return new InitialCode(checksum, seen.stream().anyMatch(FieldSources::shuffles), sources);
         }
 
         private static String pathOf(Class<?> type) {

@@ -22,7 +22,16 @@ final class InitialValues {
         }
         String order = order(slot, slot.first());
         String source = order.equals(order(slot, fields.second(slot))) ? value.name() : Element.VARYING;
-        return List.of(value, new Element(Kind.INITIAL, value.path() + Element.ORDER, source, 1, order));
+        int mark = mayBeShuffled(slot, fields) ? Element.SHUFFLED : value.since();
+        return List.of(value, new Element(Kind.INITIAL, value.path() + Element.ORDER, source, mark, order));
+    }
+
+    /** The hash code of an enum constant differs between processes, too. */
+    private static boolean mayBeShuffled(Slot slot, StateFields fields) {
+        FieldSources sources = fields.code().sources();
+        boolean hasEnum = fields.formats().within(slot.type()).stream().anyMatch(Class::isEnum);
+        return (fields.code().shuffles() && !sources.isListed(slot.field()))
+                || (hasEnum && sources.isHashed(slot.field()));
     }
 
     /** Returns the element for the code that creates the state with a path. */
@@ -63,7 +72,8 @@ final class InitialValues {
                 && !slot.isGroup()
                 && fields.formats().within(slot.type()).stream().noneMatch(fields.formats()::isMutable);
         String source = isConstant ? Element.CONSTANT : code(slot.field().getDeclaringClass());
-        return new Element(Kind.INITIAL, path, source, 1, value);
+        boolean isFromOutside = !isConstant && fields.code().sources().isFromOutside(slot.field());
+        return new Element(Kind.INITIAL, path, source, isFromOutside ? Element.FROM_OUTSIDE : 1, value);
     }
 
     /** Ignores the order of the items, which differs between processes if they come from {@code Set.of} or {@code Map.of}. */

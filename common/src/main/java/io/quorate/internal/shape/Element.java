@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * @param path the numbers of the parts, and then the number of a class or the state, and then the position or the name
  * @param name the name in the source code; for an initial value, where it comes from
  * @param since the version that has added it; for a field, the first version that was seen with it; for the state, the newest
- *     version; for an initial value, {@link #ONCE_CHANGEABLE} or 1
+ *     version; for an initial value, 1, {@link #ONCE_CHANGEABLE}, {@link #FROM_OUTSIDE} or {@link #SHUFFLED}
  * @param type its type, or the way in which a class or the state is written
  */
 public record Element(Kind kind, String path, String name, int since, String type) {
@@ -48,6 +48,12 @@ public record Element(Kind kind, String path, String name, int since, String typ
 
     /** Marks a constant that commands could change in an earlier release, so that snapshots may contain it. */
     private static final int ONCE_CHANGEABLE = 2;
+
+    /** Marks an initial value whose code reads a clock or a setting. Earlier releases keep the mark, and ignore it. */
+    public static final int FROM_OUTSIDE = 3;
+
+    /** Marks an order of initial items that may differ in each process. Earlier releases keep the mark, and ignore it. */
+    public static final int SHUFFLED = 4;
 
     /** The name of an initial value that differs in each state. */
     public static final String VARYING = "varying";
@@ -190,10 +196,17 @@ public record Element(Kind kind, String path, String name, int since, String typ
         return kind == Kind.INITIAL && path.endsWith(CODE);
     }
 
-    /** Returns this element as every compiler would give it. */
+    boolean isShuffled() {
+        return isOrder() && since == SHUFFLED;
+    }
+
+    /** Returns this element as every compiler and every process would give it. */
     Element withoutCode() {
+        if (isShuffled()) {
+            return new Element(kind, path, VARYING, 1, "-");
+        }
         boolean hasCode = kind == Kind.INITIAL && !name.equals(VARYING) && !name.equals(CONSTANT);
-        return hasCode ? new Element(kind, path, ANY_CODE, since, type) : this;
+        return hasCode ? new Element(kind, path, ANY_CODE, 1, type) : this;
     }
 
     boolean isRule() {

@@ -153,12 +153,19 @@ public final class Shape {
                 .isPresent();
     }
 
-    /** True if the code that gives a field an initial value differs from that in an earlier shape, as far as both tell. */
+    /**
+     * True if the code that gives a field an initial value differs from that in an earlier shape, as far as both tell. For a value
+     * from a clock or a setting, only the class of the field counts. For an order that may differ in each process, no code does.
+     */
     boolean hasOtherCode(Element initial, Shape earlier) {
+        boolean hasOtherClass =
+                earlier.at(initial.path()).filter(initial::hasOtherSource).isPresent();
+        if (initial.isShuffled() || initial.since() == Element.FROM_OUTSIDE) {
+            return hasOtherClass && !initial.isShuffled();
+        }
         String path = initial.machine() + Element.STATE + Element.CODE;
         Optional<Element> before = earlier.at(path);
-        return earlier.at(initial.path()).filter(initial::hasOtherSource).isPresent()
-                || (before.isPresent() && at(path).isPresent() && !at(path).equals(before));
+        return hasOtherClass || (before.isPresent() && at(path).isPresent() && !at(path).equals(before));
     }
 
     /** True if the last release had a class. A release lists its classes before its state, and {@link #with} appends others. */

@@ -135,6 +135,41 @@ class InitialValuesTest {
         assertThat(ShapeDoubts.of(before, release)).singleElement().asString().startsWith("field set ");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Long.getLong("initial-values-test", 0)
+            Settings.read()
+            Settings.READ
+            """)
+    void aSettingStaysAWarningWhenAnotherClassChanges(String initializer) throws Exception {
+        String source = SOURCE.replace("Long.getLong(\"initial-values-test\", 0)", initializer)
+                        .replace("return 103;", "return Settings.FIXED;")
+                + """
+                class Settings {
+                    static final long READ = read();
+                    static final long FIXED = Long.valueOf(103);
+                    static long read() { return Long.parseLong(System.getProperty("initial-values-test", "0")); }
+                }
+                """;
+        Shape before = Shape.NONE.running(shape(compile(source)));
+        Shape unmarked = Shape.parse(before.text().replace(" v3 ", " v1 "));
+        System.setProperty(SETTING, "5");
+        Shape release = shape(compile(source.replace("class Far {", "class Far { int added;")));
+        assertStartsWithAWarning(before, release);
+        assertStartsWithAWarning(unmarked, release);
+        assertThat(ShapeEdits.ofMember(before, release).line()).isEmpty();
+        assertThat(ShapeEdits.ofDirectory(before, shape(compile(source.replace("103", "250"))))
+                        .line())
+                .startsWith("field far ")
+                .doesNotContain("field set ");
+    }
+
+    @Test
+    void aSettingIsRefusedWhenTheClassOfItsFieldChanges() throws Exception {
+        Shape edited = shape(compile(SOURCE.replace("test\", 0)", "test\", 1)")));
+        assertThat(ShapeEdits.ofDirectory(stored, edited).line()).startsWith("field set ");
+    }
+
     @Test
     void anotherSettingIsAWarningUnlessTheCodeOfTheEmptyStateHasChangedToo() throws Exception {
         System.setProperty(SETTING, "5");
