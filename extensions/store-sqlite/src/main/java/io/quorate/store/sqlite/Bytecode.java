@@ -5,7 +5,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -54,6 +57,21 @@ final class Bytecode {
             mayFailHalfway = mayFailAfterWrite(instructions(database));
         }
         return mayFailHalfway;
+    }
+
+    /** Returns the root page of each table and index that gets entries from the statement, its triggers or foreign keys. */
+    Set<Long> filledPages(Database database) throws SQLException {
+        Map<Long, Long> pageOfCursor = new HashMap<>();
+        Set<Long> pages = new HashSet<>();
+        for (Instruction instruction : instructions(database)) {
+            switch (instruction.name) {
+                case "Init" -> pageOfCursor.clear();
+                case "OpenWrite" -> pageOfCursor.put(instruction.first, instruction.second);
+                case "Insert", "IdxInsert" -> pages.add(pageOfCursor.getOrDefault(instruction.first, 0L));
+                default -> {}
+            }
+        }
+        return pages;
     }
 
     private List<Instruction> instructions(Database database) throws SQLException {

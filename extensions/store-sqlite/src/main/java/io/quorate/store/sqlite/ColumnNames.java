@@ -19,9 +19,13 @@ final class ColumnNames {
 
     /** Call it directly after the statement has created its table. */
     static void settle(Database database, String statement) throws SQLException {
-        String name = database.texts("select tbl_name from sqlite_schema order by rowid desc limit 1")
+        Object[] last = database.run("select type, name, sql from sqlite_schema order by rowid desc limit 1")
                 .get(0);
-        TableText table = TableText.read(database, name);
+        if (!last[0].equals("table")) {
+            return; // The index of a constraint follows, so the statement has named its columns.
+        }
+        String name = (String) last[1];
+        TableText table = new TableText(name, (String) last[2]);
         List<String> columns = database.texts("select name from pragma_table_xinfo(?) order by cid", name);
         Set<String> taken = new HashSet<>(columns.stream().map(Token::fold).toList());
         String sql = table.sql();

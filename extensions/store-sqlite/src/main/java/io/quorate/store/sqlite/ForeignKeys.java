@@ -10,11 +10,10 @@ final class ForeignKeys {
     private static final String TABLES =
             "(select name from sqlite_schema where type = 'table' and " + Database.OF_APPLICATION + ")";
 
-    /** Selects the child, the parent, and the condition for the rows of the child that have a parent. */
-    private static final String KEYS_WITH_ACTIONS =
-            "select t.name, k.\"table\", group_concat(format('\"%w\" is not null', k.\"from\"), ' and ') from " + TABLES
-                    + " as t, pragma_foreign_key_list(t.name) as k"
-                    + " where k.on_delete in ('CASCADE', 'SET NULL', 'SET DEFAULT') group by t.name, k.id order by 1";
+    /** Selects the parent, and the condition for the rows of a child that have a parent. */
+    private static final String KEYS_WITH_ACTIONS = """
+            select "table", group_concat(format('"%w" is not null', "from"), ' and ') from pragma_foreign_key_list(?)
+            where on_delete in ('CASCADE', 'SET NULL', 'SET DEFAULT') group by id""";
 
     private ForeignKeys() {}
 
@@ -62,26 +61,36 @@ final class ForeignKeys {
     }
 
     /** Describes the rows of other tables that a statement deletes or changes, if it is a {@code DROP TABLE}. */
-    static Optional<String> lossByDrop(Database database, String sql) throws SQLException {
+    static Optional<String> lossByDrop(Database database, Schema schema, String sql) throws SQLException {
         List<Token> tokens = Token.split(sql);
         if (tokens.size() < 3 || !tokens.get(0).is("drop") || !tokens.get(1).is("table")) {
             return Optional.empty();
         }
         tokens.removeIf(token -> token.is(";"));
         String dropped = tokens.get(tokens.size() - 1).word();
-        for (Object[] key : database.run(KEYS_WITH_ACTIONS)) {
-            String child = (String) key[0];
-            // While foreign keys are enforced, each complete key has its parent.
-            if (Token.fold((String) key[1]).equals(dropped)
-                    && !Token.fold(child).equals(dropped)
-                    && !rows(database, "select 1 from " + Database.quote(child) + " where " + key[2] + " limit 1")
-                            .isEmpty()) {
+        for (String child : schema.childrenOf(dropped).stream()
+                .map(Schema.Entry::name)
+                .sorted()
+                .toList()) {
+            if (!Token.fold(child).equals(dropped) && hasActions(database, child, dropped)) {
                 return Optional.of("dropping the table " + dropped + " deletes or changes rows of the table " + child
                         + ", through a foreign key. To keep them, rebuild the table in a migration. Otherwise delete"
                         + " its rows first");
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean hasActions(Database database, String child, String parent) throws SQLException {
+        for (Object[] key : database.run(KEYS_WITH_ACTIONS, child)) {
+            // While foreign keys are enforced, each complete key has its parent.
+            if (Token.fold((String) key[0]).equals(parent)
+                    && !rows(database, "select 1 from " + Database.quote(child) + " where " + key[1] + " limit 1")
+                            .isEmpty()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** A key may be a generated column, whose expression SQLite evaluates. */

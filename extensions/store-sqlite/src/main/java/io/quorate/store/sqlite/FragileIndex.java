@@ -6,65 +6,102 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.sqlite.core.Codes;
 
 /**
  * An index that SQLite can fill with other keys than its rows give. While a statement writes the result of {@code
  * json(...)}, that value carries a mark, its subtype, which the table does not store. Functions such as {@code json_array}
  * treat marked text differently. An index over them must be built again after such a statement, as an import would.
  *
- * @param table as a {@link Token#word}
- * @param marksItself whether a default or a generated column of the table can provide the mark
+ * @param columnsOfTable those that an {@code INSERT} without a list fills, each as a {@link Token#word}
+ * @param inputs includes each column whose mark can change a key
+ * @param marksItself whether a default or a generated column of the table can provide such a mark
+ * @param stored the stored generated columns of the key, if they {@link StoredColumns#dependOnHistory depend on history}.
+ *     An update computes them again, but leaves the indexes of those that it takes for unchanged
  */
-record FragileIndex(String name, String table, boolean marksItself) {
-    private static final String INDEXES = """
-            select i.name, coalesce((select sql from sqlite_schema where type = 'index' and name = i.name), '')
-            from pragma_index_list(?) i order by i.name""";
+record FragileIndex(
+        Schema.Entry entry,
+        Schema.Entry ofTable,
+        List<String> columnsOfTable,
+        Set<String> inputs,
+        boolean marksItself,
+        List<TableText.Generated> stored) {
+    /** These parse their first argument, whether or not it is marked. */
+    private static final Set<String> PARSERS = Set.of("json", "jsonb", "json_extract", "jsonb_extract");
 
     static List<FragileIndex> all(Database database, Schema schema) throws SQLException {
         List<FragileIndex> fragile = new ArrayList<>();
-        for (TableText table : schema.tablesThatMention("json", "subtype")) {
-            boolean hasMarkedDefault = database
-                    .texts("select dflt_value from pragma_table_xinfo(?) where dflt_value not null", table.name())
-                    .stream()
-                    .anyMatch(value -> mayMark(Token.words(value)));
-            for (Object[] index : database.run(INDEXES, table.name())) {
-                List<String> expressions = expressions(database, table, (String) index[0], (String) index[1]);
-                if (expressions.stream().anyMatch(FragileIndex::seesMarks)) {
-                    boolean isChain = expressions.stream()
-                                    .map(Token::words)
-                                    .filter(FragileIndex::mayMark)
-                                    .count()
-                            > 1;
-                    fragile.add(
-                            new FragileIndex((String) index[0], Token.fold(table.name()), hasMarkedDefault || isChain));
-                }
+        for (Schema.Entry entry : schema.entries()) {
+            if (entry.is("table")) {
+                fragile.addAll(of(database, schema, entry));
             }
         }
         return fragile;
     }
 
-    /** Returns the keys and the condition of an index, and the expression of each generated column on which it depends. */
-    private static List<String> expressions(Database database, TableText table, String index, String sql)
-            throws SQLException {
-        int keys = Token.split(sql).stream()
-                .filter(token -> token.is("("))
-                .mapToInt(Token::begin)
-                .findFirst()
-                .orElse(0);
-        List<String> expressions = new ArrayList<>(List.of(sql.substring(keys)));
-        Set<String> used = new HashSet<>(Token.words(expressions.get(0)));
-        database.texts("select name from pragma_index_info(?) where name not null", index)
-                .forEach(column -> used.add(Token.fold(column)));
-        List<TableText.Generated> remaining = new ArrayList<>(table.generatedColumns());
-        for (int i = 0; i < remaining.size(); i++) {
-            if (used.contains(remaining.get(i).name())) {
-                String expression = remaining.remove(i).expression();
-                expressions.add(expression);
-                used.addAll(Token.words(expression));
-                i = -1;
+    static List<FragileIndex> of(Database database, Schema schema, Schema.Entry table) throws SQLException {
+        List<FragileIndex> fragile = new ArrayList<>();
+        for (Schema.Entry index : schema.indexesOf(table)) {
+            if (table.mentions("json", "subtype", "stored") || index.mentions("json", "subtype")) {
+                examine(database, table, index, fragile);
             }
         }
-        return expressions;
+        return fragile;
+    }
+
+    private static void examine(Database database, Schema.Entry table, Schema.Entry index, List<FragileIndex> fragile)
+            throws SQLException {
+        String keys = Indexes.keys(database, index);
+        List<TableText.Generated> used = table.text().generatedColumnsOf(keys);
+        List<String> seeing = new ArrayList<>(used.stream()
+                .map(TableText.Generated::expression)
+                .filter(FragileIndex::seesMarks)
+                .toList());
+        List<TableText.Generated> stored = seeing.isEmpty() && !table.text().mayHaveTakenOverWords()
+                ? List.of()
+                : used.stream().filter(TableText.Generated::isStored).toList();
+        if (seesMarks(keys)) {
+            seeing.add(keys);
+        }
+        if (seeing.isEmpty() && stored.isEmpty()) {
+            return;
+        }
+        Set<String> inputs = new HashSet<>();
+        seeing.forEach(expression -> addInputs(expression, used, inputs));
+        boolean marksItself = used.stream().anyMatch(column -> marks(inputs, column.name(), column.expression()));
+        List<String> columns = new ArrayList<>();
+        for (Object[] column : database.run(
+                "select name, coalesce(dflt_value, '') from pragma_table_xinfo(?) where not hidden", table.name())) {
+            String name = Token.fold((String) column[0]);
+            columns.add(name);
+            marksItself |= marks(inputs, name, (String) column[1]);
+        }
+        fragile.add(new FragileIndex(index, table, columns, inputs, marksItself, stored));
+    }
+
+    private static boolean marks(Set<String> inputs, String column, String expression) {
+        return inputs.contains(column) && Marks.areMadeBy(Token.split(expression));
+    }
+
+    private static void addInputs(String expression, List<TableText.Generated> generated, Set<String> inputs) {
+        List<Token> tokens = Token.split(expression);
+        for (int i = 0; i < tokens.size(); i++) {
+            String word = tokens.get(i).word();
+            if (!isParsed(tokens, i) && inputs.add(word)) {
+                generated.stream()
+                        .filter(column -> column.name().equals(word))
+                        .forEach(column -> addInputs(column.expression(), generated, inputs));
+            }
+        }
+    }
+
+    private static boolean isParsed(List<Token> tokens, int index) {
+        return Token.has(tokens, index + 1, "-", ">")
+                || (index >= 2
+                        && tokens.get(index - 1).is("(")
+                        && PARSERS.contains(tokens.get(index - 2).word()));
     }
 
     /** Returns whether an expression can treat marked text differently. A column may have the name of a function. */
@@ -72,21 +109,34 @@ record FragileIndex(String name, String table, boolean marksItself) {
         return !Collections.disjoint(Token.calls(expression), SafeFunctions.SEE_SUBTYPES);
     }
 
-    /** The operator {@code ->} is two words. */
-    private static boolean mayMark(Set<String> words) {
-        return words.stream().anyMatch(word -> word.startsWith("json"))
-                || words.contains("fts5_insttoken")
-                || words.contains("subtype")
-                || words.containsAll(List.of("-", ">"));
+    String name() {
+        return entry.name();
     }
 
-    /**
-     * Returns whether a statement with this {@link Schema#reach} can leave wrong keys. A query can read marked values from
-     * a generated column. An update computes all stored columns again, but leaves the indexes of those that it takes for
-     * unchanged.
-     */
-    boolean suffersFrom(Set<String> reach) {
-        return reach.contains(table)
-                && (marksItself || mayMark(reach) || reach.contains("select") || reach.contains("set"));
+    String table() {
+        return ofTable.name();
+    }
+
+    /** Returns whether a foreign key can copy the new value of a parent, with its mark, into the table. */
+    boolean hasCascades() {
+        List<Token> tokens = Token.split(ofTable.sql());
+        return IntStream.range(0, tokens.size()).anyMatch(i -> Token.has(tokens, i, "update", "cascade"));
+    }
+
+    /** Reads the table, and returns whether an update of other columns leaves the stored columns of each row as they are. */
+    boolean isSettled(Database database) throws SQLException {
+        String differs = stored.stream()
+                .map(column -> column.reference() + " is not (" + column.expression() + ") collate binary")
+                .collect(Collectors.joining(" or "));
+        String query = "select 1 from " + Database.quote(table()) + " not indexed where " + differs + " limit 1";
+        try {
+            return !marksItself
+                    && LongPatterns.run(database, () -> database.run(query)).isEmpty();
+        } catch (SQLException e) {
+            if (e.getErrorCode() != Codes.SQLITE_ERROR) {
+                throw e;
+            }
+            return false;
+        }
     }
 }

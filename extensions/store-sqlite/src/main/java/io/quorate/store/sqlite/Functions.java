@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.sqlite.Function;
 import org.sqlite.core.Codes;
@@ -53,17 +54,27 @@ final class Functions implements AutoCloseable {
     }
 
     void install(Database database) throws SQLException {
+        install(database, () -> true);
+    }
+
+    /** Installs functions, some of which refuse more while commands fail alone. */
+    void install(Database database, BooleanSupplier isFailingAlone) throws SQLException {
         LongPatterns.refuseIn(database);
         for (Signature function : unsafeFunctions()) {
             String name = function.name;
             int arguments = function.arguments;
             if (TextFunction.NAMES.contains(name)) {
-                Function.create(database.connection(), name, new TextFunction(name), arguments, ALSO_UTF8);
+                Function.create(
+                        database.connection(), name, new TextFunction(name, isFailingAlone), arguments, ALSO_UTF8);
+            } else if (ExtensionFunction.NAMES.contains(name)) {
+                Function.create(
+                        database.connection(),
+                        name,
+                        new ExtensionFunction(name, database, isFailingAlone),
+                        arguments,
+                        ALSO_UTF8);
             } else if (REFUSED_BY_ADVICE.values().stream().noneMatch(names -> names.contains(name))) {
-                String message =
-                        name + " is refused, because it is not known to be safe and equal on all replicas: compute"
-                                + " the value outside of SQL";
-                Function.create(database.connection(), name, new Refused(message), arguments, ALSO_UTF8);
+                Function.create(database.connection(), name, new Refused(refusal(name)), arguments, ALSO_UTF8);
             }
         }
         for (var group : REFUSED_BY_ADVICE.entrySet()) {
@@ -75,6 +86,11 @@ final class Functions implements AutoCloseable {
         for (String name : DATES) {
             Function.create(database.connection(), name, new DateFunction(name), Function.FLAG_DETERMINISTIC);
         }
+    }
+
+    static String refusal(String name) {
+        return name + " is refused, because it is not known to be safe and equal on all replicas: compute the value"
+                + " outside of SQL";
     }
 
     /** Returns the functions of the library that neither are safe nor compute dates. */

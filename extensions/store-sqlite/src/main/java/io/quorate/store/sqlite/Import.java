@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
 import org.sqlite.core.Codes;
@@ -22,8 +24,14 @@ import org.sqlite.core.Codes;
 final class Import {
     private static final long BYTES_PER_COMMIT = 8 << 20;
 
+    private static final String INDEXES_OF_CONSTRAINTS = "select name from pragma_index_list(?) where origin = 'u'";
+
     private final Database database;
     private final DataInputStream in;
+
+    /** The indexes to build again at the end. */
+    private final Set<Schema.Entry> incomplete = new LinkedHashSet<>();
+
     private boolean usesWal;
     private long uncommittedBytes;
 
@@ -63,7 +71,7 @@ final class Import {
         int tag = in.readUnsignedByte();
         while (tag != ExportFormat.END) {
             if (tag == ExportFormat.STATEMENT) {
-                LongPatterns.run(database, ExportFormat.readText(in));
+                runStatement(ExportFormat.readText(in));
                 commitIfInWal();
                 tag = in.readUnsignedByte();
             } else if (tag == ExportFormat.TABLE) {
@@ -77,11 +85,27 @@ final class Import {
         }
     }
 
+    private void runStatement(String sql) throws SQLException {
+        try {
+            LongPatterns.run(database, sql);
+        } catch (SQLException e) {
+            if (e.getErrorCode() != Codes.SQLITE_CONSTRAINT || !sql.startsWith("CREATE UNIQUE INDEX")) {
+                throw e;
+            }
+            Indexes.createWithDuplicates(database, sql);
+        }
+    }
+
     /** The inserts have filled the indexes of {@code UNIQUE} constraints, possibly from marked values. */
     private void rebuildFragileIndexes() throws SQLException {
         for (FragileIndex index : FragileIndex.all(database, new Schema(database))) {
             if (index.marksItself() && index.name().startsWith("sqlite_autoindex_")) {
-                LongPatterns.run(database, "reindex main." + Database.quote(index.name()));
+                incomplete.add(index.entry());
+            }
+        }
+        for (Schema.Entry index : incomplete) {
+            if (!Indexes.rebuild(database, index.name())) {
+                Indexes.rebuildWithDuplicates(database, index);
             }
         }
     }
@@ -102,11 +126,11 @@ final class Import {
             int tag;
             while ((tag = in.readUnsignedByte()) == ExportFormat.ROW) {
                 Object[] row = readRow(count);
-                if (!insertUnlessNull(inserter, row)) {
+                if (!insertUnlessNull(inserter, table, row)) {
                     // ADD COLUMN accepts NOT NULL with a default that computes NULL, so a table can have such rows.
                     suspended = TableText.read(database, table);
                     suspended.redefine(database, suspended.withoutNotNull());
-                    inserter.insert(row);
+                    insert(inserter, table, row);
                 }
                 if (uncommittedBytes > BYTES_PER_COMMIT) {
                     commitIfInWal();
@@ -120,15 +144,34 @@ final class Import {
     }
 
     /** Returns false if the row violates {@code NOT NULL}. */
-    private static boolean insertUnlessNull(Inserter inserter, Object[] row) throws SQLException {
+    private boolean insertUnlessNull(Inserter inserter, String table, Object[] row) throws SQLException {
         try {
-            inserter.insert(row);
+            insert(inserter, table, row);
             return true;
         } catch (SQLiteException e) {
             if (e.getResultCode() != SQLiteErrorCode.SQLITE_CONSTRAINT_NOTNULL) {
                 throw e;
             }
             return false;
+        }
+    }
+
+    /** A {@code UNIQUE} constraint on a generated column can have the same key twice; see {@link Indexes}. */
+    private void insert(Inserter inserter, String table, Object[] row) throws SQLException {
+        try {
+            inserter.insert(row);
+        } catch (SQLiteException e) {
+            if (e.getResultCode() != SQLiteErrorCode.SQLITE_CONSTRAINT_UNIQUE) {
+                throw e;
+            }
+            List<String> unique = database.texts(INDEXES_OF_CONSTRAINTS, table);
+            for (Schema.Entry index : new Schema(database).entries()) {
+                if (index.is("index") && unique.contains(index.name())) {
+                    Indexes.empty(database, index);
+                    incomplete.add(index);
+                }
+            }
+            inserter.insert(row);
         }
     }
 

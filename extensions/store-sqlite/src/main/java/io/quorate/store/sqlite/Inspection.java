@@ -14,6 +14,15 @@ final class Inspection {
             select 'NULL value in ' || s.name || '.' || c.name from sqlite_schema s, pragma_table_xinfo(s.name) c
             where s.type = 'table' and c."notnull" and (c.dflt_value not null or c.hidden = 2)""";
 
+    /** The keys of such an index can change after SQLite has checked them; see {@link Indexes}. */
+    private static final String HARMLESS_DUPLICATES = """
+            select 'non-unique entry in index ' || i.name from sqlite_schema s, pragma_index_list(s.name) i
+            where s.type = 'table' and (i.partial or exists(select 1 from pragma_index_info(i.name) k
+            where k.cid = -2 or k.cid in (select cid from pragma_table_xinfo(s.name) where hidden)))""";
+
+    private static final String WITH_STORED_COLUMNS =
+            "select name, sql from sqlite_schema where type = 'table' and sql like '%stored%'";
+
     private Inspection() {}
 
     /** Reads the whole database, and throws for the first damage. */
@@ -26,7 +35,8 @@ final class Inspection {
                 throw damaged(finding.get(), null);
             }
         }
-        for (TableText table : new Schema(database).tablesThatMention("stored")) {
+        for (Object[] row : database.run(WITH_STORED_COLUMNS)) {
+            TableText table = new TableText((String) row[0], (String) row[1]);
             // Otherwise the export has the values that differ.
             if (table.hasStoredColumns()
                     && !StoredColumns.dependOnHistory(table)
@@ -39,6 +49,7 @@ final class Inspection {
 
     private static Optional<String> checkIntegrity(Database database) throws SQLException {
         Set<String> harmless = new HashSet<>(database.texts(HARMLESS));
+        harmless.addAll(database.texts(HARMLESS_DUPLICATES));
         harmless.add("ok");
         // A CHECK holds for the values that a statement has written, which can differ from the stored ones.
         database.run("pragma ignore_check_constraints = on");

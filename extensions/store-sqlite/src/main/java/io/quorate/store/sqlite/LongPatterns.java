@@ -1,8 +1,7 @@
 package io.quorate.store.sqlite;
 
 import java.sql.SQLException;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
@@ -31,18 +30,14 @@ final class LongPatterns {
         allow(database, USUAL_BYTES);
     }
 
-    /** Returns the tables, each as a {@link Token#word}, whose indexes may need a pattern in the middle of a change. */
-    static Set<String> tablesWithPatterns(Schema schema) {
-        Set<String> tables = new HashSet<>();
-        for (TableText table : schema.tablesThatMention("like", "glob")) {
-            Stream<String> indexes = schema.indexesOf(table.name()).stream().map(Schema.Entry::sql);
-            if (Stream.concat(indexes, table.generatedColumns().stream().map(TableText.Generated::expression))
-                    .map(Token::words)
-                    .anyMatch(words -> words.contains("like") || words.contains("glob"))) {
-                tables.add(Token.fold(table.name()));
-            }
-        }
-        return tables;
+    /** Returns whether the indexes of a table may need a pattern in the middle of a change. */
+    static boolean occurIn(Schema schema, Schema.Entry table) {
+        Stream<String> indexes = schema.indexesOf(table).stream().map(Schema.Entry::sql);
+        List<TableText.Generated> columns =
+                table.mentions("like", "glob") ? table.text().generatedColumns() : List.of();
+        return Stream.concat(indexes, columns.stream().map(TableText.Generated::expression))
+                .map(Token::words)
+                .anyMatch(words -> words.contains("like") || words.contains("glob"));
     }
 
     /** Runs a change of such a table. SQLite takes a change of one row for safe, and keeps no journal to undo it. */

@@ -1,7 +1,9 @@
 package io.quorate.store.sqlite;
 
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -10,42 +12,67 @@ import java.util.Set;
  * may roll the transaction back, so they must be known before.
  */
 final class Sequences {
+    private static final String COUNTER = "select rowid, cast(seq as integer) from sqlite_sequence where name = ?";
+
     private final Database database;
-    private final List<TableText> tables;
-    private final boolean skipsRows;
+
+    /** Where the counter of a table was last seen, because {@code sqlite_sequence} has no index. */
+    private final Map<String, Long> rows = new HashMap<>();
+
     private List<String> exhausted = List.of();
+    private List<String> exhaustedAtBegin;
 
     Sequences(Database database, Schema schema) throws SQLException {
         this.database = database;
-        tables = schema.tablesThatMention("autoincrement");
-        skipsRows = tables.stream().anyMatch(table -> Token.words(table.sql()).contains("ignore"));
-        refresh();
+        if (schema.entries().stream().anyMatch(entry -> entry.mentions("autoincrement"))) {
+            readAll();
+        }
+        begin();
     }
 
-    boolean exist() {
-        return !tables.isEmpty();
+    void begin() {
+        exhaustedAtBegin = exhausted;
     }
 
-    /** Returns whether a statement with this {@link Schema#reach} needs a {@link #refresh}. */
-    boolean mayBeExhaustedBy(Set<String> reach) {
-        // A row with the largest id is refused. So a counter gets there only directly, or by a row that is skipped.
-        boolean maySkip = skipsRows || reach.contains("ignore") || reach.contains("conflict");
-        return reach.contains("sqlite_sequence")
-                || (maySkip && tables.stream().anyMatch(table -> reach.contains(Token.fold(table.name()))));
+    void afterRollback() {
+        exhausted = exhaustedAtBegin;
     }
 
-    void refresh() throws SQLException {
-        if (exist()) {
-            exhausted = database.texts(
-                    "select name from sqlite_sequence where typeof(name) = 'text' and cast(seq as integer) = ?",
-                    Long.MAX_VALUE);
+    void afterSchemaChange() throws SQLException {
+        if (!exhausted.isEmpty()) {
+            readAll();
         }
     }
 
-    /** Returns a table without a further row id that a statement with this {@link Schema#reach} may use. */
-    Optional<String> exhaustedIn(Set<String> reach) {
+    /** Follows a statement that may have moved the counter of a table. */
+    void read(String table) throws SQLException {
+        List<Object[]> counter = database.run(COUNTER + " and rowid = ?", table, rows.get(table));
+        if (counter.isEmpty()) {
+            // SQLite appends a new counter.
+            counter = database.run(COUNTER + " order by rowid desc limit 1", table);
+        }
+        for (Object[] row : counter) {
+            rows.put(table, (Long) row[0]);
+            if (Long.valueOf(Long.MAX_VALUE).equals(row[1])) {
+                readAll();
+            }
+        }
+    }
+
+    void readAll() throws SQLException {
+        rows.clear();
+        for (Object[] row : database.run("select name, rowid from sqlite_sequence where typeof(name) = 'text'")) {
+            rows.putIfAbsent((String) row[0], (Long) row[1]);
+        }
+        exhausted = database.texts(
+                "select name from sqlite_sequence where typeof(name) = 'text' and cast(seq as integer) = ?",
+                Long.MAX_VALUE);
+    }
+
+    /** Returns one of some tables, which are {@link Token#word}s, that has no further row id. */
+    Optional<String> exhaustedIn(Set<String> tables) {
         return exhausted.stream()
-                .filter(table -> reach.contains(Token.fold(table)))
+                .filter(table -> tables.contains(Token.fold(table)))
                 .findFirst();
     }
 }

@@ -80,8 +80,8 @@ public final class SqliteStore implements Store<Sql> {
         database.run("pragma wal_checkpoint(passive)");
         files.begin(database);
         library = libraries.begin(database, file, !isNew);
-        functions.install(database);
         transaction = new Transaction(database, readLimit);
+        functions.install(database, transaction::isFailingAlone);
         resources.push(transaction::close);
         commands = new Sql(transaction, false);
         reads = commands.forReads();

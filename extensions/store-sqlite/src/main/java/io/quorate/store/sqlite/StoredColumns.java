@@ -14,7 +14,9 @@ final class StoredColumns {
     /** Returns whether the values of a healthy table can differ from the computed ones; see {@link FragileIndex}. */
     static boolean dependOnHistory(TableText table) {
         return table.hasStoredColumns()
-                && table.generatedColumns().stream().anyMatch(column -> FragileIndex.seesMarks(column.expression()));
+                && (table.mayHaveTakenOverWords()
+                        || table.generatedColumns().stream()
+                                .anyMatch(column -> FragileIndex.seesMarks(column.expression())));
     }
 
     /** Imports one row after the other into a table in memory, and returns whether all get the values that they have. */

@@ -4,18 +4,16 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
-import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.sqlite.Function;
-import org.sqlite.core.Codes;
 
 /**
  * Replaces a text function of the driver, with the same results. The originals leave their buffers for large or negative
  * numbers and for malformed UTF-8, or depend on the locale of the process. Like them, these read text up to its first NUL.
  */
-final class TextFunction extends Function {
+final class TextFunction extends ByteFunction {
     static final Set<String> NAMES =
             Set.of("replicate", "padl", "padr", "padc", "rightstr", "strfilter", "charindex", "proper", "difference");
 
@@ -38,14 +36,16 @@ final class TextFunction extends Function {
 
     private final String name;
     private final long roomBytes;
+    private final BooleanSupplier isFailingAlone;
 
-    TextFunction(String name) {
-        this(name, Runtime.getRuntime().maxMemory() / HEAP_PER_RESULT);
+    TextFunction(String name, BooleanSupplier isFailingAlone) {
+        this(name, Runtime.getRuntime().maxMemory() / HEAP_PER_RESULT, isFailingAlone);
     }
 
-    TextFunction(String name, long roomBytes) {
+    TextFunction(String name, long roomBytes, BooleanSupplier isFailingAlone) {
         this.name = name;
         this.roomBytes = roomBytes;
+        this.isFailingAlone = isFailingAlone;
     }
 
     @Override
@@ -69,33 +69,31 @@ final class TextFunction extends Function {
     private void compute() throws SQLException {
         switch (name) {
             case "replicate" -> answer(replicate());
-            case "rightstr" -> answer(right(text(0), value_int(1)));
-            case "strfilter" -> answer(filter(text(0), text(1)));
+            case "rightstr" -> answer(right(bytes(0), value_int(1)));
+            case "strfilter" -> answer(filter(bytes(0), text(0), text(1)));
             case "charindex" -> result(index(text(0), text(1), args() == 3 ? value_int(2) - 1 : 0));
-            case "proper" -> answer(capitalize(text(0)));
-            case "difference" -> result(similarity(soundex(bytes(0)), soundex(bytes(1))));
-            default -> answer(pad(text(0), count()));
+            case "proper" -> answer(capitalize(bytes(0)));
+            case "difference" -> result(similarity(soundex(buffer(0)), soundex(buffer(1))));
+            default -> answer(pad(bytes(0), count()));
         }
     }
 
-    /** The driver accepts text only as a {@code String}. */
-    private void answer(String text) throws SQLException {
-        if (text.codePoints().anyMatch(character -> character == MALFORMED)) {
+    private void answer(String bytes) throws SQLException {
+        if (!answerText(bytes, !isFailingAlone.getAsBoolean())) {
             throw new IllegalArgumentException("would return malformed UTF-8: pass text, and no other blob");
         }
-        result(text);
     }
 
     private String replicate() throws SQLException {
-        ByteBuffer text = bytes(0);
+        String text = bytes(0);
         // The result ends at the first NUL, too.
-        long count = text.limit() < text.capacity() || text.limit() == 0 ? Math.min(count(), 1) : count();
-        checkSize((double) count * text.limit());
-        return text(0).repeat((int) count);
+        long count = text.length() < allBytes(0).length() || text.isEmpty() ? Math.min(count(), 1) : count();
+        checkSize((double) count * text.length());
+        return text.repeat((int) count);
     }
 
     private String pad(String text, long length) {
-        long missing = Math.max(0, length - text.codePointCount(0, text.length()));
+        long missing = Math.max(0, length - beginnings(text).length);
         checkSize((double) missing + text.length());
         int left = (int)
                 switch (name) {
@@ -116,15 +114,31 @@ final class TextFunction extends Function {
         }
     }
 
-    private static String right(String text, int length) {
-        int kept = Math.min(Math.max(length, 0), text.codePointCount(0, text.length()));
-        return text.substring(text.offsetByCodePoints(text.length(), -kept));
+    /** Returns where each character begins. A character is a byte with the continuation bytes that follow it. */
+    private static int[] beginnings(String bytes) {
+        return IntStream.range(0, bytes.length())
+                .filter(i -> i == 0 || (bytes.charAt(i) & 0xc0) != 0x80)
+                .toArray();
     }
 
-    private static String filter(String text, String allowed) {
+    private static String right(String bytes, int length) {
+        int[] beginnings = beginnings(bytes);
+        int kept = Math.min(length, beginnings.length);
+        return kept <= 0 ? "" : bytes.substring(beginnings[beginnings.length - kept]);
+    }
+
+    private static String filter(String bytes, String text, String allowed) {
         Set<Integer> characters =
                 allowed.codePoints().mapToObj(TextFunction::comparable).collect(Collectors.toSet());
-        return join(text.codePoints().filter(character -> characters.contains(comparable(character))));
+        int[] decoded = text.codePoints().toArray();
+        int[] beginnings = beginnings(bytes);
+        StringBuilder kept = new StringBuilder();
+        for (int i = 0; i < decoded.length; i++) {
+            if (characters.contains(comparable(decoded[i]))) {
+                kept.append(bytes, beginnings[i], i + 1 < decoded.length ? beginnings[i + 1] : bytes.length());
+            }
+        }
+        return kept.toString();
     }
 
     private static int index(String part, String text, int skipped) {
@@ -187,10 +201,6 @@ final class TextFunction extends Function {
                 .toString();
     }
 
-    private boolean isNull(int index) throws SQLException {
-        return value_type(index) == Codes.SQLITE_NULL;
-    }
-
     private long count() throws SQLException {
         long count = value_long(1);
         if (count < 0) {
@@ -199,9 +209,9 @@ final class TextFunction extends Function {
         return count;
     }
 
-    /** Returns an argument. Each character is a byte with the continuation bytes that follow it. */
+    /** Returns an argument, with one code point for each of its {@link #beginnings}. */
     private String text(int index) throws SQLException {
-        ByteBuffer bytes = bytes(index);
+        ByteBuffer bytes = buffer(index);
         String decoded = StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
         if (decoded.indexOf(REPLACEMENT) < 0) {
             return decoded;
@@ -221,13 +231,7 @@ final class TextFunction extends Function {
         return text.toString();
     }
 
-    /** Returns an argument, with the limit at its first NUL. */
-    private ByteBuffer bytes(int index) throws SQLException {
-        byte[] bytes = Objects.requireNonNullElse(value_blob(index), new byte[0]);
-        int length = 0;
-        while (length < bytes.length && bytes[length] != 0) {
-            length++;
-        }
-        return ByteBuffer.wrap(bytes, 0, length);
+    private ByteBuffer buffer(int index) throws SQLException {
+        return ByteBuffer.wrap(bytes(index).getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -44,6 +44,16 @@ record Token(String text, int begin, int end) {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns whether some keywords follow each other from an index on. */
+    static boolean has(List<Token> tokens, int index, String... sequence) {
+        for (int i = 0; i < sequence.length; i++) {
+            if (index + i >= tokens.size() || !tokens.get(index + i).is(sequence[i])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns a name as a {@link #word}. */
     static String fold(String name) {
         return name.toLowerCase(Locale.ROOT);

@@ -45,7 +45,7 @@ final class Transaction {
 
     private final SQLiteUpdateListener rowIds = (type, schema, table, rowId) -> noteRow(rowId);
 
-    /** Null until a statement needs it for the present schema. */
+    /** Null until a statement needs it, which is before the first change. */
     private Upkeep upkeep;
 
     private boolean isOpen;
@@ -106,6 +106,9 @@ final class Transaction {
         isOpen = true;
         mayHaveNewSchema = false;
         changesAtBegin = database.totalChanges();
+        if (upkeep != null) {
+            upkeep.begin();
+        }
     }
 
     /** Runs work that ends the transaction, and begins the next one. */
@@ -148,7 +151,8 @@ final class Transaction {
         }
         if (mayHaveNewSchema) {
             forgetSchema();
-        } else if (upkeep != null) {
+        }
+        if (upkeep != null) {
             upkeep.afterRollback();
         }
     }
@@ -189,6 +193,7 @@ final class Transaction {
             database.connection().removeUpdateListener(rowIds);
             database.run("pragma foreign_keys = off");
             work.run();
+            upkeep = null;
             forgetSchema();
             database.run("pragma foreign_keys = on");
             database.connection().addUpdateListener(rowIds);
@@ -213,6 +218,11 @@ final class Transaction {
     /** Chooses the rules for the next statements of commands; see {@link #attemptWhole}. */
     synchronized void failingAlone(boolean isInForce) {
         isFailingAlone = isInForce;
+    }
+
+    /** Is called by the functions of a statement, which holds the lock, possibly on another thread. */
+    boolean isFailingAlone() {
+        return isFailingAlone;
     }
 
     /** Waits for a running statement, and refuses all later ones. */
@@ -260,28 +270,38 @@ final class Transaction {
         }
         T result = isFailingAlone && !isRead
                 ? attemptWhole(sql, text, needsSavepoint(sql, text, steps, known), statement)
-                : attempt(text, steps, statement);
-        complete(steps, false);
+                : attempt(steps, statement);
+        complete(steps);
         return result;
     }
 
     private <T> T changeSchema(String sql, SqlText text, LongPatterns.Statement<T> statement) throws SQLException {
         Object version = schemaVersion();
-        Optional<String> loss = isMigrating ? Optional.empty() : ForeignKeys.lossByDrop(database, sql);
+        Optional<String> loss =
+                isMigrating ? Optional.empty() : ForeignKeys.lossByDrop(database, upkeep().schema(), sql);
         if (loss.isPresent() && isFailingAlone) {
             throw new IllegalArgumentException(loss.get());
         }
+        Upkeep.Change change = upkeep().before(sql);
         boolean hadNewSchema = mayHaveNewSchema;
         mayHaveNewSchema = true;
-        T result =
-                isFailingAlone ? attemptWhole(sql, text, true, statement) : attempt(text, Upkeep.Steps.NONE, statement);
+        T result;
+        try {
+            result = isFailingAlone ? attemptWhole(sql, text, true, statement) : attempt(Upkeep.Steps.NONE, statement);
+        } catch (SQLException | ConstraintException e) {
+            forgetStatements();
+            if (isOpen && change.isAlteration()) {
+                // SQLite reads the altered schema before it checks the rows.
+                database.run(Schema.RELOAD);
+            }
+            throw e;
+        }
         if (schemaVersion().equals(version)) {
             mayHaveNewSchema = hadNewSchema;
         } else {
             loss.ifPresent(LOG::warn);
-            forgetSchema();
-            upkeep().completeSchemaChange(sql);
-            upkeep = null;
+            forgetStatements();
+            upkeep.complete(change, isFailingAlone);
         }
         return result;
     }
@@ -307,9 +327,6 @@ final class Transaction {
             if (needsSavepoint) {
                 savepoint.undo();
             }
-            if (text.changesSchema()) {
-                forgetSchema();
-            }
             throw new ConstraintException(reason(e), e);
         }
     }
@@ -322,7 +339,7 @@ final class Transaction {
                 || (!text.changesSchema() && ValueErrors.include(e.getErrorCode(), reason(e), sql, upkeep().schema()));
     }
 
-    private <T> T attempt(SqlText text, Upkeep.Steps steps, LongPatterns.Statement<T> statement) throws SQLException {
+    private <T> T attempt(Upkeep.Steps steps, LongPatterns.Statement<T> statement) throws SQLException {
         try {
             return steps.needsSavepoint()
                     ? LongPatterns.runWithSavepoint(database, statement)
@@ -330,7 +347,7 @@ final class Transaction {
         } catch (SQLException e) {
             // A command may go on after a violation, and the statement may have kept some of its rows.
             if (isOpen && e.getErrorCode() == Codes.SQLITE_CONSTRAINT) {
-                complete(steps, text.changesSchema());
+                complete(steps);
             }
             throw e;
         }
@@ -340,11 +357,9 @@ final class Transaction {
         return text.changesRows() ? upkeep().stepsFor(sql) : Upkeep.Steps.NONE;
     }
 
-    private void complete(Upkeep.Steps steps, boolean hasTouchedSchema) throws SQLException {
-        if (hasTouchedSchema) {
-            forgetSchema();
-        } else if (steps.followStatement()) {
-            upkeep().run(steps);
+    private void complete(Upkeep.Steps steps) throws SQLException {
+        if (steps.followStatement()) {
+            upkeep.run(steps, isFailingAlone);
         }
     }
 
@@ -352,17 +367,21 @@ final class Transaction {
         return database.run("pragma schema_version").get(0)[0];
     }
 
-    /**
-     * Drops all that was derived from the schema. SQLite keeps some of it for too long, such as the columns of a view, and
-     * what it has derived depends on the reads and restarts of this replica.
-     */
+    /** Also drops all that SQLite has derived from the schema, which costs as much as opening the database. */
     private void forgetSchema() throws SQLException {
+        forgetStatements();
+        database.run(Schema.RELOAD);
+    }
+
+    /**
+     * SQLite forgets the columns of views when it prepares a {@code DROP}, and not when it runs one. A kept statement would
+     * let them depend on the reads of this replica.
+     */
+    private void forgetStatements() throws SQLException {
         for (Cached cached : cache.values()) {
             cached.statement.close();
         }
         cache.clear();
-        upkeep = null;
-        database.run(Schema.RELOAD);
     }
 
     private Upkeep upkeep() throws SQLException {

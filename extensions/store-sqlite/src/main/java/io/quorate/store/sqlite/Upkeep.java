@@ -1,103 +1,225 @@
 package io.quorate.store.sqlite;
 
 import java.sql.SQLException;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.sqlite.core.Codes;
 
 /**
  * Does what must follow a statement of a command, so that this database goes on like one that was opened again or imported.
- * An instance is valid until the schema changes.
+ * It looks only at the tables that the statement writes.
+ *
+ * <p>It refuses a statement only if the command fails alone. Other commands may stand in a log, as acknowledged.
  */
 final class Upkeep {
-    private static final Set<String> BARE_VALUES = Set.of("true", "false", "rowid", "oid");
+    private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
 
     private final Database database;
     private final Schema schema;
-    private final List<FragileIndex> fragile;
     private final Sequences sequences;
-    private final Set<String> tablesWithPatterns;
 
-    /** What each run of a statement needs. Usually nothing. */
-    record Steps(boolean needsSavepoint, List<FragileIndex> rebuilt, boolean readsSequences) {
-        static final Steps NONE = new Steps(false, List.of(), false);
+    /** By the {@link Token#word} of a table that a statement has written since its last change. */
+    private final Map<String, List<Table>> tables = new HashMap<>();
+
+    private final Set<Table> settledInTransaction = new HashSet<>();
+
+    /** What is derived from the definition of a table and its indexes. */
+    private final class Table {
+        final Schema.Entry entry;
+        final List<FragileIndex> fragile;
+        final boolean hasPatterns;
+
+        /** The names of the indexes that are known to be {@link FragileIndex#isSettled settled}. */
+        final Set<String> settled = new HashSet<>();
+
+        Table(Schema.Entry entry) throws SQLException {
+            this.entry = entry;
+            fragile = FragileIndex.of(database, schema, entry);
+            hasPatterns = LongPatterns.occurIn(schema, entry);
+        }
+    }
+
+    /** One piece of work after a statement. */
+    interface Step {
+        void run(boolean isFailingAlone) throws SQLException;
+    }
+
+    /** What each run of a statement needs until the schema changes. Usually nothing. */
+    record Steps(boolean needsSavepoint, List<Step> following) {
+        static final Steps NONE = new Steps(false, List.of());
 
         boolean followStatement() {
-            return !rebuilt.isEmpty() || readsSequences;
+            return !following.isEmpty();
+        }
+    }
+
+    /** A {@code CREATE}, {@code ALTER} or {@code DROP}, with what can be known only before it runs. */
+    record Change(String sql, List<Token> tokens, long lastRow, Steps steps) {
+        boolean isAlteration() {
+            return tokens.get(0).is("alter");
         }
     }
 
     Upkeep(Database database) throws SQLException {
         this.database = database;
         schema = new Schema(database);
-        fragile = FragileIndex.all(database, schema);
         sequences = new Sequences(database, schema);
-        tablesWithPatterns = LongPatterns.tablesWithPatterns(schema);
     }
 
     Schema schema() {
         return schema;
     }
 
-    /** Returns the steps for a statement that changes rows. */
-    Steps stepsFor(String sql) {
-        if (fragile.isEmpty() && !sequences.exist() && tablesWithPatterns.isEmpty()) {
-            return Steps.NONE;
-        }
-        Set<String> reach = schema.reach(sql);
-        return new Steps(
-                !Collections.disjoint(reach, tablesWithPatterns),
-                fragile.stream().filter(index -> index.suffersFrom(reach)).toList(),
-                sequences.mayBeExhaustedBy(reach));
+    void begin() {
+        schema.begin();
+        sequences.begin();
+        settledInTransaction.clear();
     }
 
-    void run(Steps steps) throws SQLException {
-        for (FragileIndex index : steps.rebuilt) {
-            rebuild(index.name());
-        }
-        if (steps.readsSequences) {
-            sequences.refresh();
-        }
-    }
-
-    /** Follows a rollback that has left the schema as it is. */
     void afterRollback() throws SQLException {
-        sequences.refresh();
+        schema.afterRollback().forEach(tables::remove);
+        sequences.afterRollback();
+        settledInTransaction.forEach(table -> table.settled.clear());
+    }
+
+    /** Returns the steps for a statement that changes rows. */
+    Steps stepsFor(String sql) throws SQLException {
+        Reach reach = new Reach(schema, sql);
+        List<Table> written = new ArrayList<>();
+        for (String name : reach.writtenTables()) {
+            written.addAll(tables(name));
+        }
+        List<Step> steps = new ArrayList<>();
+        if (written.stream().anyMatch(table -> !table.fragile.isEmpty())) {
+            // This comes first, because it refuses a wrong statement.
+            Set<Long> filled = new Bytecode(sql).filledPages(database);
+            Marks marks = new Marks(schema, reach);
+            written.forEach(table -> addRebuilds(table, reach, filled, marks, steps));
+        }
+        if (reach.writtenTables().contains("sqlite_sequence")) {
+            steps.add(isFailingAlone -> sequences.readAll());
+        }
+        written.stream()
+                .filter(table -> mayExhaust(table.entry, reach))
+                .forEach(table -> steps.add(isFailingAlone -> sequences.read(table.entry.name())));
+        return new Steps(written.stream().anyMatch(table -> table.hasPatterns), steps);
+    }
+
+    private List<Table> tables(String name) throws SQLException {
+        List<Table> found = tables.get(name);
+        if (found == null) {
+            found = new ArrayList<>();
+            for (Schema.Entry entry : schema.tables(name)) {
+                found.add(new Table(entry));
+                tables.put(name, found);
+            }
+        }
+        return found;
+    }
+
+    private void addRebuilds(Table table, Reach reach, Set<Long> filled, Marks marks, List<Step> steps) {
+        boolean mayUpdate = filled.contains(table.entry.page())
+                && (reach.words().contains("set") || schema.words(table.entry).contains("set"));
+        for (FragileIndex index : table.fragile) {
+            if (filled.contains(index.entry().page()) && (index.marksItself() || marks.mayReach(index))) {
+                steps.add(isFailingAlone -> {
+                    table.settled.remove(index.name());
+                    rebuild(index.entry(), isFailingAlone);
+                });
+            } else if (mayUpdate && !index.stored().isEmpty()) {
+                steps.add(isFailingAlone -> settle(table, index, isFailingAlone));
+            }
+        }
+    }
+
+    private void settle(Table table, FragileIndex index, boolean isFailingAlone) throws SQLException {
+        if (!table.settled.contains(index.name())
+                && rebuild(index.entry(), isFailingAlone)
+                && index.isSettled(database)) {
+            table.settled.add(index.name());
+            settledInTransaction.add(table);
+        }
+    }
+
+    /** A row with the largest id is refused. So a counter gets there only directly, or by a row that is skipped. */
+    private boolean mayExhaust(Schema.Entry table, Reach reach) {
+        Set<String> words = reach.words();
+        return table.mentions("autoincrement")
+                && (words.contains("ignore") || words.contains("conflict") || table.mentions("ignore"));
+    }
+
+    void run(Steps steps, boolean isFailingAlone) throws SQLException {
+        for (Step step : steps.following) {
+            step.run(isFailingAlone);
+        }
     }
 
     /** Returns the table whose exhausted {@code AUTOINCREMENT} explains why a statement has found the disk full. */
     Optional<String> exhaustedTable(String sql) {
-        return sequences.exhaustedIn(schema.reach(sql));
+        return sequences.exhaustedIn(new Reach(schema, sql).writtenTables());
     }
 
-    /** Completes the statement that has led to the schema of this instance. */
-    void completeSchemaChange(String sql) throws SQLException {
+    /** Call it before a statement that may change the schema. */
+    Change before(String sql) throws SQLException {
         List<Token> tokens = Token.split(sql);
-        if (!tokens.get(1).is("table")) {
-            return;
-        }
-        if (tokens.get(0).is("create")) {
-            ColumnNames.settle(database, sql);
+        // The actions of foreign keys may change rows.
+        return new Change(
+                sql, tokens, schema.lastRow(), Token.has(tokens, 0, "drop", "table") ? stepsFor(sql) : Steps.NONE);
+    }
+
+    /** Completes a statement that has changed the schema. */
+    void complete(Change change, boolean isFailingAlone) throws SQLException {
+        List<Token> tokens = change.tokens;
+        if (change.isAlteration()) {
+            completeAlteration(change, isFailingAlone);
         } else if (tokens.get(0).is("drop")) {
-            // The actions of foreign keys may have changed rows.
-            run(new Steps(false, fragile, false));
+            follow(change, schema.named(tokens.get(Reach.target(tokens, 0)).word()));
+            run(change.steps, isFailingAlone);
         } else {
-            completeAlteration(tokens);
+            if (tokens.get(1).is("table")) {
+                ColumnNames.settle(database, change.sql);
+            }
+            for (String name : follow(change, List.of())) {
+                // A view may have taken its columns from the table-valued function that this name hides from now on.
+                if (!database.run("select 1 from pragma_module_list where name = ?", name)
+                        .isEmpty()) {
+                    database.run(Schema.RELOAD);
+                }
+            }
         }
+    }
+
+    private Set<String> follow(Change change, Collection<Schema.Entry> changed) throws SQLException {
+        Set<String> names = schema.follow(change.lastRow, changed);
+        names.forEach(tables::remove);
+        sequences.afterSchemaChange();
+        return names;
     }
 
     /** A new name of a column takes over each {@code "text"}, {@code true} or {@code rowid} in older expressions. */
-    private void completeAlteration(List<Token> tokens) throws SQLException {
+    private void completeAlteration(Change change, boolean isFailingAlone) throws SQLException {
+        List<Token> tokens = change.tokens;
         int action = tokens.get(3).is(".") ? 5 : 3;
-        String table = tokens.get(action - 1).word();
+        String name = tokens.get(action - 1).word();
+        List<Schema.Entry> changed = new ArrayList<>(schema.named(name));
+        if (tokens.get(action).is("rename")) {
+            schema.entries().stream()
+                    .filter(entry -> schema.words(entry).contains(name))
+                    .forEach(changed::add);
+        }
+        follow(change, changed);
         Optional<String> column = newColumnName(tokens.subList(action, tokens.size()));
-        for (Schema.Entry entry : schema.entries()) {
-            if (column.isPresent()
-                    && entry.type().equals("table")
-                    && Token.fold(entry.name()).equals(table)) {
-                completeColumn(new TableText(entry.name(), entry.sql()), column.get());
+        if (column.isPresent()) {
+            for (Schema.Entry table : schema.tables(name)) {
+                completeColumn(table, column.get(), isFailingAlone);
             }
         }
     }
@@ -111,44 +233,56 @@ final class Upkeep {
         }
         // Before it renames a column, SQLite puts each text in single quotes.
         boolean isRenamed = action.get(0).is("rename") && !action.get(1).is("to");
-        return isRenamed ? Optional.of(action.get(name + 2).word()).filter(BARE_VALUES::contains) : Optional.empty();
+        return isRenamed
+                ? Optional.of(action.get(name + 2).word()).filter(TableText.BARE_VALUES::contains)
+                : Optional.empty();
     }
 
-    private void completeColumn(TableText table, String column) throws SQLException {
+    private void completeColumn(Schema.Entry entry, String column, boolean isFailingAlone) throws SQLException {
+        TableText table = entry.text();
         List<TableText.Generated> changed = table.generatedColumns().stream()
-                .filter(generated -> mentions(generated.expression(), column))
+                .filter(generated -> TableText.mayMeanValue(generated.expression(), column))
                 .toList();
-        if (!changed.isEmpty() && table.hasStoredColumns() && !StoredColumns.areReproducible(database, table)) {
+        if (isFailingAlone
+                && !changed.isEmpty()
+                && table.hasStoredColumns()
+                && !StoredColumns.areReproducible(database, table)) {
             throw new IllegalArgumentException(
                     "the new column " + column + " would change the expression of the generated column "
                             + changed.get(0).name() + ", but not its stored values: choose another name");
         }
-        boolean isInIndex = schema.indexesOf(table.name()).stream().anyMatch(index -> mentions(index.sql(), column));
-        if (isInIndex || !changed.isEmpty()) {
-            for (String index : database.texts("select name from pragma_index_list(?) order by name", table.name())) {
-                rebuild(index);
+        List<Schema.Entry> indexes = schema.indexesOf(entry);
+        if (!changed.isEmpty() || indexes.stream().anyMatch(index -> TableText.mayMeanValue(index.sql(), column))) {
+            for (Schema.Entry index : indexes) {
+                rebuild(index, isFailingAlone);
             }
         }
     }
 
-    private static boolean mentions(String sql, String column) {
-        return Token.split(sql).stream()
-                .anyMatch(token -> token.word().equals(column)
-                        && (token.text().startsWith("\"") || BARE_VALUES.contains(token.text())));
-    }
-
-    /** The statement cannot be undone any more, so a command must not catch the violation. */
-    private void rebuild(String index) throws SQLException {
+    /** Returns whether the index is sound. The statement cannot be undone any more, so a command must not catch an error. */
+    private boolean rebuild(Schema.Entry index, boolean isFailingAlone) throws SQLException {
         try {
-            LongPatterns.run(database, "reindex main." + Database.quote(index));
+            if (!schema.named(Token.fold(index.name())).contains(index) || Indexes.rebuild(database, index.name())) {
+                return true;
+            }
         } catch (SQLException e) {
-            if (e.getErrorCode() != Codes.SQLITE_CONSTRAINT) {
+            if (isFailingAlone || e.getErrorCode() != Codes.SQLITE_ERROR) {
                 throw e;
             }
-            throw new IllegalArgumentException(
-                    "the stored rows give the unique index " + index + " the same key twice, which"
-                            + " the statement could not see: let its expression call json(...) on each column that holds JSON",
-                    e);
+            LOG.warn(
+                    "the stored rows give the index {} no key, so no node can import this database: correct or delete"
+                            + " these rows, or drop the index ({})",
+                    index.name(),
+                    e.getMessage());
+            return false;
         }
+        String reason = "the stored rows give the unique index " + index.name() + " the same key twice, which"
+                + " the statement could not see: let its expression call json(...) on each column that holds JSON";
+        if (isFailingAlone) {
+            throw new IllegalArgumentException(reason);
+        }
+        LOG.warn(reason);
+        Indexes.rebuildWithDuplicates(database, index);
+        return false;
     }
 }

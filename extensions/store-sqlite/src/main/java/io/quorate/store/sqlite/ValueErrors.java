@@ -1,5 +1,7 @@
 package io.quorate.store.sqlite;
 
+import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.sqlite.core.Codes;
@@ -30,10 +32,34 @@ final class ValueErrors {
 
     /** Returns whether {@code 'now'} or a similar text is in the statement, or in a default, view or trigger that it may use. */
     private static boolean namesClock(String sql, Schema schema) {
-        Set<String> reach = schema.reach(sql);
+        Set<String> reach = relatedWords(sql, schema);
         return namesClock(sql)
                 || schema.entries().stream()
                         .anyMatch(entry -> reach.contains(Token.fold(entry.table())) && namesClock(entry.sql()));
+    }
+
+    /** Finds more than {@link Reach}. It must stay so, because it decides which errors the commands in a log can catch. */
+    private static Set<String> relatedWords(String sql, Schema schema) {
+        Set<String> reached = new HashSet<>(Token.words(sql));
+        Set<String> tables = new HashSet<>();
+        schema.entries().forEach(entry -> tables.add(Token.fold(entry.table())));
+        Set<Schema.Entry> remaining = new HashSet<>(schema.entries());
+        List<Schema.Entry> running;
+        do {
+            running = remaining.stream()
+                    .filter(entry -> entry.is("table")
+                            ? hasActionsOn(schema.words(entry), reached, tables)
+                            : !entry.is("index") && reached.contains(Token.fold(entry.table())))
+                    .toList();
+            running.forEach(entry -> reached.addAll(schema.words(entry)));
+            running.forEach(remaining::remove);
+        } while (!running.isEmpty());
+        return reached;
+    }
+
+    private static boolean hasActionsOn(Set<String> own, Set<String> reached, Set<String> tables) {
+        return (own.contains("cascade") || own.contains("set"))
+                && own.stream().anyMatch(parent -> reached.contains(parent) && tables.contains(parent));
     }
 
     private static boolean namesClock(String sql) {

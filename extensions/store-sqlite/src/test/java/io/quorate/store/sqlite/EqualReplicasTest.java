@@ -70,7 +70,121 @@ class EqualReplicasTest extends OpenStore {
         assertBeforeAndAfterImport("select a from t indexed by i where json_array(a) = '[\"{}\"]'", "{}");
     }
 
-    /** Each update of a table reads all its rows if one of its indexes is fragile. */
+    /** Each line gives the row 1 the text {@code []} with its mark. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "update t set b = 1 is distinct from 2, \"A\" = json('[]')",
+                "update or ignore main.t as x set (b, a) = (0, json('[]')) where id = 1",
+                "update t set a = marked from source",
+                "update t set a = (select m from marks)",
+                "update t set a = own",
+                "replace into t values (2, 0, 0), (1, json('[]'), 0)",
+                "replace into t as x (b, a, id) values (0, json('[]'), 1)",
+                "replace into t values (2, 0, 0) union all select 1, json('[]'), 0",
+                "replace into t select 1, value, 0 from json_each where json = '[[]]'",
+                "replace into t select 1, * from source",
+                "insert into t values (1, 0, json('[]')) on conflict do update set a = excluded.b",
+                "insert into t values (1, json('[]'), 0) on conflict do update set a = excluded.a",
+                "insert into marks values (json('[]'))",
+                "insert into given default values",
+                "update parent set id = json('[]')",
+                "delete from parent",
+                "replace into parent values (7)",
+                "drop table parent"
+            })
+    void aMarkIsFoundOnEachWayIntoAnIndex(String statement) throws IOException {
+        run(
+                db,
+                "create table t(id integer primary key, a, b, own as (json('[]')))",
+                "create index i on t(json_array(a))",
+                "create table source(marked as (json('[]')), b)",
+                "create view marks as select marked as m from source",
+                "create trigger passes instead of insert on marks begin update t set a = new.m; end",
+                "create table given(a default (json('[]')))",
+                "create trigger gives after insert on given begin update t set a = new.a; end",
+                "create table parent(id primary key)",
+                "create table child(up references parent on update cascade on delete cascade)",
+                "create index j on child(json_array(up))",
+                "create trigger moves after update on child begin update t set a = '[]'; end",
+                "create trigger goes after delete on child begin update t set a = json('[]'); end",
+                "insert into t values (1, 0, 0)",
+                "insert into source values (0)",
+                "insert into parent values (7)",
+                "insert into child values (7)",
+                statement);
+        assertBeforeAndAfterImport("select a from t indexed by i where json_array(a) = '[\"[]\"]'", "[]");
+    }
+
+    @Test
+    void aStoredColumnFromJsonIsRememberedThroughUpdatesAndRollbacks() throws IOException {
+        run(db, "create table t(id integer primary key, a, b, g as (json_array(a)) stored)", "create index i on t(g)");
+        run(db, "update t set b = 0", "insert into t values (1, json('{}'), 0), (2, json('[]'), 0)");
+        run(db, "update t set b = 1 where id = 1");
+        store.commit(POSITION);
+        run(db, "update t set b = 2");
+        store.rollback();
+        run(db, "update t set b = 3");
+        assertBeforeAndAfterImport("select g from t indexed by i order by g", "[\"[]\"]", "[\"{}\"]");
+    }
+
+    @Test
+    void renamedAndRestoredObjectsAreFollowed() throws IOException {
+        run(db, "create table old(x)", "create index i on old(json_array(x))", "create table source(b)");
+        run(db, "create trigger r after insert on source begin insert into old(x) values (json(new.b)); end");
+        run(db, "insert into source values (null)", "alter table old rename to t", "alter table t rename x to a");
+        store.commit(POSITION);
+        run(db, "drop trigger r", "drop index i", "create table other(a)", "insert into t values (null)");
+        store.rollback();
+        run(db, "insert into source values ('{}')");
+        assertBeforeAndAfterImport("select a from t indexed by i where json_array(a) = '[\"{}\"]'", "{}");
+    }
+
+    @Test
+    void aReadDoesNotFixTheColumnsOfAViewOverAFunction() {
+        run(db, "create view v as select * from json_each");
+        reads.update("select * from v");
+        run(db, "create table json_each(a)", "insert into json_each values ('own')");
+        assertThat(db.one(String.class, "select a from v")).isEqualTo("own");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "(id integer primary key, a, b); create unique index i on t(json_array(a) desc) where id > 0",
+                "(id integer primary key, a, b, g as (json_array(a)) unique)",
+                "(id integer primary key, a, b, g as (json_array(a)), unique(g collate nocase desc)) without rowid"
+            })
+    void withoutFailingAloneADuplicateKeyThatTheStatementCouldNotSeeIsKept(String definition) throws IOException {
+        run(db, ("create table t" + definition).split(";", -1));
+        run(db, "insert into t(id, a) values (1, '{}')", "insert into t(id, a) values (2, json('{}'))");
+        run(db, "insert into t(id, a) values (3, json('[]'))", "update t set b = 1");
+        assertBeforeAndAfterImport("select a from t order by id", "{}", "{}", "[]");
+        assertThatThrownBy(() -> db.update("insert into t(id, a) values (4, '{}')"))
+                .isInstanceOf(ConstraintException.class);
+        assertThat(db.update("delete from t where id < 3")).isEqualTo(2);
+        assertBeforeAndAfterImport("select a from t", "[]");
+    }
+
+    @Test
+    void withoutFailingAloneAnAddedColumnKeepsStoredValuesAndRows() throws IOException {
+        run(db, "create table t(a, g as (\"b\" || a) stored)", "create index i on t(g)");
+        run(db, "create unique index u on t(substr(a, 1, length(\"b\")))", "insert into t values ('x'), ('y')");
+        run(db, "alter table t add column b default ''", "alter table t add column c");
+        assertBeforeAndAfterImport("select g from t indexed by i order by g", "bx", "by");
+        run(db, "update t set c = 1 where a = 'y'");
+        assertBeforeAndAfterImport("select g from t indexed by i order by g", "bx", "y");
+    }
+
+    @Test
+    void withoutFailingAloneARowThatGivesAnIndexNoKeyIsKept() throws IOException {
+        run(db, "create table t(a)", "create index i on t(json(substr(json_quote(a), 1, 2)))");
+        assertThat(db.update("insert into t values (json('{}'))")).isEqualTo(1);
+        run(db, "drop index i");
+        assertBeforeAndAfterImport("select a from t", "{}");
+    }
+
+    /** A write of JSON reads all rows of its table if one of its indexes is fragile. */
     @Test
     void onlyACallMakesAnIndexFragile() throws SQLException {
         try (Database plain = Database.inMemory()) {
@@ -100,6 +214,7 @@ class EqualReplicasTest extends OpenStore {
 
     @Test
     void aDuplicateKeyThatTheStatementCouldNotSeeIsAMistake() {
+        store.failingAlone(true);
         run(db, "create table t(a)", "create unique index i on t(json_array(a))", "insert into t values ('{}')");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> db.update("insert into t values (json('{}'))"))
@@ -117,6 +232,7 @@ class EqualReplicasTest extends OpenStore {
         run(db, "create index j on w(a) where true", "alter table w add b default 0", "alter table w rename b to true");
         assertBeforeAndAfterImport("select g from w", "{\"b\":1}");
 
+        store.failingAlone(true);
         run(db, "create table u(a, g as (\"b\") stored)", "insert into u values (1)");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> db.update("alter table u add column b"))

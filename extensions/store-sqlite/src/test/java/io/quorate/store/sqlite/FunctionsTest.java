@@ -31,6 +31,7 @@ class FunctionsTest extends OpenStore {
     /** If a new library fails this, read the source of its new function, and add it here or to {@link SafeFunctions}. */
     @Test
     void eachFunctionOfTheLibraryIsClassified() throws SQLException {
+        store.failingAlone(true);
         List<SqlGenerator.Call> functions = SqlGenerator.functionsOfLibrary();
         Set<String> names = functions.stream().map(SqlGenerator.Call::name).collect(Collectors.toSet());
         assertThat(names).containsAll(SafeFunctions.ALL).containsAll(TextFunction.NAMES);
@@ -160,6 +161,43 @@ class FunctionsTest extends OpenStore {
         }
     }
 
+    @Test
+    void withoutFailingAloneReplacedFunctionsReturnMalformedTextAsTheDriverDoes() throws SQLException {
+        try (Database original = Database.inMemory()) {
+            for (String text : List.of("x'ff8061fe62'", "x'8061'", "x'61c3'", "char(97, 55296)")) {
+                for (String call : List.of(
+                        "replicate(#, 2)", "padl(#, 7)", "padr(#, 1)", "padc(#, 8)", "rightstr(#, 2)", "proper(#)")) {
+                    assertSame(original, call.replace("#", text));
+                }
+            }
+            assertSame(original, "strfilter(x'8061', char(65533))");
+        }
+    }
+
+    @Test
+    void withoutFailingAloneFunctionsOfVirtualTablesGiveTheResultsOfTheLibrary() throws SQLException {
+        try (Database original = Database.inMemory()) {
+            for (String sql :
+                    List.of("create table t(a, b)", "create table wide(a, b, c)", "create table wide_rowid(a, b, c)")) {
+                original.run(sql);
+                db.update(sql);
+            }
+            for (String call : List.of("rtreecheck('t')", "rtreecheck('main', 'T')", "rtreecheck('wide')")) {
+                assertSame(original, call);
+            }
+            List<String> values = List.of("null", "''", "'en'", "1.5", "x'610062'", "x'00'", "x'ff'");
+            for (String text : values) {
+                assertSame(original, "fts5_locale('', " + text + ")");
+                for (String locale : values) {
+                    assertSame(original, "substr(fts5_locale(" + locale + ", " + text + "), 17)");
+                }
+            }
+        }
+        assertThat(db.one(String.class, "select cast(substr(fts5_locale('en', 'x'), 1, 16) as text)"))
+                .as("the part that the library chooses at random")
+                .isEqualTo("fts5_locale_head");
+    }
+
     private void assertSame(Database original, String call, Object... values) throws SQLException {
         String sql = "select typeof(v) || hex(v) from (select " + call + " as v)";
         assertThat(reads.list(String.class, sql, values))
@@ -178,6 +216,7 @@ class FunctionsTest extends OpenStore {
                     .isThrownBy(() -> reads.update("select " + call))
                     .withMessageContaining("pass a smaller number");
         }
+        store.failingAlone(true);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> reads.update("select strfilter(x'80', char(65533))"))
                 .withMessageContaining("would return malformed UTF-8");
@@ -191,7 +230,7 @@ class FunctionsTest extends OpenStore {
     @Test
     void aResultBeyondTheHeapIsAFailureOfThisReplica() throws IOException, SQLException {
         try (Database database = Database.inMemory()) {
-            Function.create(database.connection(), "replicate", new TextFunction("replicate", 10), 2, 1);
+            Function.create(database.connection(), "replicate", new TextFunction("replicate", 10, () -> false), 2, 1);
             Transaction transaction = new Transaction(database, Duration.ofMinutes(1));
             Sql commands = new Sql(transaction, false);
             assertThat(commands.one(String.class, "select replicate('a', 10)")).hasSize(10);

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class RefusedSqlTest extends OpenStore {
+    private boolean isFailingAlone;
+
     @BeforeEach
     void createATable() throws IOException {
         run(db, "create table t(a)", "insert into t values ('now')");
@@ -21,6 +23,7 @@ class RefusedSqlTest extends OpenStore {
     /** Each line has statements that are separated by {@code &&}. The last one is refused. */
     private void assertRefused(String reason, String lines) throws IOException {
         for (String line : lines.lines().toList()) {
+            store.failingAlone(isFailingAlone);
             assertThatIllegalArgumentException()
                     .as(line)
                     .isThrownBy(() -> run(db, line.split("&&", -1)))
@@ -81,6 +84,7 @@ class RefusedSqlTest extends OpenStore {
 
     @Test
     void functionsThatAreNotKnownToBeSafeAreRefused() throws IOException {
+        isFailingAlone = true;
         assertRefused("not known to be safe", """
                 select fts5_locale('en', 'text')
                 select rtreecheck('t')
