@@ -61,14 +61,18 @@ class SameLogTest {
                 if (application.failsAlone()) {
                     compareVerdicts(cluster, old, present);
                 } else {
-                    compareCommands(cluster, old, present);
+                    compareCommands(baseline, cluster, old, present);
                 }
             });
         }
     }
 
-    private static void compareCommands(Cluster cluster, HostProcess old, HostProcess present) throws IOException {
+    private static void compareCommands(Baseline release, Cluster cluster, HostProcess old, HostProcess present)
+            throws IOException {
         writeLog(cluster, old);
+        if (cluster.application() == Application.SQLITE && release.name().equals("0.2.0")) {
+            assertThat(cluster.node(1).ask("sql-of-second-release", "a")).doesNotContain("violated");
+        }
         replay(cluster, present);
         StoredContent written = writeInMixedCluster(cluster, present);
         rollBack(cluster, old);

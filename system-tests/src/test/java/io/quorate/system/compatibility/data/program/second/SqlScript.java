@@ -115,6 +115,48 @@ final class SqlScript {
             select cast(seq as text) from sqlite_sequence where name = '@note'
             """;
 
+    /** Some releases build an index again after these statements, and some do not. */
+    private static final String UPKEEP = """
+            create table @stock(id integer primary key autoincrement, article, colour, amount, doc)
+            create unique index @once on @stock(json_array(article, colour))
+            insert into @stock values(1, 1, null, 9, json('{}')), (2, 1, 'red', 9, null)
+            update @stock set amount = amount - 1 where amount > 0
+            update @stock set colour = null where id = 2
+            insert into @stock values(1, 2, null, 0, null) on conflict do update set article = excluded.article
+            insert or ignore into @stock(article, colour) select article, colour from @stock
+            insert into @stock(article) values(1) returning cast(id as text)
+            create table @kept(a, b, g as (json_array(a)) stored)
+            insert into @kept values('x', 1)
+            update @kept set b = 2 returning g
+            """;
+
+    /**
+     * Release 0.3.0 stops at each of these situations, so only the logs of 0.2.0 have them. What 0.2.0 would export wrongly is
+     * changed or dropped at once.
+     */
+    private static final String REFUSED_BY_THIRD_RELEASE = """
+            create table @odd(a text, g text as ("b" || a) stored)
+            insert into @odd(a) values('x')
+            alter table @odd add column b text
+            select g from @odd
+            update @odd set b = 'y' returning g
+            create table @twice(doc text)
+            create unique index @hidden on @twice(json_array(doc))
+            insert into @twice values('[1]')
+            insert into @twice values(json('[1]'))
+            select doc from @twice not indexed
+            drop index @hidden
+            create table @short_key(a)
+            create unique index @prefix on @short_key(substr(a, 1, length("b")))
+            insert into @short_key values('x'), ('y')
+            alter table @short_key add column b default ''
+            drop index @prefix
+            select hex(substr(fts5_locale('en', 'x'), 17)) || fts5_locale('', 'plain')
+            select rtreecheck('@twice')
+            select hex(replicate(x'ff', 2) || padl(x'61c3', 3) || padr(x'ff', 2) || padc(x'ff', 3) \
+            || rightstr(x'61fe', 1) || proper(x'61ff'))
+            """;
+
     private static final String CONTENT = """
             create view @content as select json_array(id, name, balance, doubled) from @account \
             union all select json_array(number, account) from @card \
@@ -128,9 +170,14 @@ final class SqlScript {
     private SqlScript() {}
 
     static List<String> statements(String label) {
-        return (SCHEMA + ROWS + VIOLATIONS + MIGRATIONS + FUNCTIONS + CONTENT)
-                .replace("@", label + "_")
-                .lines()
-                .toList();
+        return lines(SCHEMA + ROWS + VIOLATIONS + MIGRATIONS + FUNCTIONS + UPKEEP + CONTENT, label);
+    }
+
+    static List<String> refusedByThirdRelease(String label) {
+        return lines(REFUSED_BY_THIRD_RELEASE, label);
+    }
+
+    private static List<String> lines(String script, String label) {
+        return script.replace("@", label + "_").lines().toList();
     }
 }

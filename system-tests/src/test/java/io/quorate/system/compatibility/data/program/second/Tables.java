@@ -107,16 +107,25 @@ public final class Tables extends HostedService<Sql> {
     List<Command<Sql, ?>> commands(String label) {
         List<Command<Sql, ?>> commands = new ArrayList<>();
         for (String sql : SqlScript.statements(label)) {
-            commands.add(sql.startsWith("select") || sql.contains(" returning ") ? new Select(sql) : new Update(sql));
+            commands.add(command(sql));
         }
         commands.add(new Bind(label));
         commands.add(new Later(label));
         return commands;
     }
 
+    private static Command<Sql, String> command(String sql) {
+        return sql.startsWith("select") || sql.contains(" returning ") ? new Select(sql) : new Update(sql);
+    }
+
     @Override
     Map<String, Operation> operations(Client<Sql> client) {
         return Map.of(
+                "sql-of-second-release",
+                        args -> SqlScript.refusedByThirdRelease(args.get(0)).stream()
+                                .map(sql -> client.propose(command(sql)).join().orThrow())
+                                .toList()
+                                .toString(),
                 "update", args -> client.propose(new Update(args.get(0))).join().orThrow(),
                 "select", args -> client.propose(new Select(args.get(0))).join().orThrow());
     }
