@@ -7,6 +7,9 @@ import io.quorate.system.compatibility.Baseline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** The section of {@link #FILE} for one module of one release. The head of the file explains its keys. */
 final class Expectations {
@@ -31,12 +34,19 @@ final class Expectations {
     }
 
     static Expectations of(Baseline release, String module) {
-        Config all = ConfigFactory.parseResources(Expectations.class, FILE).resolve();
+        Config all = read();
         String section = ConfigUtil.joinPath(release.name(), module);
         if (!all.hasPath(section)) {
             throw new AssertionError(FILE + " has no section " + section + ". Add it, as for the earlier releases.");
         }
         return new Expectations(all.getConfig(section));
+    }
+
+    /** Returns the classes and methods of a release, in any module, whose expectations were edited for a reason. */
+    static Set<String> edited(Baseline release) {
+        return entries(read(), ConfigUtil.joinPath(release.name(), "edited")).stream()
+                .flatMap(entry -> entry.getStringList("tests").stream())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the test classes that are not left out. Fails if the list names a class or package that is not there. */
@@ -80,6 +90,10 @@ final class Expectations {
     private boolean isCorrected(String test, String failure) {
         return corrections.stream()
                 .anyMatch(correction -> correction.test().equals(test) && failure.contains(correction.failsWith()));
+    }
+
+    private static Config read() {
+        return ConfigFactory.parseResources(Expectations.class, FILE).resolve();
     }
 
     private static boolean covers(String classOrPackage, String test) {
