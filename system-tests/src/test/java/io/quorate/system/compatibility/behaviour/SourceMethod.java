@@ -110,7 +110,10 @@ record SourceMethod(String file, String name, boolean test, List<String> expecta
             for (MethodTree method : all(MethodTree.class, unit)) {
                 if (!disabled.contains(method) && !isDisabled(method.getModifiers())) {
                     methods.add(new SourceMethod(
-                            file.replace(".java", ""), method.getName().toString(), isTest(method), expectations(method)));
+                            file.replace(".java", ""),
+                            method.getName().toString(),
+                            isTest(method),
+                            expectations(method)));
                 }
             }
         }
@@ -152,7 +155,9 @@ record SourceMethod(String file, String name, boolean test, List<String> expecta
 
         /** The call of a helper that asserts is an expectation if it passes a literal. */
         private boolean asserts(MethodInvocationTree call) {
-            return isAssertion(call) || (callsAssertingHelper(call) && !all(LiteralTree.class, call).isEmpty());
+            return isAssertion(call)
+                    || (callsAssertingHelper(call)
+                            && !all(LiteralTree.class, call).isEmpty());
         }
 
         private boolean callsAssertingHelper(MethodInvocationTree call) {
@@ -168,7 +173,8 @@ record SourceMethod(String file, String name, boolean test, List<String> expecta
     private static boolean isConstant(ExpressionTree value) {
         return value != null
                 && !all(LiteralTree.class, value).isEmpty()
-                && all(MethodInvocationTree.class, value).stream().allMatch(call -> chain(call).size() == 1)
+                && all(MethodInvocationTree.class, value).stream()
+                        .allMatch(call -> chain(call).size() == 1)
                 && all(IdentifierTree.class, value).stream()
                         .allMatch(name -> Character.isUpperCase(name.getName().charAt(0)));
     }
@@ -180,7 +186,8 @@ record SourceMethod(String file, String name, boolean test, List<String> expecta
 
     private static boolean isDisabled(ModifiersTree modifiers) {
         return modifiers.getAnnotations().stream()
-                .anyMatch(annotation -> annotation.getAnnotationType().toString().matches("(.*\\.)?Disabled"));
+                .anyMatch(
+                        annotation -> annotation.getAnnotationType().toString().matches("(.*\\.)?Disabled"));
     }
 
     /** Returns the calls of {@code a().b().c()} from left to right. */
