@@ -17,10 +17,12 @@ record Claim(String name, long lineage, Descent descent) {
     /**
      * True if an operator has made this cluster to take the place of another one: by its recovery, from its backup, or under its
      * name. An ancestor is no successor, and neither is a cluster that was recovered from the same ancestor.
+     * A copy and a cluster that is none do not succeed each other, even under the same name.
      */
     boolean succeeds(Claim other) {
         if (name.equals(other.name)) {
-            return isRecoveredFrom(other) || firstLineage() != other.firstLineage();
+            boolean isNew = firstLineage() != other.firstLineage() && !other.isRecoveredFrom(this);
+            return isRecoveredFrom(other) || (isNew && descent.isCopy() == other.descent.isCopy());
         }
         // Names can be used in turn. Then only the indexes tell which cluster was restored from the other one.
         return descent.restoredFrom().equals(other.name)

@@ -236,7 +236,8 @@ final class NodeContact {
         Shape ofNode = admitted.types().isEmpty() ? types : Shape.parse(admitted.types());
         Optional<String> conflict = admitted.types().isEmpty() ? Optional.empty() : conflict(ofNode);
         if (conflict.isPresent()) {
-            refused(
+            leaveRefused(
+                    core.history.isSame(claim),
                     Subject.TYPES,
                     "of cluster " + ForeignText.cut(admitted.cluster()) + " has other types than this client. Check the"
                             + " address, and use the state machine of the nodes, with the same numbers for its parts."
@@ -358,7 +359,13 @@ final class NodeContact {
 
     /** Leaves a node that does not admit this client. */
     void refused(Subject subject, String reason) {
-        succession.answered(link.address(), false);
+        leaveRefused(true, subject, reason);
+    }
+
+    private void leaveRefused(boolean mayBeOwn, Subject subject, String reason) {
+        if (mayBeOwn) {
+            succession.answered(link.address(), false);
+        }
         obstacles.refused(link.address(), subject, reason);
         moveOn();
     }

@@ -41,7 +41,8 @@ final class Succession {
         String reason =
                 "belongs to a recovered, restored or new cluster, which the client follows only when its own one is gone"
                         + (isAlive
-                                ? ", but " + ownNode + " still answers. To move the clients, stop all old nodes"
+                                ? ". An old node, or one that refuses this client, still answers at " + ownNode
+                                        + ". To move the client, stop that node, or create a new client"
                                 : "");
         if (!choice.isSurveying()) {
             choice.survey();

@@ -52,6 +52,10 @@ class SuccessionTest {
         return new Claim(name, lineage, new Descent(0, from, at, List.of()));
     }
 
+    private static Claim copy(String name, long lineage) {
+        return new Claim(name, lineage, new Descent(0, "", 300, List.of()));
+    }
+
     private final class Network implements ClientNetwork {
         @Override
         public void dial(NodeLink link) {
@@ -142,6 +146,7 @@ class SuccessionTest {
                 arguments("its restored backup", PRODUCTION, STAGING),
                 arguments("restored, on nodes of 0.3.0", PRODUCTION, restored("staging", 3, "production", 0)),
                 arguments("restored under the earlier name", STAGING, restored("production", 4, "staging", 200)),
+                arguments("a newer copy with its name", copy("test", 4), copy("test", 5)),
                 arguments("empty directories", RECOVERED, new Claim("production", 4, Descent.of(""))));
     }
 
@@ -180,7 +185,10 @@ class SuccessionTest {
                 arguments("the original of a restored cluster", STAGING, PRODUCTION),
                 arguments("another restore of the original", STAGING, restored("other", 4, "production", 100)),
                 arguments("an original with an earlier name", restored("production", 4, "staging", 200), STAGING),
-                arguments("a copy", PRODUCTION, new Claim("staging", 4, Descent.of(""))));
+                arguments("an ancestor on nodes of 0.3.0", recovered(4, 2L, 1L), recovered(2)),
+                arguments("a copy", PRODUCTION, copy("staging", 4)),
+                arguments("a copy with its name", PRODUCTION, copy("production", 4)),
+                arguments("the original of a copy", copy("production", 4), STAGING));
     }
 
     @ParameterizedTest(name = "{0}")

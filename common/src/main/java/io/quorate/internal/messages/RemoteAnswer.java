@@ -87,13 +87,19 @@ public sealed interface RemoteAnswer {
      * reads it}.
      *
      * @param restoredFrom as in {@link Ancestry}
-     * @param restoredAt the first index after that backup; 0 if there is none, or if it is not known
+     * @param restoredAt the first index after the backup; 0 if there is none, or if it is not known
      * @param formerLineages the lineages before each recovery, the newest one first
      */
-    record Descent(long id, String restoredFrom, long restoredAt, List<Long> formerLineages) implements RemoteAnswer {
+    record Descent(long id, String restoredFrom, long restoredAt, List<Long> formerLineages)
+            implements RemoteAnswer {
         /** Returns what a client knows from a node of an earlier release. */
         public static Descent of(String restoredFrom) {
             return new Descent(UNASKED, restoredFrom, 0, List.of());
+        }
+
+        /** True if the cluster was restored as a copy, which does not name its original. */
+        public boolean isCopy() {
+            return restoredFrom.isEmpty() && restoredAt != 0;
         }
 
         /** True if this says more than a node of an earlier release can. */

@@ -299,7 +299,7 @@ public final class ClientServer implements Reception {
         descent = new Descent(
                 RemoteAnswer.UNASKED,
                 restoredFrom,
-                restoredFrom.isEmpty() ? 0 : Lineage.datedFrom(first),
+                restoredFrom.isEmpty() && !Lineage.isCopy(first) ? 0 : Lineage.datedFrom(first),
                 Lineage.formerFingerprints(cluster, first));
         lineage = Lineage.fingerprint(cluster, first);
     }

@@ -27,6 +27,9 @@ public final class Lineage {
     /** The key for the name of the cluster from whose backup this one was made. It is no part of the fingerprint. */
     private static final String RESTORED_FROM = "quorate.restored-from";
 
+    /** The key that marks a cluster which was restored as a copy. It is no part of the fingerprint. */
+    private static final String COPY = "quorate.copy";
+
     private static final Pattern STOP_SIGN = Pattern.compile(" (\\d{1,18}):");
 
     private Lineage() {}
@@ -44,6 +47,15 @@ public final class Lineage {
     /** Returns the name of the cluster from whose backup this one was made; empty if it was not, or by an earlier release. */
     public static String restoredFrom(Configuration genesis) {
         return genesis.metadata().getOrDefault(RESTORED_FROM, "");
+    }
+
+    /** Returns the genesis of a cluster that begins with the backup of another one, and does not take its place. */
+    public static Configuration copied(Configuration genesis) {
+        return with(genesis, COPY, "true");
+    }
+
+    public static boolean isCopy(Configuration genesis) {
+        return genesis.metadata().containsKey(COPY);
     }
 
     private static Configuration with(Configuration genesis, String key, String value) {

@@ -67,7 +67,7 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         Map<NodeId, UUID> incarnations = new TreeMap<>();
         plan.members().keySet().forEach(member -> incarnations.put(member, incarnation(plan, member, isSuccessor)));
         Configuration plain = plan.genesis(incarnations);
-        Configuration first = isSuccessor ? Lineage.restored(plain, backup.cluster()) : plain;
+        Configuration first = isSuccessor ? Lineage.restored(plain, backup.cluster()) : Lineage.copied(plain);
         Configuration genesis =
                 Lineage.dated(first, first, backup.snapshot().mark().index() + 1);
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);
