@@ -90,8 +90,7 @@ public sealed interface RemoteAnswer {
      * @param restoredAt the first index after the backup; 0 if there is none, or if it is not known
      * @param formerLineages the lineages before each recovery, the newest one first
      */
-    record Descent(long id, String restoredFrom, long restoredAt, List<Long> formerLineages)
-            implements RemoteAnswer {
+    record Descent(long id, String restoredFrom, long restoredAt, List<Long> formerLineages) implements RemoteAnswer {
         /** Returns what a client knows from a node of an earlier release. */
         public static Descent of(String restoredFrom) {
             return new Descent(UNASKED, restoredFrom, 0, List.of());
