@@ -186,10 +186,12 @@ final class CallbackThreads implements Callbacks {
         }
         own.thread = Thread.currentThread();
         begun++;
-        if (waiting.peek() instanceof TickMark) {
+        Runnable callback = waiting.remove();
+        if (waiting.peek() instanceof TickMark) { // No callback of that age waits any more.
+            waiting.remove();
             marks.remove();
         }
-        return waiting.remove();
+        return callback;
     }
 
     @Override

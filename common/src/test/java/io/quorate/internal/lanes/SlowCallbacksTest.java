@@ -136,6 +136,20 @@ class SlowCallbacksTest {
         assertThat(warnings).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"2000, 2000", "2300, 2300", "1000, 2900"})
+    void theWaitOfACallbackThatHasBegunDoesNotCountForLaterOnes(int firstMillis, int secondMillis) {
+        addTaking(firstMillis);
+        addTaking(secondMillis);
+        pass(2_900);
+        addTaking(0);
+        pass(3_000);
+        assertThat(delays).hasSize(3);
+        assertThat(overlaps).isZero();
+        assertThat(warnings).isEmpty();
+        assertThat(hadProblem).isFalse();
+    }
+
     @Test
     void shortCallbacksKeepTheirOrderInAnyQueue() {
         addTaking(3_100);
