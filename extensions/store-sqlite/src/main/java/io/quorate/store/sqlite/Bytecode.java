@@ -47,6 +47,15 @@ final class Bytecode {
 
     private record Instruction(String name, long first, long second) {}
 
+    /**
+     * The root pages of the tables and indexes that the statement, its triggers or foreign keys write.
+     *
+     * @param filled get entries
+     * @param copiedTo get the entries of an equal table as they are, without any check or computation
+     * @param losingKeys indexes in which SQLite searches an entry to remove it
+     */
+    record Pages(Set<Long> filled, Set<Long> copiedTo, Set<Long> losingKeys) {}
+
     Bytecode(String sql) {
         this.sql = sql;
     }
@@ -59,17 +68,25 @@ final class Bytecode {
         return mayFailHalfway;
     }
 
-    /** Returns the root page of each table and index that gets entries from the statement, its triggers or foreign keys. */
-    Set<Long> filledPages(Database database) throws SQLException {
+    Pages pages(Database database) throws SQLException {
         Map<Long, Long> pageOfCursor = new HashMap<>();
-        Set<Long> pages = new HashSet<>();
+        Pages pages = new Pages(new HashSet<>(), new HashSet<>(), new HashSet<>());
+        String previous = "";
         for (Instruction instruction : instructions(database)) {
+            long page = pageOfCursor.getOrDefault(instruction.first, 0L);
             switch (instruction.name) {
                 case "Init" -> pageOfCursor.clear();
                 case "OpenWrite" -> pageOfCursor.put(instruction.first, instruction.second);
-                case "Insert", "IdxInsert" -> pages.add(pageOfCursor.getOrDefault(instruction.first, 0L));
+                case "Insert", "IdxInsert" -> {
+                    pages.filled.add(page);
+                    if (previous.equals("RowData") || previous.equals("RowCell")) {
+                        pages.copiedTo.add(page);
+                    }
+                }
+                case "IdxDelete" -> pages.losingKeys.add(page);
                 default -> {}
             }
+            previous = instruction.name;
         }
         return pages;
     }

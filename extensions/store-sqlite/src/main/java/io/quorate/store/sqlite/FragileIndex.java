@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.sqlite.core.Codes;
 
 /**
@@ -20,6 +21,8 @@ import org.sqlite.core.Codes;
  * @param marksItself whether a default or a generated column of the table can provide such a mark
  * @param stored the stored generated columns of the key, if they {@link StoredColumns#dependOnHistory depend on history}.
  *     An update computes them again, but leaves the indexes of those that it takes for unchanged
+ * @param nullable the {@code NOT NULL} columns of a unique key to which {@code ADD COLUMN} may have given {@code NULL}. SQLite
+ *     takes such a key for unique, and so removes the entry of any row that has it
  */
 record FragileIndex(
         Schema.Entry entry,
@@ -27,7 +30,14 @@ record FragileIndex(
         List<String> columnsOfTable,
         Set<String> inputs,
         boolean marksItself,
-        List<TableText.Generated> stored) {
+        List<TableText.Generated> stored,
+        List<String> nullable) {
+    /** Selects the columns of a unique index with their defaults, if all of them are {@code NOT NULL}. */
+    private static final String REQUIRED_KEYS = """
+            with keys as (select c.* from pragma_index_info(?2) k left join pragma_table_xinfo(?1) c using (cid))
+            select name, coalesce(dflt_value, '') from keys where not exists(select 1 from keys where "notnull" is not 1)
+            and (select "unique" from pragma_index_list(?1) where name = ?2)""";
+
     /** These parse their first argument, whether or not it is marked. */
     private static final Set<String> PARSERS = Set.of("json", "jsonb", "json_extract", "jsonb_extract");
 
@@ -44,14 +54,38 @@ record FragileIndex(
     static List<FragileIndex> of(Database database, Schema schema, Schema.Entry table) throws SQLException {
         List<FragileIndex> fragile = new ArrayList<>();
         for (Schema.Entry index : schema.indexesOf(table)) {
-            if (table.mentions("json", "subtype", "stored") || index.mentions("json", "subtype")) {
-                examine(database, table, index, fragile);
+            List<String> nullable = nullableKeys(database, table, index);
+            if (table.mentions("json", "subtype", "stored")
+                    || index.mentions("json", "subtype")
+                    || !nullable.isEmpty()) {
+                examine(database, table, index, nullable, fragile);
             }
         }
         return fragile;
     }
 
-    private static void examine(Database database, Schema.Entry table, Schema.Entry index, List<FragileIndex> fragile)
+    /** {@code ADD COLUMN} refuses a bare {@code NULL} as the default, but accepts it with a sign or a cast. */
+    private static List<String> nullableKeys(Database database, Schema.Entry table, Schema.Entry index)
+            throws SQLException {
+        if (!table.mentions("default")) {
+            return List.of();
+        }
+        List<String> columns = new ArrayList<>();
+        for (Object[] key : database.run(REQUIRED_KEYS, table.name(), index.name())) {
+            List<Token> value = Token.split((String) key[1]);
+            if (value.size() > 1 && value.stream().anyMatch(token -> token.is("null"))) {
+                columns.add((String) key[0]);
+            }
+        }
+        return columns;
+    }
+
+    private static void examine(
+            Database database,
+            Schema.Entry table,
+            Schema.Entry index,
+            List<String> nullable,
+            List<FragileIndex> fragile)
             throws SQLException {
         String keys = Indexes.keys(database, index);
         List<TableText.Generated> used = table.text().generatedColumnsOf(keys);
@@ -65,7 +99,7 @@ record FragileIndex(
         if (seesMarks(keys)) {
             seeing.add(keys);
         }
-        if (seeing.isEmpty() && stored.isEmpty()) {
+        if (seeing.isEmpty() && stored.isEmpty() && nullable.isEmpty()) {
             return;
         }
         Set<String> inputs = new HashSet<>();
@@ -78,7 +112,7 @@ record FragileIndex(
             columns.add(name);
             marksItself |= marks(inputs, name, (String) column[1]);
         }
-        fragile.add(new FragileIndex(index, table, columns, inputs, marksItself, stored));
+        fragile.add(new FragileIndex(index, table, columns, inputs, marksItself, stored, nullable));
     }
 
     private static boolean marks(Set<String> inputs, String column, String expression) {
@@ -123,10 +157,17 @@ record FragileIndex(
         return IntStream.range(0, tokens.size()).anyMatch(i -> Token.has(tokens, i, "update", "cascade"));
     }
 
-    /** Reads the table, and returns whether an update of other columns leaves the stored columns of each row as they are. */
+    boolean suffersUnlessSettled(boolean mayUpdate, Bytecode.Pages pages) {
+        return (mayUpdate && !stored.isEmpty()) || (pages.losingKeys().contains(entry.page()) && !nullable.isEmpty());
+    }
+
+    /** Reads the table, and returns whether each row has the {@link #stored} values that an update computes, and no null key. */
     boolean isSettled(Database database) throws SQLException {
-        String differs = stored.stream()
-                .map(column -> column.reference() + " is not (" + column.expression() + ") collate binary")
+        String differs = Stream.concat(
+                        stored.stream()
+                                .map(column ->
+                                        column.reference() + " is not (" + column.expression() + ") collate binary"),
+                        nullable.stream().map(column -> "typeof(" + Database.quote(column) + ") = 'null'"))
                 .collect(Collectors.joining(" or "));
         String query = "select 1 from " + Database.quote(table()) + " not indexed where " + differs + " limit 1";
         try {

@@ -14,11 +14,15 @@ final class Inspection {
             select 'NULL value in ' || s.name || '.' || c.name from sqlite_schema s, pragma_table_xinfo(s.name) c
             where s.type = 'table' and c."notnull" and (c.dflt_value not null or c.hidden = 2)""";
 
-    /** The keys of such an index can change after SQLite has checked them; see {@link Indexes}. */
+    /**
+     * The keys of such an index can change after SQLite has checked them; see {@link Indexes}. And SQLite takes two nulls for
+     * equal in a {@code NOT NULL} column.
+     */
     private static final String HARMLESS_DUPLICATES = """
             select 'non-unique entry in index ' || i.name from sqlite_schema s, pragma_index_list(s.name) i
             where s.type = 'table' and (i.partial or exists(select 1 from pragma_index_info(i.name) k
-            where k.cid = -2 or k.cid in (select cid from pragma_table_xinfo(s.name) where hidden)))""";
+            where k.cid = -2 or k.cid in (select cid from pragma_table_xinfo(s.name)
+            where hidden or ("notnull" and dflt_value like '%null%'))))""";
 
     private static final String WITH_STORED_COLUMNS =
             "select name, sql from sqlite_schema where type = 'table' and sql like '%stored%'";

@@ -20,22 +20,25 @@ final class Sequences {
     private final Map<String, Long> rows = new HashMap<>();
 
     private List<String> exhausted = List.of();
-    private List<String> exhaustedAtBegin;
+    private boolean wasReadInTransaction;
 
-    Sequences(Database database, Schema schema) throws SQLException {
+    Sequences(Database database) throws SQLException {
         this.database = database;
-        if (schema.entries().stream().anyMatch(entry -> entry.mentions("autoincrement"))) {
+        // A command can write a counter before its table exists.
+        if (!database.run("pragma table_info(sqlite_sequence)").isEmpty()) {
             readAll();
         }
         begin();
     }
 
     void begin() {
-        exhaustedAtBegin = exhausted;
+        wasReadInTransaction = false;
     }
 
-    void afterRollback() {
-        exhausted = exhaustedAtBegin;
+    void afterRollback() throws SQLException {
+        if (wasReadInTransaction) {
+            readAll();
+        }
     }
 
     void afterSchemaChange() throws SQLException {
@@ -60,6 +63,7 @@ final class Sequences {
     }
 
     void readAll() throws SQLException {
+        wasReadInTransaction = true;
         rows.clear();
         for (Object[] row : database.run("select name, rowid from sqlite_sequence where typeof(name) = 'text'")) {
             rows.putIfAbsent((String) row[0], (Long) row[1]);

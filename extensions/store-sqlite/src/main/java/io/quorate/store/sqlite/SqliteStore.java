@@ -81,7 +81,7 @@ public final class SqliteStore implements Store<Sql> {
         files.begin(database);
         library = libraries.begin(database, file, !isNew);
         transaction = new Transaction(database, readLimit);
-        functions.install(database, transaction::isFailingAlone);
+        functions.install(database, transaction::mayRefuse);
         resources.push(transaction::close);
         commands = new Sql(transaction, false);
         reads = commands.forReads();

@@ -220,9 +220,12 @@ final class Transaction {
         isFailingAlone = isInForce;
     }
 
-    /** Is called by the functions of a statement, which holds the lock, possibly on another thread. */
-    boolean isFailingAlone() {
-        return isFailingAlone;
+    /**
+     * Returns whether a refusal fails only this command or migration. Is also called by the functions of a statement, which
+     * holds the lock, possibly on another thread.
+     */
+    boolean mayRefuse() {
+        return isFailingAlone || isMigrating;
     }
 
     /** Waits for a running statement, and refuses all later ones. */
@@ -287,7 +290,7 @@ final class Transaction {
         mayHaveNewSchema = true;
         T result;
         try {
-            result = isFailingAlone ? attemptWhole(sql, text, true, statement) : attempt(Upkeep.Steps.NONE, statement);
+            result = isFailingAlone ? attemptWhole(sql, text, true, statement) : attempt(change.steps(), statement);
         } catch (SQLException | ConstraintException e) {
             forgetStatements();
             if (isOpen && change.isAlteration()) {
@@ -301,7 +304,7 @@ final class Transaction {
         } else {
             loss.ifPresent(LOG::warn);
             forgetStatements();
-            upkeep.complete(change, isFailingAlone);
+            upkeep.complete(change, mayRefuse());
         }
         return result;
     }
@@ -359,7 +362,7 @@ final class Transaction {
 
     private void complete(Upkeep.Steps steps) throws SQLException {
         if (steps.followStatement()) {
-            upkeep.run(steps, isFailingAlone);
+            upkeep.run(steps, mayRefuse());
         }
     }
 

@@ -17,7 +17,7 @@ import org.sqlite.core.Codes;
  * Does what must follow a statement of a command, so that this database goes on like one that was opened again or imported.
  * It looks only at the tables that the statement writes.
  *
- * <p>It refuses a statement only if the command fails alone. Other commands may stand in a log, as acknowledged.
+ * <p>It refuses a statement only in a migration, or if the command fails alone. Other commands may stand in a log, as acknowledged.
  */
 final class Upkeep {
     private static final Logger LOG = LoggerFactory.getLogger(SqliteStore.class);
@@ -71,7 +71,7 @@ final class Upkeep {
     Upkeep(Database database) throws SQLException {
         this.database = database;
         schema = new Schema(database);
-        sequences = new Sequences(database, schema);
+        sequences = new Sequences(database);
     }
 
     Schema schema() {
@@ -100,9 +100,9 @@ final class Upkeep {
         List<Step> steps = new ArrayList<>();
         if (written.stream().anyMatch(table -> !table.fragile.isEmpty())) {
             // This comes first, because it refuses a wrong statement.
-            Set<Long> filled = new Bytecode(sql).filledPages(database);
+            Bytecode.Pages pages = new Bytecode(sql).pages(database);
             Marks marks = new Marks(schema, reach);
-            written.forEach(table -> addRebuilds(table, reach, filled, marks, steps));
+            written.forEach(table -> addRebuilds(table, reach, pages, marks, steps));
         }
         if (reach.writtenTables().contains("sqlite_sequence")) {
             steps.add(isFailingAlone -> sequences.readAll());
@@ -125,16 +125,21 @@ final class Upkeep {
         return found;
     }
 
-    private void addRebuilds(Table table, Reach reach, Set<Long> filled, Marks marks, List<Step> steps) {
+    private void addRebuilds(Table table, Reach reach, Bytecode.Pages pages, Marks marks, List<Step> steps) {
+        if (pages.copiedTo().contains(table.entry.page())) {
+            steps.add(isFailingAlone -> table.settled.clear());
+        }
+        Set<Long> filled = pages.filled();
         boolean mayUpdate = filled.contains(table.entry.page())
                 && (reach.words().contains("set") || schema.words(table.entry).contains("set"));
         for (FragileIndex index : table.fragile) {
-            if (filled.contains(index.entry().page()) && (index.marksItself() || marks.mayReach(index))) {
+            long page = index.entry().page();
+            if (filled.contains(page) && (index.marksItself() || marks.mayReach(index))) {
                 steps.add(isFailingAlone -> {
                     table.settled.remove(index.name());
                     rebuild(index.entry(), isFailingAlone);
                 });
-            } else if (mayUpdate && !index.stored().isEmpty()) {
+            } else if (index.suffersUnlessSettled(mayUpdate, pages)) {
                 steps.add(isFailingAlone -> settle(table, index, isFailingAlone));
             }
         }

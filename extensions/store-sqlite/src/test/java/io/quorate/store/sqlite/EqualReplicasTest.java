@@ -12,6 +12,7 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SQL whose effect SQLite alone would let depend on chance, on reads, or on an import. */
@@ -126,6 +127,75 @@ class EqualReplicasTest extends OpenStore {
         store.rollback();
         run(db, "update t set b = 3");
         assertBeforeAndAfterImport("select g from t indexed by i order by g", "[\"[]\"]", "[\"{}\"]");
+    }
+
+    /** SQLite copies the rows and keys of an equal table as they are. */
+    @Test
+    void aCopyBringsStoredValuesThatDifferFromTheirExpression() throws IOException {
+        run(db, "create table s(id integer primary key, a, g as (\"b\" || a) stored)", "create index j on s(g)");
+        run(db, "insert into s values (1, 'x')", "alter table s add b default ''", "alter table s add c");
+        run(db, "create table t(id integer primary key, a, g as (\"b\" || a) stored, b default '', c)");
+        run(db, "create index i on t(g)", "update t set c = 0", "insert into t select * from s");
+        assertThat(db.one(String.class, "select g from t")).isEqualTo("bx");
+        run(db, "update t set c = 1");
+        assertBeforeAndAfterImport("select g from t indexed by i order by g", "x");
+    }
+
+    @Test
+    void aMarkIsFoundInWhatAFailedDropHasKept() throws IOException {
+        run(db, "create table parent(id primary key)", "create table child(up references parent on delete cascade)");
+        run(db, "create table t(a)", "create index i on t(json_array(a))");
+        run(db, "insert into parent values (1)", "insert into child values (1)", """
+                create trigger r after delete on child begin
+                insert into t values (json('{}')); select raise(fail, 'no'); end""");
+        assertThatThrownBy(() -> db.update("drop table parent")).isInstanceOf(ConstraintException.class);
+        assertBeforeAndAfterImport("select a from t indexed by i where json_array(a) = '[\"{}\"]'", "{}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ''            | (cast(null as text)) | m         | false
+            without rowid | (+null)              | m         | true
+            ''            | -null                | k, m desc | true
+            ''            | (+null)              | a, m      | false
+            """)
+    void aUniqueIndexOverAnAddedNullKeepsTheKeysOfItsRows(
+            String options, String value, String key, boolean isFailingAlone) throws IOException {
+        String query = "select id from t indexed by i where id > '' order by id || ''";
+        store.failingAlone(isFailingAlone);
+        run(db, "create table t(id text primary key, k not null default 0, a default 0)" + options);
+        run(db, "insert into t(id) values ('a'), ('b'), ('c'), ('d'), ('e'), ('f'), ('g')");
+        run(db, "alter table t add m not null default " + value, "create unique index i on t(" + key + ")");
+        assertThat(InspectionTest.inspect(store)).isEqualTo(export(store));
+        run(db, "delete from t where id = 'a'");
+        assertBeforeAndAfterImport(query, "b", "c", "d", "e", "f", "g");
+        run(db, "update t set m = id");
+        store.rollback();
+        run(db, "update t set m = 1 where id = 'b'");
+        assertThat(InspectionTest.inspect(store)).isEqualTo(export(store));
+        run(db, "replace into t(id, m) values ('c', 2)");
+        assertBeforeAndAfterImport(query, "b", "c", "d", "e", "f", "g");
+        assertThatThrownBy(() -> db.update("update t set m = 1")).isInstanceOf(ConstraintException.class);
+    }
+
+    /** A migration can fail alone in each release that has migrations, so all of them must refuse the same. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            alter table t add column b            | choose another name
+            insert into t(a) values (json('{}'))  | the same key twice
+            select fts5_locale('en', 'x')         | not known to be safe
+            select replicate(x'ff', 2) is null    | malformed UTF-8
+            """)
+    void aMigrationIsRefusedLikeACommandThatFailsAlone(String sql, String reason) throws IOException {
+        run(db, "create table t(a, g as (\"b\") stored)", "create unique index i on t(json_array(a))");
+        run(db, "insert into t values ('{}')");
+        store.commit(POSITION);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> store.migrate(() -> db.update(sql)))
+                .withMessageContaining(reason);
+        store.rollback();
+        db.update(sql);
+        store.check();
     }
 
     @Test
@@ -307,6 +377,26 @@ class EqualReplicasTest extends OpenStore {
         run(db, "update sqlite_sequence set seq = 10");
         assertThat(db.one(Long.class, "insert into t(a) values (2) returning id"))
                 .isEqualTo(11);
+    }
+
+    @Test
+    void aCounterThatIsOlderThanItsTableIsKnownAfterARestart() throws IOException {
+        db.update("insert into sqlite_sequence values ('t', 9223372036854775807)");
+        store.commit(POSITION);
+        reopen();
+        db.update("create table t(id integer primary key autoincrement, a)");
+        assertExhausted();
+    }
+
+    @Test
+    void theFirstOfTwoCountersIsFollowedAfterARollback() throws IOException {
+        run(db, "create table t(id integer primary key autoincrement, a unique)", "insert into t(a) values (1)");
+        db.update("insert into sqlite_sequence values ('t', 0)");
+        store.commit(POSITION);
+        db.update("delete from sqlite_sequence where seq = 1");
+        store.rollback();
+        db.update("insert or ignore into t values (9223372036854775807, 1)");
+        assertExhausted();
     }
 
     private void assertExhausted() throws IOException {

@@ -82,6 +82,15 @@ class InspectionTest extends OpenStore {
     }
 
     @Test
+    void aDuplicateInAnAddedColumnIsDamage() throws IOException {
+        run(db, "create table t(a)", "alter table t add m not null default ''", "create unique index i on t(m)");
+        run(db, "insert into t values (1, 'Ann'), (2, 'ann')");
+        damage("t", "ann");
+        damage("i", "ann");
+        assertThatIOException().isThrownBy(() -> inspect(store)).withMessageContaining("non-unique entry in index i");
+    }
+
+    @Test
     void oddButHealthyContentIsNoDamage() throws IOException {
         run(
                 db,

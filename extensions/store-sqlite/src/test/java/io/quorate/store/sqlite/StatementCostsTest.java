@@ -41,6 +41,11 @@ class StatementCostsTest {
             insert into kept select id, a, 0 from stock
             insert into paper select id, a, 0 from stock
             insert into chain select id, a, 0 from stock
+            create table grown as select id from stock
+            alter table grown add m not null default (+null)
+            create unique index nulls on grown(m)
+            create table filled(id integer primary key, m not null default (+null) unique)
+            insert into filled select id, id from stock
             """;
 
     /** Leaves the database as it has found it, but for some values. */
@@ -86,6 +91,9 @@ class StatementCostsTest {
             update paper set doc = json_set(doc, '$.a', 2) where id = 1
             update chain set amount = 1 where id = 1
             delete from t1 where a = 2
+            insert into grown select 0, max(rowid) from grown
+            update grown set id = 0 where rowid = 1
+            update filled set m = -m where id = 1
             """.lines().toList();
 
     private record Cost(long steps, long bytes) {}
