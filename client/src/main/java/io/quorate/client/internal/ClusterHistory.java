@@ -86,7 +86,8 @@ final class ClusterHistory {
         return isGiven
                 ? Optional.empty()
                 : Optional.of(
-                        other + ", but to a recovered, restored or other one than the client has used. The client"
+                        other
+                                + ", which was recovered, restored or started anew since the client has used it. The client"
                                 + " follows that only at an address that it was given: start a node there, or create a new client with this address");
     }
 

@@ -40,7 +40,7 @@ final class Succession {
         }
         String reason =
                 "belongs to a recovered, restored or new cluster, which the client follows only when its own one is gone"
-                        + (isAlive
+                        + (choice.hasSurveyed()
                                 ? ". An old node, or one that refuses this client, still answers at " + ownNode
                                         + ". To move the client, stop that node, or create a new client"
                                 : "");

@@ -15,9 +15,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +44,7 @@ class SuccessionTest {
             RequestFormats.of(StateMachine.of(Object::new)),
             new ClientCore.Setup(List.of(GIVEN), Ticks.ofMillis(5_000), new Randomness(1), events::add, events::add),
             new Network());
+    private final Set<String> details = new HashSet<>();
     private int dials;
 
     private static Claim recovered(long lineage, Long... former) {
@@ -114,6 +117,7 @@ class SuccessionTest {
             core.tick();
             while (!events.isEmpty()) {
                 events.remove().run();
+                details.add(core.health().detail());
             }
         }
     }
@@ -159,6 +163,7 @@ class SuccessionTest {
 
         run(500);
 
+        assertThat(details).noneMatch(detail -> detail.contains("still answers"));
         assertThat(clusterInUse()).contains(next);
         assertThat(core.history.losses()).isOne();
     }
@@ -239,6 +244,7 @@ class SuccessionTest {
 
         run(60_000);
         assertThat(core.history.losses()).isZero();
+        assertThat(details).anyMatch(detail -> detail.contains("still answers at c:1"));
         assertThat(dials).as("the client pauses between its rounds").isLessThan(400);
 
         nodes.remove("c:1");

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Quorate;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
+import io.quorate.coordination.internal.LeaseEnding;
+import io.quorate.coordination.internal.LeaseEnding.Verdict;
+import io.quorate.coordination.internal.LockTable;
 import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.admin.AdminRequest;
 import io.quorate.internal.admin.BackupFile;
@@ -101,6 +104,48 @@ class LostHistoryTest {
             lockOnSharedReplica(data);
         }
         assertThat(numbers).hasSize(8).isSorted().doesNotHaveDuplicates();
+    }
+
+    /** A listed number then contains the date of the list, and not that of the grant. */
+    @Test
+    void anOperatorEndsALeaseOfARecoveredClusterByItsNumber() throws Exception {
+        lockOnSharedReplica("old");
+        try (SurvivingDirectory survivor =
+                SurvivingDirectory.open(Quorate.with().directory(file("shop", "old")))) {
+            survivor.recover();
+        }
+        try (Replica<?> replica = Quorate.start(file("shop", "old"), SHARED);
+                Coordination node = Coordination.of(replica)) {
+            LockTable table = LockTable.of(replica);
+            lock(node);
+            long number = node.lock("a").acquire(LEASE).number();
+            while (table.list("", 1).get(0).number() == number) {
+                node.lock("b").acquire(LEASE).close();
+            }
+
+            assertThat(end(table, numbers.get(numbers.size() - 1))).isEqualTo(Verdict.OTHER_HOLDER);
+            assertThat(end(table, number)).isEqualTo(Verdict.ENDED);
+        }
+    }
+
+    /** The watch takes no real time, so the holder has no chance to renew. */
+    private static Verdict end(LockTable table, long number) throws InterruptedException {
+        LeaseEnding.Clock clock = new LeaseEnding.Clock() {
+            private long now;
+
+            @Override
+            public long millis() {
+                return now;
+            }
+
+            @Override
+            public void pause(long millis) {
+                now += millis;
+            }
+        };
+        return new LeaseEnding(table, clock, "lock/a", number)
+                .run(false, () -> {})
+                .verdict();
     }
 
     private void lockOnSharedReplica(String data) throws IOException, InterruptedException {

@@ -319,7 +319,7 @@ final class AdminCommand extends CommandGroup {
             return Answer.failed(
                     Outcome.UNREACHABLE,
                     "no node answers at " + address + ": " + e.getMessage()
-                            + "; check that the node runs and that this is its address for other nodes (members in its"
+                            + "; check that the node runs and is not paused, and that this is its address for other nodes (members in its"
                             + " file)"
                             + (configuration == null ? ". For another transport than tcp, add --config FILE" : ""));
         }

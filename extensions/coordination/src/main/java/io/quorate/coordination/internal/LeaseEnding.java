@@ -72,7 +72,7 @@ public final class LeaseEnding {
      */
     public Result run(boolean force, Runnable watching) throws InterruptedException {
         Optional<HeldLock> found = look();
-        if (found.filter(lock -> lock.number() == number).isEmpty()) {
+        if (found.filter(lock -> lock.hasNumber(number)).isEmpty()) {
             return gone(found);
         } else if (!found.get().renewsOften()) {
             return force ? end(found.get()) : new Result(Verdict.NEEDS_FORCE, found);
