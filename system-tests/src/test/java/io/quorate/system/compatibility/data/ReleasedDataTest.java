@@ -51,10 +51,11 @@ class ReleasedDataTest {
         writeAndOpen(release, release.upgraded(), applications(baseline, all), protocol);
     }
 
-    /** Below the deep level, only one run has the failures and the autopilot. */
+    /** Below the deep level, only one run has the autopilot and the failures. It leaves those in SQLite to {@link SameLogTest}. */
     private static List<Application> applications(Baseline baseline, boolean all) {
         return Application.of(baseline).stream()
                 .filter(application -> all || application.isService())
+                .filter(application -> Level.isDeep() || application != Application.FAILING_SQLITE)
                 .toList();
     }
 

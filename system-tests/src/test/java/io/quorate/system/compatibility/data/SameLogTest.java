@@ -52,7 +52,7 @@ class SameLogTest {
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
             old.assertRuns(release);
             present.assertRuns(release.upgraded());
-            Parallel.forEach(Application.of(baseline), application -> {
+            Parallel.forEach(applications(baseline), application -> {
                 if (application == Application.AUTOPILOT) {
                     compareMembers(JoinedCluster.form(directory, protocol, SETTINGS, old), old, present);
                     return;
@@ -65,6 +65,13 @@ class SameLogTest {
                 }
             });
         }
+    }
+
+    /** Below the deep level, the failures in RocksDB are left to {@link ReleasedDataTest}. */
+    private static List<Application> applications(Baseline baseline) {
+        return Application.of(baseline).stream()
+                .filter(application -> Level.isDeep() || application != Application.FAILING_ROCKSDB)
+                .toList();
     }
 
     private static void compareCommands(Baseline release, Cluster cluster, HostProcess old, HostProcess present)
