@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import path from 'node:path';
 import { build } from 'vitepress';
 import { isDead, linksOf } from './links.js';
-import { HOME, ROOT, addressOf, pages, read } from './repository.js';
+import { HOME, INDEX, ROOT, addressOf, pages, read } from './repository.js';
 import { sidebar } from './sidebar.js';
 import { writeSources } from './sources.js';
 
@@ -29,7 +29,7 @@ function checkLinks(links) {
 
 try {
     // VitePress would hide a mistake in the table behind a stack trace.
-    sidebar(read(HOME), pages());
+    sidebar(read(INDEX), pages());
     copyPages();
     await build('.', { outDir: OUT });
     const links = pages().flatMap((page) => linksOf(OUT, addressOf(page)).map((link) => ({ page, ...link })));

@@ -7,6 +7,8 @@ import path from 'node:path';
 export const ROOT = path.resolve('../..');
 export const SITE = path.join(ROOT, 'target/site');
 export const HOME = 'README.md';
+/** The page that lists all others. */
+export const INDEX = 'docs/README.md';
 
 export function read(file) {
     return readFileSync(path.join(ROOT, file), 'utf8');

@@ -1,5 +1,5 @@
 import { markdown } from '../markdown.js';
-import { HOME, pages, read, version } from '../repository.js';
+import { INDEX, pages, read, version } from '../repository.js';
 import { sidebar } from '../sidebar.js';
 
 export default {
@@ -16,7 +16,7 @@ export default {
     themeConfig: {
         siteTitle: `Quorate ${version()}`,
         nav: [{ text: 'Javadoc', link: '/javadoc/index.html', target: '_self' }],
-        sidebar: sidebar(read(HOME), pages()),
+        sidebar: sidebar(read(INDEX), pages()),
         outline: [2, 3],
         search: { provider: 'local', options: { miniSearch: { searchOptions: { combineWith: 'AND' } } } },
     },

@@ -7,19 +7,19 @@ import { markdown } from '../markdown.js';
 import { SITE } from '../repository.js';
 import { sidebar } from '../sidebar.js';
 
-const README = `## Documents
+const INDEX = `# All documents
 
-| for | pages | contents |
+| for | page | contents |
 |---|---|---|
-| users | [First](docs/a.md) | see [this](docs/c.md) |
-| | [the \`second\`](docs/b.md) | |
+| users | [First](a.md) | see [this](c.md) |
+| | [the \`second\`](b.md) | |
 `;
 
 const renderer = await createMarkdownRenderer('pages', markdown);
 const render = (text) => renderer.render(text, { relativePath: 'docs/a.md' });
 
 test('an empty cell continues a group of the sidebar', () => {
-    const [group, ...others] = sidebar(README, ['README.md', 'docs/a.md', 'docs/b.md']);
+    const [group, ...others] = sidebar(INDEX, ['README.md', 'docs/README.md', 'docs/a.md', 'docs/b.md']);
     assert.deepEqual(others, []);
     assert.deepEqual(group.items, [
         { text: 'First', link: '/docs/a.html' },
@@ -27,9 +27,14 @@ test('an empty cell continues a group of the sidebar', () => {
     ]);
 });
 
+test('a link of the index can lead out of docs', () => {
+    const [, group] = sidebar(`${INDEX}| all | [Changelog](../CHANGELOG.md) | |`, ['CHANGELOG.md', 'docs/a.md', 'docs/b.md']);
+    assert.deepEqual(group.items, [{ text: 'Changelog', link: '/CHANGELOG.html' }]);
+});
+
 test('a page without a group, and a listed page that is missing, are refused by name', () => {
-    assert.throws(() => sidebar(README, ['docs/a.md', 'docs/b.md', 'docs/c.md']), /in no group.*: docs\/c\.md\./);
-    assert.throws(() => sidebar(README, ['docs/a.md']), /docs\/b\.md is no page/);
+    assert.throws(() => sidebar(INDEX, ['docs/a.md', 'docs/b.md', 'docs/c.md']), /in no group.*: docs\/c\.md\./);
+    assert.throws(() => sidebar(INDEX, ['docs/a.md']), /docs\/b\.md is no page/);
 });
 
 test('headings have the anchors of GitHub', () => {

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { chromium } from 'playwright-core';
-import { HOME, SITE, addressOf, pages, read } from '../repository.js';
+import { HOME, INDEX, SITE, addressOf, pages, read } from '../repository.js';
 import { serve } from '../server.js';
 
 const server = await serve(0);
@@ -35,7 +35,14 @@ function started(page) {
 
 test('the sidebar leads to every page', () => visit('/', async (page) => {
     const links = await page.locator('.VPSidebar .items a').evaluateAll((all) => all.map((link) => link.pathname));
-    assert.deepEqual(new Set(links), new Set(pages().filter((file) => file !== HOME).map(addressOf)));
+    assert.deepEqual(new Set(links), new Set(pages().filter((file) => file !== HOME && file !== INDEX).map(addressOf)));
+}));
+
+test('a page leads to the index, and the index to a page outside docs', () => visit('/docs/tutorial.html', async (page) => {
+    await started(page);
+    await page.getByRole('link', { name: 'All documents' }).click();
+    await page.locator('main table').getByRole('link', { name: 'Changelog' }).click();
+    await page.locator('h1#changelog').waitFor();
 }));
 
 test('every diagram is drawn', () => visit('/', async (page) => {

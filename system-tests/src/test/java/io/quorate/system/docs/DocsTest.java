@@ -2,7 +2,9 @@ package io.quorate.system.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.quorate.Quorate;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.examples.cli.AllCommands;
 import io.quorate.system.Repository;
@@ -21,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
@@ -136,6 +139,37 @@ class DocsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void theHoconOfTheReadmeChoosesTheProtocol(@TempDir Path data) {
+        String line = find(Pattern.compile("(?s)```hocon\\n(.*?)```"), read(ROOT.resolve("README.md")), 1)
+                .get(0);
+        Config rest = ConfigFactory.parseMap(Map.of(
+                "quorate.cluster", "counter",
+                "quorate.node", "n1",
+                "quorate.members.n1", "127.0.0.1:7411",
+                "quorate.storage-file.directory", data.toString()));
+        assertThat(Quorate.check(rest)).singleElement().asString().contains("no protocol is chosen");
+        assertThat(Quorate.check(ConfigFactory.parseString(line).withFallback(rest)))
+                .isEmpty();
+    }
+
+    @Test
+    void theIndexAndEachPageLinkToEachOther() throws IOException {
+        Path index = ROOT.resolve("docs/README.md");
+        List<String> listed = find(LINK, read(index), 1);
+        assertThat(documents())
+                .filteredOn(page -> page.startsWith(index.getParent()) && !page.equals(index))
+                .isNotEmpty()
+                .allSatisfy(page -> {
+                    assertThat(listed)
+                            .as("the links of docs/README.md")
+                            .contains(page.getFileName().toString());
+                    assertThat(read(page).lines().limit(3))
+                            .as("the head of %s", page)
+                            .anyMatch(line -> line.startsWith("[All documents](README.md)"));
+                });
     }
 
     @Test
