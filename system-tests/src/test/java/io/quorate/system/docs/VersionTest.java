@@ -1,5 +1,6 @@
 package io.quorate.system.docs;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.Pom;
@@ -85,6 +86,20 @@ class VersionTest {
                         .containsOnlyOnce("## From " + releases.get(i - 1) + " to " + releases.get(i));
             }
         }
+    }
+
+    @Test
+    void theChangelogGroupsEachRelease() {
+        String[] sections = Repository.read(ROOT.resolve("CHANGELOG.md")).split("(?m)^## ");
+        assertThat(List.of(sections).subList(1, sections.length)).isNotEmpty().allSatisfy(release -> {
+            String outline = release.lines()
+                    .filter(line -> line.startsWith("#") || line.startsWith("- "))
+                    .map(line -> line.startsWith("- ") ? "-" : line)
+                    .collect(joining());
+            assertThat(outline)
+                    .as("the items of %s stand under New, Changed and Fixed, in this order", release.split("\n", 2)[0])
+                    .matches("(### New-+)?(### Changed-+)?(### Fixed-+)?");
+        });
     }
 
     private static void write(Path file) throws IOException {
