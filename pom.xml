@@ -64,6 +64,8 @@
     <!-- Limits on the seeds of each scenario, and of the searches within one module. Empty for the numbers of the tests. -->
     <tests.scenario-seeds>1</tests.scenario-seeds>
     <tests.search-seeds>10</tests.search-seeds>
+    <!-- The number of seeds of every search. A module whose tests do not choose it by the level sets the limit above. -->
+    <simulator.seeds/>
     <!-- With -Dtest=NAME, most modules have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Most tests are over before the optimizing JIT compiler pays off. Only Linux knows the huge pages. -->
@@ -249,7 +251,7 @@
               <tests.version>${project.version}</tests.version>
               <scenario.max-seeds>${tests.scenario-seeds}</scenario.max-seeds>
               <contract.seeds>${tests.search-seeds}</contract.seeds>
-              <seeds>${tests.search-seeds}</seeds>
+              <simulator.seeds>${simulator.seeds}</simulator.seeds>
             </systemPropertyVariables>
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>

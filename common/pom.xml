@@ -10,7 +10,10 @@
   <artifactId>quorate-common</artifactId>
   <name>Quorate common parts</name>
   <description>The formats, messages and threads that the runtime and the client share. It has no API.</description>
-  <properties><module.name>io.quorate.common</module.name></properties>
+  <properties>
+    <module.name>io.quorate.common</module.name>
+    <simulator.seeds>${tests.search-seeds}</simulator.seeds>
+  </properties>
 
   <dependencies>
     <dependency>

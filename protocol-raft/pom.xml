@@ -11,6 +11,7 @@
   <name>Quorate Raft</name>
   <properties>
     <module.name>io.quorate.raft</module.name>
+    <simulator.seeds>${tests.search-seeds}</simulator.seeds>
     <!-- Always compiled, because system-tests uses the model. -->
     <maven.test.skip>false</maven.test.skip>
   </properties>

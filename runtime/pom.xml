@@ -9,7 +9,10 @@
   </parent>
   <artifactId>quorate-runtime</artifactId>
   <name>Quorate runtime</name>
-  <properties><module.name>io.quorate</module.name></properties>
+  <properties>
+    <module.name>io.quorate</module.name>
+    <simulator.seeds>${tests.search-seeds}</simulator.seeds>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>

@@ -9,7 +9,10 @@
   </parent>
   <artifactId>quorate-testkit</artifactId>
   <name>Quorate testkit</name>
-  <properties><module.name>io.quorate.testkit</module.name></properties>
+  <properties>
+    <module.name>io.quorate.testkit</module.name>
+    <simulator.seeds>${tests.search-seeds}</simulator.seeds>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-runtime</artifactId></dependency>

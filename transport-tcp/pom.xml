@@ -11,6 +11,7 @@
   <name>Quorate TCP transport</name>
   <properties>
     <module.name>io.quorate.transport.tcp</module.name>
+    <simulator.seeds>${tests.search-seeds}</simulator.seeds>
     <!-- Only the optimizing JIT compiler uses the processor's instructions for the ciphers of TLS. -->
     <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
   </properties>

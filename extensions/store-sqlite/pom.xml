@@ -10,7 +10,10 @@
   </parent>
   <artifactId>quorate-store-sqlite</artifactId>
   <name>Quorate state in SQLite</name>
-  <properties><module.name>io.quorate.store.sqlite</module.name></properties>
+  <properties>
+    <module.name>io.quorate.store.sqlite</module.name>
+    <simulator.seeds>${tests.search-seeds}</simulator.seeds>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-api</artifactId></dependency>

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * dies, or its disk never answers. Some other nodes die, too.
  */
 class FailedTakeOverTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 60);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 60);
     private static final int ROUNDS = 40;
     /** The rounds that an election may take. */
     private static final int ELECTION = 10;

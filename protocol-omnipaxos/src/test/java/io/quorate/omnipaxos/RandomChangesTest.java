@@ -18,10 +18,10 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * {@link RandomFaults} with configuration changes. Repeat one run with
  * {@code ./quorate test RandomChangesTest
- * -Dseed=N}.
+ * -Dsimulator.seeds=1 -Dquorate.seed=N}.
  */
 class RandomChangesTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 60);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 60);
     private static final int MUTANT_SEEDS = 400;
     /** These seeds have caught the mutants before. Trying them first saves time. */
     private static final long[] LIKELY_SEEDS = {1, 3, 33, 152};
@@ -30,9 +30,9 @@ class RandomChangesTest {
     @DisplayName("all nodes decide at most one stop-sign, and no entry after it")
     @Tag("slow")
     void stopSignsUnderFaults() {
-        Long replayed = Long.getLong("seed");
+        Long replayed = Long.getLong("quorate.seed");
         long first = replayed == null ? 1 : replayed;
-        long last = replayed == null ? SEEDS : replayed;
+        long last = first + SEEDS - 1;
         int stopped = 0;
         int changed = 0;
         for (long seed = first; seed <= last; seed++) {
@@ -40,7 +40,8 @@ class RandomChangesTest {
             try {
                 run.run();
             } catch (AssertionError | Invariant.Violation e) {
-                throw new AssertionError("seed " + seed + ", replay with -Dseed=" + seed, e);
+                throw new AssertionError(
+                        "seed " + seed + ", replay with -Dsimulator.seeds=1 -Dquorate.seed=" + seed, e);
             }
             stopped += run.stopped() ? 1 : 0;
             changed += run.changed();

@@ -7,17 +7,17 @@ import org.junit.jupiter.api.Test;
 
 /**
  * {@link RandomFaults} for many seeds. Repeat one run with
- * {@code ./quorate test RandomFaultsTest -Dseed=N}.
+ * {@code ./quorate test RandomFaultsTest -Dsimulator.seeds=1 -Dquorate.seed=N}.
  */
 class RandomFaultsTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 60);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 60);
 
     @Test
     @DisplayName("nodes are safe during faults and decide new entries after them")
     void safeAndAlive() {
-        Long replayed = Long.getLong("seed");
+        Long replayed = Long.getLong("quorate.seed");
         long first = replayed == null ? 1 : replayed;
-        long last = replayed == null ? SEEDS : replayed;
+        long last = first + SEEDS - 1;
         long entries = 0;
         long reads = 0;
         long installed = 0;
@@ -26,7 +26,8 @@ class RandomFaultsTest {
             try {
                 run.run();
             } catch (AssertionError e) {
-                throw new AssertionError("seed " + seed + ", replay with -Dseed=" + seed, e);
+                throw new AssertionError(
+                        "seed " + seed + ", replay with -Dsimulator.seeds=1 -Dquorate.seed=" + seed, e);
             }
             entries += run.decided();
             reads += run.reads();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
  * its missing entries, not on the length of the log.
  */
 class CatchUpCostTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 40);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 40);
     private static final RaftSettings SMALL = new RaftSettings(20, 4, 60, 3, 150, 4, 2_000, 8, 1_000);
     /** A few probes and one window that the node rejects. */
     private static final int MARGIN = 30;

@@ -30,10 +30,10 @@ import org.junit.jupiter.api.Test;
  * step, and this test checks the rules of configurations. At the end, the faults stop. Each change must then end, and
  * the members must decide new entries and agree.
  *
- * <p>Repeat one seed with {@code ./quorate test RandomMembershipTest -Draft.seed=17}.
+ * <p>Repeat one seed with {@code ./quorate test RandomMembershipTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class RandomMembershipTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 100);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 100);
     private static final int STEPS = 1_200;
     private static final int NODES = 6;
     private static final RaftSettings SMALL = new RaftSettings(20, 4, 60, 3, 150, 4, 2_000, 8, 6);
@@ -42,18 +42,21 @@ class RandomMembershipTest {
     @DisplayName("Random membership changes are safe, and end after the faults")
     @Tag("slow")
     void randomChanges() {
-        Integer one = Integer.getInteger("raft.seed");
+        int first = Integer.getInteger("quorate.seed", 1);
         TreeMap<String, Integer> seen = new TreeMap<>();
-        for (int seed = one == null ? 1 : one; seed <= (one == null ? SEEDS : one); seed++) {
+        for (int seed = first; seed < first + SEEDS; seed++) {
             try {
                 new Run(seed, seen).play();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
-                        "seed " + seed + "; replay: ./quorate test RandomMembershipTest -Draft.seed=" + seed, e);
+                        "seed " + seed
+                                + "; replay: ./quorate test RandomMembershipTest -Dsimulator.seeds=1 -Dquorate.seed="
+                                + seed,
+                        e);
             }
         }
         System.out.println("random membership: " + seen);
-        if (one == null && SEEDS >= 100) {
+        if (SEEDS >= 100) {
             assertThat(seen).containsKeys("ACCEPTED", "BUSY", "LAGGING", "STALE", "joint", "left", "wiped", "transfer");
         }
     }

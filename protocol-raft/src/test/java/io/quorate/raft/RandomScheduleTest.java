@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * reordered. {@link CoreCluster} checks safety after every step. At the end, the faults stop, and the cluster must
  * decide new entries and agree.
  *
- * <p>Repeat one seed with {@code ./quorate test RandomScheduleTest -Draft.seed=17}.
+ * <p>Repeat one seed with {@code ./quorate test RandomScheduleTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 class RandomScheduleTest {
     /** The five sizes of clusters share the seeds. */
-    private static final int SEEDS = Math.max(1, Integer.getInteger("seeds", 100) / 5);
+    private static final int SEEDS = Math.max(1, Integer.getInteger("simulator.seeds", 100) / 5);
 
     private static final int STEPS = 8_000;
     private static final RaftSettings SMALL = new RaftSettings(20, 4, 60, 3, 150, 4, 2_000, 8, 1_000);
@@ -39,14 +39,14 @@ class RandomScheduleTest {
     @ValueSource(ints = {1, 2, 3, 4, 5})
     @DisplayName("Random schedules are safe, and the cluster recovers after the faults")
     void randomSchedules(int size) {
-        Integer one = Integer.getInteger("raft.seed");
-        for (int seed = one == null ? 1 : one; seed <= (one == null ? SEEDS : one); seed++) {
+        int first = Integer.getInteger("quorate.seed", 1);
+        for (int seed = first; seed < first + SEEDS; seed++) {
             try {
                 new Run(size, seed).play();
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError(
                         size + " nodes, seed " + seed
-                                + "; replay: ./quorate test RandomScheduleTest -Draft.seed="
+                                + "; replay: ./quorate test RandomScheduleTest -Dsimulator.seeds=1 -Dquorate.seed="
                                 + seed,
                         e);
             }

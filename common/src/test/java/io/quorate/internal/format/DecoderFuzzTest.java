@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Changes valid bytes at random. Each decoder returns a value or refuses, and allocates in proportion to its input. */
 class DecoderFuzzTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 1_000);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 1_000);
     private static final int MUTATIONS = 30;
     private static final long FIXED_BYTES = 256 << 10;
     private static final long BYTES_PER_BYTE = 500;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** A value that Quorate accepts behaves the same after it was stored. */
 class RoundTripTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 300);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 300);
     private static final int STEPS = 20;
 
     @Test

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Timeout;
 /** Nothing that a remote client sends reaches the log unchecked, halts the replica, or costs unbounded memory. */
 @Timeout(60)
 class ClientServerTest extends ConfCase {
-    private static final int SEEDS = Integer.getInteger("seeds", 300);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 300);
 
     static final class Notes {
         private long letters;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * that have no sockets, and no piece that is inserted contains a URL.
  */
 class MutatedFilesTest extends ConfCase {
-    private static final int SEEDS = Integer.getInteger("seeds", 900);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 900);
     private static final int FILES_PER_SEED = 10;
     private static final List<String> SUFFIXES = List.of("conf", "json", "properties");
     private static final List<String> SAMPLES = List.of(

@@ -6,12 +6,12 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs one seed of each check in a normal build, some 20,000 disks. {@code -Dquorate.crash.seeds=20} runs 20 seeds. A
- * failure names its seed, and {@code -Dquorate.crash.seeds=1 -Dquorate.crash.first=17} replays seed 17.
+ * Runs one seed of each check in a normal build, some 20,000 disks. {@code -Dsimulator.seeds=20} runs 20 seeds. A
+ * failure names its seed, and {@code -Dsimulator.seeds=1 -Dquorate.seed=17} replays seed 17.
  */
 final class CrashTest {
-    private static final int SEEDS = Integer.getInteger("quorate.crash.seeds", 1);
-    private static final int FIRST = Integer.getInteger("quorate.crash.first", 2); // StorageMutantTest runs seed 1.
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 1);
+    private static final int FIRST = Integer.getInteger("quorate.seed", 2); // StorageMutantTest runs seed 1.
 
     /** A check of one seed. */
     @FunctionalInterface

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("process")
 class KillCyclesTest {
     private static final int CYCLES = Integer.getInteger("kill.cycles", 1);
-    private static final long SEED = Long.getLong("kill.seed", 1);
+    private static final long SEED = Long.getLong("quorate.seed", 1);
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     /** All processes are killed together in every cycle that is a multiple of this number. */

@@ -6,9 +6,12 @@ import java.util.List;
 public final class Level {
     private Level() {}
 
-    /** Returns the number of seeds for a search. {@code -Dsimulator.seeds} replaces all three numbers. */
-    public static int seeds(int quick, int verify, int deep) {
-        return Integer.getInteger("simulator.seeds", choose(quick, verify, deep));
+    /**
+     * Returns the number of seeds for a search. The levels quick and verify run {@code few}. {@code -Dsimulator.seeds}
+     * replaces all three numbers.
+     */
+    public static int seeds(int few, int gate, int deep) {
+        return Integer.getInteger("simulator.seeds", choose(few, gate, deep));
     }
 
     /** Returns the protocols for a test with real processes: both at the deep level, and otherwise the given one. */
@@ -26,14 +29,15 @@ public final class Level {
         return choose(false, false, true);
     }
 
-    private static <T> T choose(T quick, T verify, T deep) {
-        String level = System.getProperty("tests.level", "verify");
+    private static <T> T choose(T few, T gate, T deep) {
+        String level = System.getProperty("tests.level", "gate");
         return switch (level) {
-            case "quick" -> quick;
-            case "verify" -> verify;
+            case "quick", "verify" -> few;
+            case "gate" -> gate;
             case "deep" -> deep;
             default ->
-                throw new IllegalArgumentException("tests.level is '" + level + "', but must be quick, verify or deep");
+                throw new IllegalArgumentException(
+                        "tests.level is '" + level + "', but must be quick, verify, gate or deep");
         };
     }
 }

@@ -37,7 +37,7 @@ class StoredKillsTest {
     /** The number of nodes that each cycle kills together; 0 stands for the kills around a snapshot. */
     private static final List<Integer> CYCLES = List.of(0, 3, 2, 3, 1, 3, 2, 3);
 
-    private final Random random = new Random(Long.getLong("kill.seed", 1));
+    private final Random random = new Random(Long.getLong("quorate.seed", 1));
     private final Map<Trap, Integer> caught = new EnumMap<>(Trap.class);
     private BankFiles files;
     private BankProcesses cluster;

@@ -53,7 +53,7 @@ class SimulationTest {
     @Test
     @Tag("slow")
     void seedsOfARightProtocolPass() {
-        int seeds = Integer.getInteger("seeds", 20);
+        int seeds = Integer.getInteger("simulator.seeds", 20);
         SimReport report = Seeds.run(new ToyFactory(), 1, seeds);
         assertThat(report.seeds()).isEqualTo(seeds);
         assertThat(report.decided()).isGreaterThan(seeds * 150L);

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class DamagedKeysTest {
-    private static final int SEEDS = Integer.getInteger("seeds", 1_000);
+    private static final int SEEDS = Integer.getInteger("simulator.seeds", 1_000);
     private static final int MAX_BYTES = 4 << 20;
     private static final Pattern BASE64 = Pattern.compile("(?m)^[A-Za-z0-9+/]{64}\n[A-Za-z0-9+/=\n]+");
     /** Types and lengths of DER with a special meaning. */

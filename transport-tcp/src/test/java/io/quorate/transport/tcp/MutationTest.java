@@ -16,10 +16,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damages data on the wire at random. To replay a failure: {@code ./quorate test MutationTest -Dseed=<the printed seed>}.
+ * Damages data on the wire at random. To replay a failure: {@code ./quorate test MutationTest -Dquorate.seed=<the printed seed>}.
  */
 final class MutationTest extends TcpCase {
-    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final long SEED = Long.getLong("quorate.seed", System.nanoTime());
     private static final int ROUNDS = 5_000;
 
     private final Randomness random = new Randomness(SEED);

@@ -22,13 +22,13 @@ import org.junit.jupiter.api.io.TempDirFactory;
 
 /**
  * Applies generated SQL to three stores, which must stay equal. The first only runs the commands. The second also gets
- * reads. The third gets reads, too, and is rebuilt from its export after each change. {@code -Dseed} repeats one run.
+ * reads. The third gets reads, too, and is rebuilt from its export after each change. A failure says how to repeat it.
  *
  * <p>With an odd seed, commands fail alone. A statement that fails must then leave the export as it was, also when it is repeated.
  */
 class SqlSearchTest {
     /** A seed takes about a second, so the search runs a third of those that the level allows. */
-    private static final int SEEDS = Math.max(1, Integer.getInteger("seeds", 450) / 3);
+    private static final int SEEDS = Math.max(1, Integer.getInteger("simulator.seeds", 450) / 3);
 
     private static final int CHANGES = 40;
 
@@ -45,15 +45,15 @@ class SqlSearchTest {
         List<SqlGenerator.Call> functions = SqlGenerator.functionsOfLibrary().stream()
                 .filter(function -> Functions.isAllowed(function.name()))
                 .toList();
-        Long only = Long.getLong("seed");
-        long[] seeds = (only == null ? LongStream.rangeClosed(1, SEEDS) : LongStream.of(only)).toArray();
+        long first = Long.getLong("quorate.seed", 1);
+        long[] seeds = LongStream.range(first, first + SEEDS).toArray();
         for (long seed : seeds) {
             try {
                 search(seed, new SqlGenerator(seed, functions));
             } catch (AssertionError | IOException | SQLException | RuntimeException e) {
                 throw new AssertionError(
-                        "./quorate test SqlSearchTest -Dseed=" + seed + " fails after\n" + String.join("\n", history)
-                                + "\n" + e,
+                        "./quorate test SqlSearchTest -Dsimulator.seeds=1 -Dquorate.seed=" + seed + " fails after\n"
+                                + String.join("\n", history) + "\n" + e,
                         e);
             }
         }

@@ -29,7 +29,6 @@ final class ReleasedModule {
             "-Djava.awt.headless=true",
             "-Dscenario.max-seeds=1",
             "-Dcontract.seeds=3",
-            "-Dseeds=3",
             "-Djunit.jupiter.execution.timeout.default=4m",
             "-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD",
             "-Djunit.jupiter.execution.parallel.enabled=true",
