@@ -6,10 +6,11 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.quorate.Quorate;
 import io.quorate.api.Replica;
-import io.quorate.cli.StallingProxy.Stall;
 import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.fake.Relay;
+import io.quorate.testkit.internal.fake.Relay.Stall;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -30,7 +31,7 @@ final class SlowClientHandshakeTest {
                         + ConfigUtil.quoteString(directory.resolve("n1").toString()) + "}"),
                 Coordination.MACHINE);
         try (node;
-                StallingProxy proxy = new StallingProxy(address, stall)) {
+                Relay proxy = new Relay(address, stall)) {
             Clients.to(proxy.address())
                     .deadline(AdminNodes.PATIENCE)
                     .connect(Coordination.MACHINE)

@@ -2,7 +2,8 @@ package io.quorate.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.StallingProxy.Stall;
+import io.quorate.testkit.internal.fake.Relay;
+import io.quorate.testkit.internal.fake.Relay.Stall;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -91,7 +92,7 @@ final class SlowHandshakeTest {
     })
     void aCommandConnectsAgainIfTheFirstHandshakeStalls(boolean hasTls, Stall stall) throws IOException {
         List<String> options = startNode(hasTls);
-        try (StallingProxy proxy = new StallingProxy(nodes.address("n1"), stall)) {
+        try (Relay proxy = new Relay(nodes.address("n1"), stall)) {
             Ended ended = members(proxy.address(), options, 120);
             assertThat(ended.exitCode()).as(ended.err()).isEqualTo(ExitCode.OK);
             assertThat(proxy.connections()).isGreaterThan(1);
