@@ -5,19 +5,16 @@ import io.quorate.api.Context;
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
+import io.quorate.testkit.internal.fake.FakeStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Collectors;
 
-/** A store of lines in one file, whose first line is the position. */
-final class NotesStore implements Store<NotesStore.Notes> {
+/** A store of lines in one file, which counts its open views. */
+final class NotesStore extends FakeStore<NotesStore.Notes> {
     /** The state for commands. */
     static final class Notes {
         final List<String> lines = new ArrayList<>();
@@ -25,6 +22,14 @@ final class NotesStore implements Store<NotesStore.Notes> {
         int cached;
 
         boolean hasFailed;
+
+        private String text() {
+            return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
+        }
+
+        private void add(String text) {
+            text.lines().forEach(lines::add);
+        }
     }
 
     record Write(String line) implements Command<Notes, Integer> {
@@ -64,64 +69,31 @@ final class NotesStore implements Store<NotesStore.Notes> {
     /** The number of views that were open when the store was closed. */
     int viewsAtClose;
 
-    private final Path file;
-    private final Notes notes = new Notes();
-    private Optional<byte[]> position = Optional.empty();
     private boolean isClosed;
 
     private NotesStore(Path directory) throws IOException {
-        this.directory = Files.createDirectories(directory);
-        file = directory.resolve("notes");
-        if (Files.exists(file)) {
-            List<String> lines = Files.readAllLines(file);
-            position = Optional.of(HexFormat.of().parseHex(lines.get(0)));
-            notes.lines.addAll(lines.subList(1, lines.size()));
-        }
-        found = List.copyOf(notes.lines);
-    }
-
-    @Override
-    public Notes state() {
-        return notes;
+        super(new Notes(), Notes::text, notes -> notes.lines.clear(), Notes::add);
+        keptIn(directory);
+        this.directory = directory;
+        found = List.copyOf(state().lines);
     }
 
     @Override
     public void check() throws IOException {
-        if (notes.hasFailed) {
+        if (state().hasFailed) {
             throw new IOException("the notes have failed");
         }
     }
 
     @Override
-    public Optional<byte[]> position() {
-        return position;
-    }
-
-    @Override
-    public void commit(byte[] next) throws IOException {
-        Files.write(file, bytes(HexFormat.of().formatHex(next) + "\n" + text()));
-        position = Optional.of(next);
-    }
-
-    private String text() {
-        StringBuilder text = new StringBuilder();
-        notes.lines.forEach(line -> text.append(line).append('\n'));
-        return text.toString();
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    @Override
     public Frozen freeze() {
-        byte[] content = bytes(text());
+        Frozen content = super.freeze();
         openViews++;
         atFreeze.run();
         return new Frozen() {
             @Override
             public void save(OutputStream out) throws IOException {
-                out.write(content);
+                content.save(out);
             }
 
             @Override
@@ -129,16 +101,6 @@ final class NotesStore implements Store<NotesStore.Notes> {
                 openViews--;
             }
         };
-    }
-
-    @Override
-    public void clear() {
-        notes.lines.clear();
-    }
-
-    @Override
-    public void load(InputStream in) throws IOException {
-        new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(notes.lines::add);
     }
 
     @Override

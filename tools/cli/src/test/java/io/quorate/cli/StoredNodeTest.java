@@ -7,22 +7,18 @@ import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Replica;
-import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.fake.FakeStore;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -36,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class StoredNodeTest {
     private static final StateMachine<AtomicLong> STORED =
-            StateMachine.stored(NumberStore::new).command(1, Increment.class);
+            StateMachine.stored(StoredNodeTest::open).command(1, Increment.class);
 
     private static final String SETTINGS = """
             quorate {
@@ -185,7 +181,7 @@ class StoredNodeTest {
         Path unconverted = file("orders", "n2", "unused");
         // A state in memory gives no digest while it takes a snapshot.
         Files.writeString(unconverted, Files.readString(unconverted).replaceAll("(state.directory|snapshots ).*", ""));
-        StateMachine<AtomicLong> converting = StateMachine.stored(NumberStore::new)
+        StateMachine<AtomicLong> converting = StateMachine.stored(StoredNodeTest::open)
                 .convertingFrom(StateMachine.of(Counter::new), (old, number) -> number.set(old.count));
         try (Replica<AtomicLong> n1 = Quorate.start(file("orders", "n1", "db1"), converting);
                 Replica<Counter> n2 = Quorate.start(unconverted, StateMachine.of(Counter::new))) {
@@ -251,62 +247,12 @@ class StoredNodeTest {
         long count;
     }
 
-    /** A store with one file, which has the number and then the position. */
-    private static final class NumberStore implements Store<AtomicLong> {
-        private final Path file;
-        private final AtomicLong number = new AtomicLong();
-        private Optional<byte[]> position = Optional.empty();
-
-        NumberStore(Path directory) throws IOException {
-            file = Files.createDirectories(directory).resolve("number");
-            if (Files.exists(file)) {
-                byte[] bytes = Files.readAllBytes(file);
-                number.set(ByteBuffer.wrap(bytes).getLong());
-                position = Optional.of(Arrays.copyOfRange(bytes, Long.BYTES, bytes.length));
-            }
-        }
-
-        @Override
-        public AtomicLong state() {
-            return number;
-        }
-
-        @Override
-        public Optional<byte[]> position() {
-            return position;
-        }
-
-        @Override
-        public void commit(byte[] next) throws IOException {
-            Files.write(
-                    file,
-                    ByteBuffer.allocate(Long.BYTES + next.length)
-                            .putLong(number.get())
-                            .put(next)
-                            .array());
-            position = Optional.of(next);
-        }
-
-        @Override
-        public Frozen freeze() {
-            byte[] content =
-                    ByteBuffer.allocate(Long.BYTES).putLong(number.get()).array();
-            return out -> out.write(content);
-        }
-
-        @Override
-        public void clear() {
-            number.set(0);
-        }
-
-        @Override
-        public void load(InputStream in) throws IOException {
-            number.set(ByteBuffer.wrap(in.readAllBytes()).getLong());
-        }
-
-        @Override
-        public void close() {
-            // It holds no resource.
-        }
+    private static Store<AtomicLong> open(Path directory) throws IOException {
+        return new FakeStore<>(
+                        new AtomicLong(),
+                        AtomicLong::toString,
+                        number -> number.set(0),
+                        (number, text) -> number.set(Long.parseLong(text)))
+                .keptIn(directory);
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.system.compatibility.data.formats;
 
-import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
 import io.quorate.internal.data.SystemEntry;
@@ -16,10 +15,10 @@ import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import io.quorate.system.compatibility.data.formats.StoreSamples.Add;
 import io.quorate.system.compatibility.data.formats.StoreSamples.Append;
+import io.quorate.testkit.internal.fake.FakeStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -109,10 +108,12 @@ final class PieceSamples {
     }
 
     /** Keeps only a position and its pieces. */
-    private static final class PiecesStore implements Store<StringBuilder>, Store.Pieces {
-        private final StringBuilder ignored = new StringBuilder();
+    private static final class PiecesStore extends FakeStore<StringBuilder> implements Store.Pieces {
         private final TreeMap<Long, byte[]> pieces = new TreeMap<>();
-        private Optional<byte[]> position = Optional.empty();
+
+        PiecesStore() {
+            super(new StringBuilder(), ignored -> "", ignored -> {}, (ignored, text) -> {});
+        }
 
         static PiecesStore of(byte[] bytes) throws IOException {
             PiecesStore store = new PiecesStore();
@@ -125,26 +126,11 @@ final class PieceSamples {
         }
 
         byte[] bytes() throws IOException {
-            WireOutput out = new WireOutput(MAX_BYTES).bytes(position.orElseThrow());
+            WireOutput out = new WireOutput(MAX_BYTES).bytes(position().orElseThrow());
             pieces.forEach((number, piece) -> out.number(number).bytes(piece));
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             out.writeTo(bytes);
             return bytes.toByteArray();
-        }
-
-        @Override
-        public StringBuilder state() {
-            return ignored;
-        }
-
-        @Override
-        public Optional<byte[]> position() {
-            return position;
-        }
-
-        @Override
-        public void commit(byte[] next) {
-            position = Optional.of(next);
         }
 
         @Override
@@ -165,26 +151,6 @@ final class PieceSamples {
         @Override
         public void removeBefore(long number) {
             pieces.headMap(number).clear();
-        }
-
-        @Override
-        public Frozen freeze() {
-            return out -> {};
-        }
-
-        @Override
-        public void clear() {
-            // It keeps no content.
-        }
-
-        @Override
-        public void load(InputStream in) {
-            // It keeps no content.
-        }
-
-        @Override
-        public void close() {
-            // It holds no resource.
         }
     }
 }

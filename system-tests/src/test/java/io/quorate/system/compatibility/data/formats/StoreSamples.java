@@ -11,15 +11,13 @@ import io.quorate.internal.state.Committer;
 import io.quorate.internal.state.StorePosition;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Mark;
+import io.quorate.testkit.internal.fake.FakeStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the runtime writes around the content of a store: positions, snapshots and the remembered types. */
@@ -30,7 +28,11 @@ final class StoreSamples {
 
     static final StateMachine<Total> PART = StateMachine.of(Total::new).command(1, Add.class);
     private static final StateMachine<StringBuilder> MACHINE = StateMachine.<StringBuilder>stored(
-                    directory -> new TextStore())
+                    directory -> new FakeStore<>(
+                            new StringBuilder(),
+                            StringBuilder::toString,
+                            text -> text.setLength(0),
+                            StringBuilder::append))
             .command(1, Append.class)
             .with(100, PART);
 
@@ -156,48 +158,6 @@ final class StoreSamples {
                 view.save(bytes);
             }
             return bytes.toByteArray();
-        }
-    }
-
-    /** A store without a disk, whose content is one text. */
-    private static final class TextStore implements Store<StringBuilder> {
-        private final StringBuilder text = new StringBuilder();
-        private Optional<byte[]> position = Optional.empty();
-
-        @Override
-        public StringBuilder state() {
-            return text;
-        }
-
-        @Override
-        public Optional<byte[]> position() {
-            return position;
-        }
-
-        @Override
-        public void commit(byte[] next) {
-            position = Optional.of(next);
-        }
-
-        @Override
-        public Frozen freeze() {
-            byte[] content = text.toString().getBytes(StandardCharsets.UTF_8);
-            return out -> out.write(content);
-        }
-
-        @Override
-        public void clear() {
-            text.setLength(0);
-        }
-
-        @Override
-        public void load(InputStream in) throws IOException {
-            text.append(new String(in.readAllBytes(), StandardCharsets.UTF_8));
-        }
-
-        @Override
-        public void close() {
-            // It holds no resource.
         }
     }
 }
