@@ -3,11 +3,11 @@ package io.quorate.examples.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,13 +75,9 @@ final class PostgresServer {
     }
 
     private void run(List<String> command) throws IOException {
-        Process process = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.onExit().join().exitValue())
-                .as("the exit code of %s:%n%s", command, output)
+        Child.Result result = Child.command(command).in(directory).run();
+        assertThat(result.exitCode())
+                .as("the exit code of %s:%n%s", command, result.output())
                 .isZero();
     }
 

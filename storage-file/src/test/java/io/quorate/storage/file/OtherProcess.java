@@ -9,6 +9,7 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.disk.FileErrors;
 import io.quorate.storage.file.plugin.FileStorageInspector;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -38,43 +39,35 @@ final class OtherProcess implements AutoCloseable {
         READ_LOCK
     }
 
-    private final Process process;
-    private final BufferedReader answers;
+    private final Child child;
 
     /** Starts the process, through a launcher if one is given. */
     OtherProcess(String... launcher) throws IOException {
-        List<String> command = new ArrayList<>(List.of(launcher));
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path"),
-                OtherProcess.class.getName()));
-        process = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        answers = process.inputReader(UTF_8);
+        child = Child.java(OtherProcess.class).through(List.of(launcher)).converse();
     }
 
     long pid() {
-        return process.pid();
+        return child.pid();
     }
 
     /** Returns {@link #DONE}, or the reason for a refusal. */
     String ask(Action action, Path directory) throws IOException {
-        process.getOutputStream().write((action + " " + directory + "\n").getBytes(UTF_8));
-        process.getOutputStream().flush();
-        return answers.lines()
-                .filter(line -> line.startsWith(ANSWER))
-                .findFirst()
-                .orElseThrow()
-                .substring(ANSWER.length());
+        child.tell(action + " " + directory + "\n");
+        StringBuilder others = new StringBuilder();
+        for (String line = child.answers().readLine();
+                line != null;
+                line = child.answers().readLine()) {
+            if (line.startsWith(ANSWER)) {
+                return line.substring(ANSWER.length());
+            }
+            others.append(line).append('\n');
+        }
+        throw new AssertionError("the other process has ended:\n" + others);
     }
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        child.close();
     }
 
     public static void main(String[] arguments) throws IOException {

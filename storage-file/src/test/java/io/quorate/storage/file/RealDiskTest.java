@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchIOException;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.disk.DiskFile;
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -64,15 +65,8 @@ final class RealDiskTest {
 
     @Test
     void anotherProcessIsRefusedAtOnceAndLetInWhenTheHolderIsKilled() throws Exception {
-        Process holder = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Holder.class.getName(),
-                        directory.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        try (BufferedReader said = holder.inputReader()) {
+        try (Child holder = Child.java(Holder.class).add(directory.toString()).converse()) {
+            BufferedReader said = holder.answers();
             // With "mvn test", Logback first reports that it has found several configurations.
             assertThat(said.lines().filter("held"::equals).findFirst()).isPresent();
             try (FileLogStorage refused = storage()) {
@@ -81,8 +75,6 @@ final class RealDiskTest {
                         .hasMessage(directory + " is in use by another process, " + holder.pid()
                                 + "; stop that process first");
             }
-        } finally {
-            holder.destroyForcibly().waitFor();
         }
         try (FileLogStorage next = storage()) {
             next.recover();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.quorate.spi.disk.DiskFile;
 import io.quorate.testkit.disk.FaultyLibc;
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -91,16 +92,12 @@ final class SystemCallsTest {
     private static int run(Class<?> program, Path home, String fault) throws IOException, InterruptedException {
         Map<String, String> environment = FaultyLibc.compile(home)
                 .environment(home.toString(), Files.writeString(home.resolve("fault"), fault), home.resolve("trace"));
-        ProcessBuilder process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        program.getName(),
-                        home.resolve("n1").toString())
-                .inheritIO();
-        process.environment().putAll(environment);
-        return process.start().waitFor();
+        Child.Result result = Child.java(program)
+                .add(home.resolve("n1").toString())
+                .with(environment)
+                .run();
+        System.out.print(result.output());
+        return result.exitCode();
     }
 
     @Test

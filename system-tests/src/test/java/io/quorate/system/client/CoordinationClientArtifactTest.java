@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.coordination.Coordination;
 import io.quorate.system.Repository;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,18 +32,11 @@ class CoordinationClientArtifactTest {
                 .toURI());
         try (var members =
                 new Members<>(directory, 1, Coordination.MACHINE, "clients.allow.anonymous = [coordination]")) {
-            Process worker = new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            program + File.pathSeparator + libraries,
-                            LockingWorker.class.getName(),
-                            members.address("n1"),
-                            directory.resolve("n2.conf").toString())
-                    .redirectErrorStream(true)
-                    .start();
-            try {
+            Child.Command command = Child.java()
+                    .add("-cp", program + File.pathSeparator + libraries, LockingWorker.class.getName())
+                    .add(members.address("n1"), directory.resolve("n2.conf").toString());
+            try (Child child = command.converse()) {
+                Process worker = child.process();
                 assertThat(new String(worker.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
                         .contains(
                                 "held: true",
@@ -50,8 +44,6 @@ class CoordinationClientArtifactTest {
                                 "reflection: true",
                                 "quorate-runtime is not on the class path");
                 assertThat(worker.waitFor()).isZero();
-            } finally {
-                worker.destroyForcibly();
             }
         }
     }

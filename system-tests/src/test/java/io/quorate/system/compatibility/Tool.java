@@ -1,11 +1,10 @@
 package io.quorate.system.compatibility;
 
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** Runs git or Maven to its end. */
 public final class Tool {
@@ -13,35 +12,16 @@ public final class Tool {
 
     /** Returns the output of the command. Throws an exception with it if the command does not succeed. */
     public static String run(Path directory, List<String> command) throws IOException {
-        // A thread that reads a pipe ignores the interrupt with which JUnit ends a test that takes too long.
-        Path output = Files.createTempFile("quorate-tool", ".log");
-        try {
-            ProcessBuilder builder = new ProcessBuilder(command)
-                    .directory(directory.toFile())
-                    .redirectErrorStream(true)
-                    .redirectOutput(output.toFile());
-            builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            // As for the present build: Maven has ended before the optimizing JIT compiler pays off.
-            builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (own, added) -> own + " " + added);
-            int status = await(builder.start());
-            String text = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
-            if (status != 0) {
-                throw new IOException("'" + String.join(" ", command) + "' ended with status " + status + ":\n" + text);
-            }
-            return text;
-        } finally {
-            Files.deleteIfExists(output);
+        // As for the present build: Maven has ended before the optimizing JIT compiler pays off.
+        String maven = System.getenv().getOrDefault("MAVEN_OPTS", "") + " -XX:TieredStopAtLevel=1";
+        Child.Result result = Child.command(command)
+                .in(directory)
+                .with(Map.of("JAVA_HOME", System.getProperty("java.home"), "MAVEN_OPTS", maven))
+                .run();
+        if (result.exitCode() != 0) {
+            throw new IOException("'" + String.join(" ", command) + "' ended with status " + result.exitCode() + ":\n"
+                    + result.output());
         }
-    }
-
-    private static int await(Process process) throws InterruptedIOException {
-        try {
-            return process.waitFor();
-        } catch (InterruptedException e) {
-            process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly();
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("Interrupted while waiting for process " + process.pid());
-        }
+        return result.output();
     }
 }

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import io.quorate.system.Repository;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -75,33 +75,19 @@ class LimitsTest {
     @Tag("process")
     void aReplicaWithASmallHeapSurvivesTenTimesTooMuch(@TempDir Path directory)
             throws IOException, InterruptedException {
-        Path output = directory.resolve("output");
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-Xmx48m",
-                        "-Xmn6m",
-                        "-XX:+UseSerialGC",
-                        "-XX:+ExitOnOutOfMemoryError",
-                        "-XX:TieredStopAtLevel=1",
-                        "-Dquorate.log=WARN",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        Overloads.class.getName(),
-                        directory.resolve("n1").toString())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
+        try (Child child = Child.java(
+                        Overloads.class, "-Xmx48m", "-Xmn6m", "-XX:+ExitOnOutOfMemoryError", "-Dquorate.log=WARN")
+                .add(directory.resolve("n1").toString())
+                .start(directory.resolve("output"))) {
+            Process process = child.process();
             boolean hasEnded = process.waitFor(5, TimeUnit.MINUTES);
-            String printed = Files.readString(output);
+            String printed = child.output();
             assertThat(printed)
                     .contains(Overloads.CASES.stream()
                             .map(one -> "passed: " + one.name())
                             .toList())
                     .contains("the heap has no room for a copy");
             assertThat(hasEnded && process.exitValue() == 0).as(printed).isTrue();
-        } finally {
-            process.destroyForcibly().waitFor();
         }
     }
 }

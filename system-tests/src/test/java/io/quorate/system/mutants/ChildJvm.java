@@ -1,6 +1,7 @@
 package io.quorate.system.mutants;
 
 import io.quorate.system.Repository;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -9,20 +10,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.platform.launcher.Launcher;
 
 /** Runs tests of one module in a new JVM, with the class path and the working directory that Maven gives them. */
 final class ChildJvm {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final int SHOWN_CHARACTERS = 8_000;
-    /** Most runs are over before the optimizing JIT compiler would pay off. */
     private static final List<String> OPTIONS = List.of(
             "-ea",
             "-Xmx1g",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-XX:-UsePerfData",
             "-Djava.awt.headless=true",
             "-Djunit.jupiter.execution.timeout.thread.mode.default=SEPARATE_THREAD",
             "-Dtests.root=" + Repository.ROOT);
@@ -48,29 +44,19 @@ final class ChildJvm {
         Path directory = Files.createTempDirectory(scratch, "run");
         Path report = directory.resolve("report");
         Path output = directory.resolve("output");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(OPTIONS);
-        // The child halts at the first failure, so it cannot remove its temporary files.
-        command.add("-Djava.io.tmpdir=" + directory);
-        command.add("-D" + FailFastRunner.REPORT + "=" + report);
-        command.addAll(List.of("-cp", classPath(overrides, directory), FailFastRunner.class.getName()));
-        command.addAll(selection);
-        Process child = new ProcessBuilder(command)
-                .directory(Repository.module(module).toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            if (!child.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        Child.Command command = Child.java()
+                .add(OPTIONS)
+                // The child halts at the first failure, so it cannot remove its temporary files.
+                .add("-Djava.io.tmpdir=" + directory, "-D" + FailFastRunner.REPORT + "=" + report)
+                .add("-cp", classPath(overrides, directory), FailFastRunner.class.getName())
+                .add(selection);
+        try (Child child = command.in(Repository.module(module)).within(LIMIT).start(output)) {
+            if (!child.ends()) {
                 return broken("The tests did not end within " + LIMIT.toMinutes() + " minutes.", output);
             }
-        } finally {
-            child.descendants().forEach(ProcessHandle::destroyForcibly);
-            child.destroyForcibly();
-        }
-        if (!Files.exists(report)) {
-            return broken("The JVM ended with status " + child.exitValue() + " and without a report.", output);
+            if (!Files.exists(report)) {
+                return broken("The JVM ended with status " + child.exitCode() + " and without a report.", output);
+            }
         }
         List<String> lines = Files.readAllLines(report);
         return new Report(Outcome.valueOf(lines.get(0)), lines.get(1), lines.get(2), tail(output));

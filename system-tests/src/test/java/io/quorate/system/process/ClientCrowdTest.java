@@ -74,7 +74,7 @@ class ClientCrowdTest {
             for (String node : cluster.names()) {
                 start(cluster, node, tls ? certificates.issue(Role.NODE, node).toString() : "");
             }
-            await().atMost(PATIENCE).until(() -> cluster.names().stream().allMatch(cluster::serves));
+            cluster.awaitServing(PATIENCE);
             Optional<String> leader = await().atMost(PATIENCE).until(cluster::leader, Optional::isPresent);
             String address = cluster.host(leader.orElseThrow()).address();
             Optional<Path> certificate =

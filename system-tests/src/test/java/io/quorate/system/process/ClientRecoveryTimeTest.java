@@ -57,7 +57,7 @@ class ClientRecoveryTimeTest {
 
     /** Waits until all nodes serve, and returns the leader or a follower. */
     private static String node(KvCluster cluster, boolean leads) {
-        await().atMost(PATIENCE).until(() -> cluster.names().stream().allMatch(cluster::serves));
+        cluster.awaitServing(PATIENCE);
         String leader = await().atMost(PATIENCE)
                 .until(cluster::leader, Optional::isPresent)
                 .orElseThrow();

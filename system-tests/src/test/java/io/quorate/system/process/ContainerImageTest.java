@@ -7,6 +7,7 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.quorate.system.Repository;
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,7 +46,7 @@ class ContainerImageTest {
 
     /** Asks the JVM for its policy, because it silently ignores most ways to set it. */
     @Test
-    void aFailedLookupIsRetriedAfterOneSecond() throws IOException, InterruptedException {
+    void aFailedLookupIsRetriedAfterOneSecond() throws IOException {
         Path program = Files.writeString(root.resolve("Policy.java"), """
                 class Policy {
                     public static void main(String[] args) {
@@ -54,10 +55,11 @@ class ContainerImageTest {
                 }""");
         Linux.assume("the shell of the image");
         Path launcher = Containers.fileOfImage(Containers.dockerfile("^ENTRYPOINT \\[\"(\\S+)\"]"));
-        ProcessBuilder builder = new ProcessBuilder(launcher.toString());
         // The JVM runs the first program that its options name.
-        builder.environment().put("JAVA_OPTS", "--add-exports java.base/sun.net=ALL-UNNAMED " + program);
-        KvProcess policy = new KvProcess(builder, root.resolve("output"));
+        Child.Result policy = Child.command(launcher.toString())
+                .with(Map.of("JAVA_OPTS", "--add-exports java.base/sun.net=ALL-UNNAMED " + program))
+                .within(KvJvm.END)
+                .run();
         assertThat(policy.exitCode()).as(policy.output()).isZero();
         assertThat(policy.output()).isEqualTo("2 1\n");
     }

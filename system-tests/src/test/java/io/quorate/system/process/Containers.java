@@ -3,6 +3,7 @@ package io.quorate.system.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.Repository;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ final class Containers implements AutoCloseable {
     private final Path root;
     private final Map<String, String> names = new TreeMap<>();
     private final Map<String, String> addresses = new TreeMap<>();
-    private final Map<String, KvProcess> running = new TreeMap<>();
+    private final Map<String, Child> running = new TreeMap<>();
 
     Containers(Path root) throws IOException {
         this.root = root;
@@ -60,7 +61,7 @@ final class Containers implements AutoCloseable {
     }
 
     /** Starts a container with the file at a path of its arguments. Its volume is the same at every start. */
-    KvProcess start(String host, String ip, List<String> arguments, Map.Entry<String, Path> mount) throws IOException {
+    Child start(String host, String ip, List<String> arguments, Map.Entry<String, Path> mount) throws IOException {
         Path file = Files.writeString(
                 root.resolve(host + ".conf"),
                 Files.readString(mount.getValue()) + String.format(Locale.ROOT, """
@@ -78,7 +79,7 @@ final class Containers implements AutoCloseable {
     }
 
     /** Runs a program of the image, as {@code docker exec} does. */
-    KvProcess exec(String host, List<String> command) throws IOException {
+    Child exec(String host, List<String> command) throws IOException {
         return run(
                 host,
                 command.stream()
@@ -86,21 +87,24 @@ final class Containers implements AutoCloseable {
                         .toList());
     }
 
-    private KvProcess run(String host, List<String> command) throws IOException {
+    private Child run(String host, List<String> command) throws IOException {
         List<String> local = new ArrayList<>(command);
         Path program = Path.of(dockerfile("^ENV PATH=([^:]+):")).resolve(command.get(0));
         local.set(0, fileOfImage(program.toString()).toString());
-        ProcessBuilder builder = new ProcessBuilder(local).directory(root.toFile());
-        builder.environment().clear();
-        builder.environment()
-                .putAll(Map.of(
-                        "HOSTNAME", host,
-                        "PATH", Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + "/usr/bin:/bin",
-                        "JAVA_OPTS", "-Xmx256m -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts()));
-        return new KvProcess(builder, Files.createTempFile(root, host, ".log"));
+        Child.Command container = Child.command(local).in(root).within(KvJvm.END);
+        container.builder().environment().clear();
+        return container
+                .with(Map.of(
+                        "HOSTNAME",
+                        host,
+                        "PATH",
+                        Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + "/usr/bin:/bin",
+                        "JAVA_OPTS",
+                        "-Xmx256m -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts()))
+                .start(Files.createTempFile(root, host, ".log"));
     }
 
-    KvProcess get(String host) {
+    Child get(String host) {
         return running.get(host);
     }
 
@@ -134,6 +138,6 @@ final class Containers implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(KvProcess::kill);
+        running.values().forEach(Child::kill);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.system.sim.Level;
+import io.quorate.testkit.internal.platform.Child;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ class CopiedDirectoriesTest {
 
     private static void startAll(KvCluster cluster) {
         cluster.startAll();
-        await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+        cluster.awaitServing(PATIENCE);
     }
 
     /** Checks that the process ends, and that the next start, for instance by a supervisor, ends the same way. */
@@ -43,7 +44,7 @@ class CopiedDirectoriesTest {
         endsWith(reason, cluster.process(node));
     }
 
-    private static void endsWith(String reason, KvProcess process) throws Exception {
+    private static void endsWith(String reason, Child process) throws Exception {
         assertThat(process.exitCode()).as(process.output()).isEqualTo(3);
         assertThat(process.output()).contains(reason);
     }
@@ -85,7 +86,7 @@ class CopiedDirectoriesTest {
                         .contains("refuses a copy of the directory of " + node)
                         .containsPattern("n\\d refuses start \\d+ of " + node + " at .*delete the copy");
             }
-            await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+            cluster.awaitServing(PATIENCE);
             cluster.kill("n1");
             startAll(cluster);
         }

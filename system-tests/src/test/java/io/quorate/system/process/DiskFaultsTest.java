@@ -45,7 +45,7 @@ class DiskFaultsTest {
         Path directory = Files.createDirectory(root.resolve(protocol));
         try (KvCluster cluster = new KvCluster(directory, protocol, node -> environment(directory, node))) {
             cluster.startAll();
-            await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+            cluster.awaitServing(PATIENCE);
             Writers writers = new Writers(cluster, "w");
             writers.start();
             Path shortWrites = fault(directory, "n1", "short");

@@ -56,7 +56,7 @@ class ExhaustionTest {
     }
 
     private static void servesEverywhere(KvCluster cluster) {
-        await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+        cluster.awaitServing(PATIENCE);
     }
 
     /**

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.quorate.spi.support.Randomness;
 import io.quorate.system.process.ProcessFault.Part;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -256,7 +257,7 @@ final class Faults {
     private void startCopy(String node) throws IOException, InterruptedException {
         cluster.copy(node, spare.disk().resolve(node));
         awaitService(node);
-        KvProcess copy = cluster.startCopy(node, spare);
+        Child copy = cluster.startCopy(node, spare);
         assertThat(copy.exitCode())
                 .as("the copy of %s: %s", node, copy.output())
                 .isEqualTo(3);
@@ -270,7 +271,7 @@ final class Faults {
         cluster.kill(node);
         cluster.restore(node, image);
         cluster.start(node);
-        KvProcess old = cluster.process(node);
+        Child old = cluster.process(node);
         assertThat(old.exitCode())
                 .as("the old state of %s: %s", node, old.output())
                 .isEqualTo(3);

@@ -3,11 +3,13 @@ package io.quorate.system.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -71,26 +73,17 @@ class FaultsTest {
         Path directory = DIRECTORY.resolve("seed-" + seed);
         delete(directory);
         Path output = Files.createDirectories(directory).resolve("output");
-        List<String> command = new ArrayList<>(Network.sandbox());
-        command.addAll(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx768m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dkv.archive=false",
-                "-cp",
-                System.getProperty("java.class.path"),
-                FaultRound.class.getName(),
-                directory.toString(),
-                Long.toString(seed)));
-        Process round = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        boolean ended = round.waitFor(LONGEST_ROUND_MINUTES, TimeUnit.MINUTES);
-        round.destroyForcibly().waitFor();
+        Child round = Child.java(FaultRound.class, "-Xmx768m", "-Dkv.archive=false")
+                .add(directory.toString(), Long.toString(seed))
+                .through(Network.sandbox())
+                .within(Duration.ofMinutes(LONGEST_ROUND_MINUTES))
+                .start(output);
+        boolean ended;
+        try (round) {
+            ended = round.ends();
+        }
         List<String> lines = Files.readAllLines(output);
-        if (ended && round.exitValue() == 0) {
+        if (ended && round.exitCode() == 0) {
             delete(directory);
             return lines.get(lines.size() - 1);
         }

@@ -80,7 +80,7 @@ class KillCyclesTest {
     private static void startAll(KvCluster cluster) {
         cluster.startAll();
         try {
-            await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+            cluster.awaitServing(PATIENCE);
         } catch (ConditionTimeoutException e) {
             throw new AssertionError("not all serve after " + PATIENCE + ":\n" + cluster.outputs(), e);
         }

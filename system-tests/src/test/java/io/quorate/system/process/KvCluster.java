@@ -1,6 +1,7 @@
 package io.quorate.system.process;
 
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.awaitility.Awaitility;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -35,7 +38,7 @@ final class KvCluster implements AutoCloseable {
     private final String protocol;
     private final String settings;
     private final Map<String, KvHost> hosts;
-    private final Map<String, KvProcess> processes = new TreeMap<>();
+    private final Map<String, Child> processes = new TreeMap<>();
 
     KvCluster(Path directory, String protocol) {
         this(directory, protocol, name -> Map.of());
@@ -108,13 +111,13 @@ final class KvCluster implements AutoCloseable {
     }
 
     /** Starts an additional process with its own configuration, on the host of n1. */
-    KvProcess startWith(String name, String config) {
+    Child startWith(String name, String config) {
         return start(name, config, host(NODES.get(0)));
     }
 
-    private KvProcess start(String name, String config, KvHost host) {
+    private Child start(String name, String config, KvHost host) {
         try {
-            return new KvProcess(Files.writeString(directory.resolve(name + ".conf"), config), host);
+            return KvJvm.node(Files.writeString(directory.resolve(name + ".conf"), config), host, KvJvm.options());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -133,11 +136,11 @@ final class KvCluster implements AutoCloseable {
     void start(String node, List<Path> jars) throws IOException {
         String classPath = jars.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
         Path config = Files.writeString(directory.resolve(node + ".conf"), config(node));
-        processes.put(node, new KvProcess(config, host(node), List.of("-cp", classPath)));
+        processes.put(node, KvJvm.node(config, host(node), List.of("-cp", classPath)));
     }
 
     /** Starts a second process of a node on another host, which has a copy of its directory. */
-    KvProcess startCopy(String node, KvHost host) {
+    Child startCopy(String node, KvHost host) {
         return start(node + "-copy", config(node, host), host);
     }
 
@@ -155,7 +158,16 @@ final class KvCluster implements AutoCloseable {
         return processes.containsKey(node) && processes.get(node).isAlive();
     }
 
-    KvProcess process(String node) {
+    /** Waits until all nodes serve. */
+    void awaitServing(Duration patience) {
+        Awaitility.await("all nodes serve")
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(50))
+                .atMost(patience)
+                .until(() -> names().stream().allMatch(this::serves));
+    }
+
+    Child process(String node) {
         return processes.get(node);
     }
 
@@ -264,6 +276,6 @@ final class KvCluster implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.values().forEach(KvProcess::kill);
+        processes.values().forEach(Child::kill);
     }
 }

@@ -2,7 +2,9 @@ package io.quorate.system.process;
 
 import static org.awaitility.Awaitility.await;
 
+import io.quorate.examples.cli.AllCommands;
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,10 +17,13 @@ import java.util.Map;
 import java.util.spi.ToolProvider;
 
 /**
- * Gives processes an archive of loaded classes (class-data sharing). With it, a node needs half as much processor time to
- * start. Such an archive supports only classes in jars.
+ * Starts small JVMs with an archive of loaded classes (class-data sharing). With it, a node needs half as much processor
+ * time to start. Such an archive supports only classes in jars.
  */
-final class KvJvm {
+public final class KvJvm {
+    /** The longest wait for the end of a process. */
+    static final Duration END = Duration.ofMinutes(2);
+
     private static final Path DIRECTORY = Path.of("target", "kv-jvm").toAbsolutePath();
 
     /** {@link FaultsTest} turns the archive off: with faster starts, its round of faults would be shorter. */
@@ -26,6 +31,29 @@ final class KvJvm {
             Boolean.parseBoolean(System.getProperty("kv.archive", "true")) ? List.of() : withoutArchive();
 
     private KvJvm() {}
+
+    /** Describes a JVM with the archive. The caller adds options and the program. */
+    public static Child.Command command() {
+        return Child.java().add("-Xmx256m").add(options());
+    }
+
+    /** Runs {@code ./quorate kv --config FILE} or a {@link LockingNode} without the launcher. The options include the class path. */
+    static Child node(Path config, KvHost host, List<String> options) {
+        Class<?> program = host.environment().containsKey(LockingNode.FILE) ? LockingNode.class : AllCommands.class;
+        try {
+            return Child.java()
+                    .add("-Xmx256m")
+                    .add(options)
+                    .add(program.getName(), "kv", "--config", config.toString())
+                    .through(host.launcher())
+                    .with(host.environment())
+                    .within(END)
+                    .start(Files.createTempFile(
+                            config.getParent(), config.getFileName().toString(), ".log"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
     /** Returns the class path and other options for the JVM. The first call creates the archive. */
     static synchronized List<String> options() {
@@ -71,7 +99,7 @@ final class KvJvm {
         KvHost host = new KvHost(DIRECTORY, "127.0.0.1", FreePorts.next(), FreePorts.next(), List.of(), Map.of());
         try (KvCluster cluster = new KvCluster(DIRECTORY, "omnipaxos", "", Map.of("n1", host))) {
             cluster.startAll();
-            await().atMost(Duration.ofMinutes(1)).until(() -> cluster.serves("n1"));
+            cluster.awaitServing(Duration.ofMinutes(1));
             cluster.process("n1").terminate();
             await().atMost(Duration.ofMinutes(1)).until(() -> !cluster.isUp("n1"));
         }

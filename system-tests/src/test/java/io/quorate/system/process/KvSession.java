@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -70,7 +71,7 @@ abstract class KvSession {
     @BeforeEach
     void allAreUp() {
         cluster.startAll();
-        await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+        cluster.awaitServing(PATIENCE);
     }
 
     @Test
@@ -155,7 +156,7 @@ abstract class KvSession {
     @Test
     @Order(5)
     void aSecondProcessOnTheSameDirectoryIsRefused() throws InterruptedException {
-        KvProcess second = cluster.startWith("second", withFreeRedisPort(cluster.config("n1")));
+        Child second = cluster.startWith("second", withFreeRedisPort(cluster.config("n1")));
         assertRefused(second, "is in use by another process");
         whatOneNodeWritesAnotherReads();
     }
@@ -213,10 +214,9 @@ abstract class KvSession {
     void aDirectoryOfAnotherProtocolOrClusterIsRefused() throws InterruptedException {
         cluster.kill("n1");
         String config = cluster.config("n1");
-        KvProcess switched =
-                cluster.startWith("switched", config.replace("protocol = " + protocol, "protocol = " + other));
+        Child switched = cluster.startWith("switched", config.replace("protocol = " + protocol, "protocol = " + other));
         assertRefused(switched, "quorate.protocol", protocol, other);
-        KvProcess foreign = cluster.startWith("foreign", config.replace("cluster = kv", "cluster = elsewhere"));
+        Child foreign = cluster.startWith("foreign", config.replace("cluster = kv", "cluster = elsewhere"));
         assertRefused(foreign, "elsewhere");
     }
 
@@ -227,7 +227,7 @@ abstract class KvSession {
         String config = cluster.config("n3")
                 .replace("cluster = kv", "cluster = elsewhere")
                 .replace(directory.resolve("n3") + "\"", directory.resolve("stranger") + "\"");
-        KvProcess stranger = cluster.startWith("stranger", config);
+        Child stranger = cluster.startWith("stranger", config);
         await().atMost(PATIENCE).until(() -> stranger.output().contains("elsewhere"));
         try (Jedis client = cluster.client("n1")) {
             assertThat(client.set("k", "still here")).isEqualTo("OK");
@@ -239,7 +239,7 @@ abstract class KvSession {
     @Order(11)
     void aLeaderEndsCleanlyWhenToldAndAsksAnotherNodeToLead() throws InterruptedException {
         await().atMost(PATIENCE).until(() -> cluster.leader().isPresent());
-        KvProcess leader = cluster.process(cluster.leader().orElseThrow());
+        Child leader = cluster.process(cluster.leader().orElseThrow());
         leader.terminate();
         assertThat(leader.exitCode()).isEqualTo(128 + 15);
         assertThat(leader.output())
@@ -265,7 +265,7 @@ abstract class KvSession {
         assertThat(Duration.ofNanos(System.nanoTime() - asked)).isLessThan(Duration.ofSeconds(8));
     }
 
-    private static void assertRefused(KvProcess process, String... texts) throws InterruptedException {
+    private static void assertRefused(Child process, String... texts) throws InterruptedException {
         assertThat(process.exitCode()).as(process.output()).isEqualTo(2);
         assertThat(process.output()).contains(texts).doesNotContain("\tat ").doesNotContain("Exception");
     }

@@ -101,7 +101,7 @@ class KvUpgradeTest {
     }
 
     private static void awaitAll(KvCluster cluster) {
-        await().atMost(PATIENCE).until(() -> KvCluster.NODES.stream().allMatch(cluster::serves));
+        cluster.awaitServing(PATIENCE);
     }
 
     private static List<Object> transaction(KvCluster cluster) {

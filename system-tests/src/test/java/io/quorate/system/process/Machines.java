@@ -3,6 +3,7 @@ package io.quorate.system.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -30,11 +31,11 @@ final class Machines implements AutoCloseable {
     final int redis = FreePorts.next();
     private final int monitoring = FreePorts.next();
     private final Path root;
-    private final Map<String, KvProcess> running = new TreeMap<>();
+    private final Map<String, Child> running = new TreeMap<>();
     private final Map<String, Service> inService = new ConcurrentSkipListMap<>();
 
     /** A process that has become ready. Clients use it until the test takes it out of service. */
-    record Service(String node, KvProcess process) {}
+    record Service(String node, Child process) {}
 
     Machines(Path root) {
         this.root = root;
@@ -80,7 +81,7 @@ final class Machines implements AutoCloseable {
         List<String> options = new ArrayList<>(KvJvm.options());
         options.add("-Djdk.net.hosts.file=" + hosts);
         running.put(
-                node, new KvProcess(file, new KvHost(root, ip(node), transport, redis, List.of(), variables), options));
+                node, KvJvm.node(file, new KvHost(root, ip(node), transport, redis, List.of(), variables), options));
     }
 
     List<String> names() {
@@ -89,7 +90,7 @@ final class Machines implements AutoCloseable {
 
     /** Asks the readiness probe, and sends clients to a node that passes it. */
     boolean admitIfReady(String node) {
-        KvProcess process = running.get(node);
+        Child process = running.get(node);
         if (!process.isAlive()) {
             throw new AssertionError(node + " has ended:\n" + process.output());
         }
@@ -133,6 +134,6 @@ final class Machines implements AutoCloseable {
 
     @Override
     public void close() {
-        running.values().forEach(KvProcess::kill);
+        running.values().forEach(Child::kill);
     }
 }

@@ -1,8 +1,7 @@
 package io.quorate.system.process;
 
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -126,14 +125,10 @@ final class Network {
     /** Runs a command. Returns the reason if it fails, otherwise an empty text. */
     private static String failure(List<String> command, String input) {
         try {
-            Process process =
-                    new ProcessBuilder(command).redirectErrorStream(true).start();
-            try (OutputStream in = process.getOutputStream()) {
-                in.write(input.getBytes(StandardCharsets.UTF_8));
-            }
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            int exit = process.onExit().join().exitValue();
-            return exit == 0 ? "" : "exit code " + exit + ", " + output.strip();
+            Child.Result result = Child.command(command).run(input);
+            return result.exitCode() == 0
+                    ? ""
+                    : "exit code " + result.exitCode() + ", " + result.output().strip();
         } catch (IOException e) {
             return e.getMessage();
         }

@@ -1,13 +1,12 @@
 package io.quorate.system.process;
 
 import io.quorate.system.process.RemoteWorker.Verdict;
-import java.io.BufferedReader;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -20,10 +19,11 @@ final class WorkerProcess {
     private static final Answer LOST = new Answer(Verdict.UNKNOWN, "");
 
     private final String name;
-    private final ProcessBuilder builder;
+    private final Child.Command command;
+    private final Path log;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<String, CompletableFuture<Answer>> open = new ConcurrentHashMap<>();
-    private Process process;
+    private Child process;
     private PrintWriter calls;
 
     /** The end of a call. Only an answered one has a text. */
@@ -32,12 +32,11 @@ final class WorkerProcess {
     /** Starts the process, which writes its log into a directory. */
     WorkerProcess(String name, KvHost host, List<String> seeds, Path directory) {
         this.name = name;
-        List<String> command = new ArrayList<>(KvProcess.java(host, KvJvm.options()));
-        command.addAll(List.of(RemoteWorker.class.getName(), name, String.join(",", seeds)));
-        builder = new ProcessBuilder(command)
-                .redirectError(ProcessBuilder.Redirect.appendTo(
-                        directory.resolve(name + ".log").toFile()));
-        builder.environment().putAll(host.environment());
+        command = KvJvm.command()
+                .add(RemoteWorker.class.getName(), name, String.join(",", seeds))
+                .through(host.launcher())
+                .with(host.environment());
+        log = directory.resolve(name + ".log");
         start();
     }
 
@@ -47,28 +46,22 @@ final class WorkerProcess {
 
     private synchronized void start() {
         try {
-            process = builder.start();
+            process = command.converse(log);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        calls = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
-        BufferedReader answers = process.inputReader(StandardCharsets.UTF_8);
-        Thread reader = new Thread(() -> read(answers), "answers of " + name);
-        reader.setDaemon(true);
-        reader.start();
+        calls = new PrintWriter(process.process().outputWriter(StandardCharsets.UTF_8), true);
+        process.listen(this::complete).exceptionally(failure -> {
+            FaultRound.note("no more answers of " + name + ": " + failure.getMessage());
+            return null;
+        });
     }
 
-    private void read(BufferedReader answers) {
-        try (answers) {
-            for (String line = answers.readLine(); line != null; line = answers.readLine()) {
-                String[] words = line.split("\t", 3);
-                CompletableFuture<Answer> answer = open.remove(words[0]);
-                if (answer != null) {
-                    answer.complete(new Answer(Verdict.valueOf(words[1]), words[2]));
-                }
-            }
-        } catch (IOException e) {
-            FaultRound.note("no more answers of " + name + ": " + e.getMessage());
+    private void complete(String line) {
+        String[] words = line.split("\t", 3);
+        CompletableFuture<Answer> answer = open.remove(words[0]);
+        if (answer != null) {
+            answer.complete(new Answer(Verdict.valueOf(words[1]), words[2]));
         }
     }
 
@@ -88,7 +81,7 @@ final class WorkerProcess {
 
     /** Kills the process, as {@code kill -9} does, and starts another one. The open calls end as unknown. */
     synchronized void restart() {
-        process.destroyForcibly().onExit().join();
+        process.kill();
         open.values().forEach(answer -> answer.complete(LOST));
         open.clear();
         start();
@@ -96,6 +89,6 @@ final class WorkerProcess {
 
     /** Sends STOP to pause the process, or CONT to continue it. */
     synchronized void signal(String signal) {
-        KvProcess.signal(process, signal);
+        process.signal(signal);
     }
 }

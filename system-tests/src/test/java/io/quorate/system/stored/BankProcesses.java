@@ -11,7 +11,8 @@ import io.quorate.benchmarks.stored.Table;
 import io.quorate.benchmarks.stored.TableStore;
 import io.quorate.client.Clients;
 import io.quorate.internal.admin.StateCheck;
-import io.quorate.system.process.QuickJvm;
+import io.quorate.system.process.KvJvm;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,7 @@ import org.awaitility.core.ConditionTimeoutException;
 final class BankProcesses implements AutoCloseable {
     private static final int LOG_LINES = 40;
 
-    private final Map<String, Process> running = new TreeMap<>();
+    private final Map<String, Child> running = new TreeMap<>();
     private final Database database;
     private final BankFiles files;
 
@@ -45,25 +46,21 @@ final class BankProcesses implements AutoCloseable {
         }
     }
 
-    private Process launch(String node) throws IOException {
+    private Child launch(String node) throws IOException {
         // A killed process leaves the native library that it has unpacked.
         Path temporary = files.directory().resolve(node + "-tmp");
         Directories.delete(temporary);
-        List<String> command = QuickJvm.command();
-        command.addAll(List.of("-Djava.io.tmpdir=" + Files.createDirectory(temporary), "-Dquorate.log=INFO"));
-        command.addAll(List.of(
-                BankNode.class.getName(), database.name(), files.file(node).toString(), node));
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(output(node).toFile()))
-                .start();
+        return KvJvm.command()
+                .add("-Djava.io.tmpdir=" + Files.createDirectory(temporary), "-Dquorate.log=INFO")
+                .add(BankNode.class.getName(), database.name(), files.file(node).toString(), node)
+                .start(output(node));
     }
 
     /** Sends SIGKILL to all these nodes at once, and waits for their end. */
     void kill(List<String> nodes) {
-        List<Process> victims = nodes.stream().map(running::remove).toList();
-        victims.forEach(Process::destroyForcibly);
-        victims.forEach(victim -> victim.onExit().join());
+        List<Child> victims = nodes.stream().map(running::remove).toList();
+        victims.forEach(victim -> victim.process().destroyForcibly());
+        victims.forEach(Child::kill);
     }
 
     long pid(String node) {
@@ -104,7 +101,7 @@ final class BankProcesses implements AutoCloseable {
     }
 
     private boolean allRun() {
-        return running.values().stream().allMatch(Process::isAlive);
+        return running.values().stream().allMatch(Child::isAlive);
     }
 
     /** Compares the states as {@code admin check} does. Then kills all nodes, and reads each database by itself. */

@@ -8,16 +8,14 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.store.sqlite.SqliteStore;
-import io.quorate.system.process.QuickJvm;
+import io.quorate.system.process.KvJvm;
 import io.quorate.testkit.TestCluster;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -109,24 +107,17 @@ class StoredCostsTest {
         }
     }
 
-    private static long steps(String home, HeapFiller.Load load, Path directory)
-            throws IOException, InterruptedException {
-        Path output = directory.resolve(home + ".txt");
-        List<String> command = new ArrayList<>(QuickJvm.command());
-        command.addAll(List.of("-Xmx40m", "-Xmn4m", "-XX:+ExitOnOutOfMemoryError", "-Dquorate.log=WARN"));
-        command.addAll(List.of("-Djava.io.tmpdir=" + directory, HeapFiller.class.getName()));
-        command.addAll(List.of(home, load.name(), directory.resolve(home).toString()));
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(process.waitFor(3, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            process.destroyForcibly().waitFor();
-        }
-        String printed = Files.readString(output);
-        assertThat(process.exitValue()).as(printed).isZero();
-        return printed.lines().filter(line -> line.startsWith(HeapFiller.STEP)).count();
+    private static long steps(String home, HeapFiller.Load load, Path directory) throws IOException {
+        Child.Result result = KvJvm.command()
+                .add("-Xmx40m", "-Xmn4m", "-XX:+ExitOnOutOfMemoryError", "-Dquorate.log=WARN")
+                .add("-Djava.io.tmpdir=" + directory, HeapFiller.class.getName())
+                .add(home, load.name(), directory.resolve(home).toString())
+                .within(Duration.ofMinutes(3))
+                .run();
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        return result.output()
+                .lines()
+                .filter(line -> line.startsWith(HeapFiller.STEP))
+                .count();
     }
 }

@@ -9,12 +9,11 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Recovery;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +44,7 @@ final class KilledWriter implements AutoCloseable {
         }
     }
 
-    private final Process process;
+    private final Child process;
     private final BufferedReader lines;
     private final StringBuilder others = new StringBuilder();
     private long last;
@@ -58,8 +57,9 @@ final class KilledWriter implements AutoCloseable {
 
     /** Starts another program that calls {@link #acknowledge}. */
     KilledWriter(Class<?> program, StorageCase test, Shape shape, int writes) throws IOException {
-        process = StorageProcess.start(program, test, test.root.resolve(shape.name()), writes, "-Dshape=" + shape);
-        lines = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8));
+        process = StorageProcess.command(program, test, test.root.resolve(shape.name()), writes, "-Dshape=" + shape)
+                .converse();
+        lines = process.answers();
     }
 
     /** Waits until the process has acknowledged more writes, or until it ends. Returns the number of the last one. */
@@ -92,11 +92,9 @@ final class KilledWriter implements AutoCloseable {
 
     /** Lets writes beyond an offset of a file fail, as on a full disk. Returns false if this system cannot do that. */
     boolean fillDisk(long offset) throws InterruptedException {
-        try {
-            return new ProcessBuilder("prlimit", "--pid", Long.toString(process.pid()), "--fsize=" + offset)
-                            .start()
-                            .waitFor()
-                    == 0;
+        try (Child limit = Child.command("prlimit", "--pid", Long.toString(process.pid()), "--fsize=" + offset)
+                .converse()) {
+            return limit.exitCode() == 0;
         } catch (IOException e) {
             return false; // There is no such program.
         }
@@ -104,8 +102,7 @@ final class KilledWriter implements AutoCloseable {
 
     /** Lets the waiting process write once more. */
     void writeAgain() throws IOException {
-        process.getOutputStream().write(1);
-        process.getOutputStream().flush();
+        process.tell("1");
     }
 
     /** Lets the waiting process write once more. Returns when its files have grown by so many bytes, or when the write ends. */
@@ -123,7 +120,7 @@ final class KilledWriter implements AutoCloseable {
     /** Kills the process. */
     @Override
     public void close() throws IOException {
-        process.destroyForcibly().onExit().join();
+        process.kill();
         lines.close();
     }
 

@@ -1,15 +1,13 @@
 package io.quorate.testkit.contract;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.testkit.contract.StoreProgram.Task;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -20,36 +18,32 @@ final class StoreProcess implements AutoCloseable {
     private static final int KILLED = 128 + 9;
 
     private final StoreFiles files;
-    private final Process process;
+    private final Child process;
     private final Map<Integer, Integer> acknowledged = new HashMap<>();
     private final StringBuilder others = new StringBuilder();
 
     StoreProcess(Class<?> test, StoreFiles files, Task task, int number, Map<String, String> environment)
             throws IOException {
         this.files = files;
-        ProcessBuilder builder = StorageProcess.java(
-                StoreProgram.class,
-                List.of("-Djava.io.tmpdir=" + Files.createDirectories(files.temporary())),
-                test.getName(),
-                files.root().toString(),
-                task.name(),
-                Integer.toString(number));
-        builder.environment().putAll(environment);
-        process = builder.start();
+        process = StorageProcess.java(
+                        StoreProgram.class, "-Djava.io.tmpdir=" + Files.createDirectories(files.temporary()))
+                .add(test.getName(), files.root().toString(), task.name(), Integer.toString(number))
+                .with(environment)
+                .converse();
     }
 
     /** Waits until the task is done, or a fault has killed the process. Fails if it ends in another way. */
     void await() throws InterruptedException, ExecutionException {
         FutureTask<Boolean> reading = new FutureTask<>(this::readUntilDone);
         new Thread(reading, "output").start(); // A timeout cannot interrupt the read itself.
-        if (!reading.get() && process.waitFor() != KILLED) {
+        if (!reading.get() && process.exitCode() != KILLED) {
             throw new AssertionError("the store has failed in another process, which ended with the code "
-                    + process.exitValue() + ":\n" + StorageProcess.excerpt(others));
+                    + process.exitCode() + ":\n" + StorageProcess.excerpt(others));
         }
     }
 
     private boolean readUntilDone() throws IOException {
-        BufferedReader lines = new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
+        BufferedReader lines = process.answers();
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             if (line.equals(StoreProgram.DONE)) {
                 return true;
@@ -70,7 +64,7 @@ final class StoreProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        process.kill();
         for (File left : Objects.requireNonNullElse(files.temporary().toFile().listFiles(), new File[0])) {
             left.delete();
         }

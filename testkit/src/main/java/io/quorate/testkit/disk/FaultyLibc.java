@@ -1,5 +1,6 @@
 package io.quorate.testkit.disk;
 
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.File;
 import java.io.IOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A library that stands between a real process and the C library. It makes the disk of the process fail on demand, and records
@@ -47,21 +49,13 @@ public final class FaultyLibc {
         try (InputStream text = FaultyLibc.class.getResourceAsStream(SOURCE)) {
             Files.copy(text, source);
         }
-        Process gcc = new ProcessBuilder(
-                        "gcc",
-                        "-shared",
-                        "-fPIC",
-                        "-Wall",
-                        "-Werror",
-                        "-o",
-                        library.toString(),
-                        source.toString(),
-                        "-ldl",
-                        "-lpthread")
-                .inheritIO()
-                .start();
-        if (gcc.waitFor() != 0) {
-            throw new IOException("gcc cannot compile " + source);
+        try (Child gcc = Child.command("gcc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", library.toString())
+                .add(source.toString(), "-ldl", "-lpthread")
+                .converse()) {
+            String errors = gcc.answers().lines().collect(Collectors.joining("\n"));
+            if (gcc.exitCode() != 0) {
+                throw new IOException("gcc cannot compile " + source + ":\n" + errors);
+            }
         }
         return new FaultyLibc(library);
     }

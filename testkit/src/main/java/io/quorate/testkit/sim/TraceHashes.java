@@ -1,9 +1,8 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -44,19 +43,10 @@ public final class TraceHashes {
      */
     public static List<Long> elsewhere(Class<? extends Supplier<ProtocolFactory>> protocol, long from, int count)
             throws IOException {
-        Process process = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:TieredStopAtLevel=1", // The process is short: more compilation costs more than it saves.
-                        "-XX:+UseSerialGC",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        TraceHashes.class.getName(),
-                        protocol.getName(),
-                        Long.toString(from),
-                        Integer.toString(count))
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        String output = Child.java(TraceHashes.class)
+                .add(protocol.getName(), Long.toString(from), Integer.toString(count))
+                .run()
+                .output();
         List<Long> hashes = output.lines()
                 .filter(line -> line.startsWith("hash "))
                 .map(line -> Long.parseLong(line.substring(5)))

@@ -8,10 +8,10 @@ import io.quorate.spi.Protocol;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ProtocolSetup;
 import io.quorate.spi.wire.MessageCodec;
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.verdict.Replay;
 import io.quorate.testkit.sim.Seeds;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -74,13 +74,9 @@ public final class ReplayTest {
                 .substring(introduction.length());
     }
 
-    private static String outputOfViolation(String command, Path directory) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder("sh", "-c", command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(output).isEqualTo(1);
-        return output;
+    private static String outputOfViolation(String command, Path directory) throws IOException {
+        Child.Result result = Child.command("sh", "-c", command).in(directory).run();
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(1);
+        return result.output();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -48,13 +49,10 @@ class ArchiveTest {
     }
 
     private Answer run(Map<String, String> environment, String... command) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
-        builder.environment().keySet().removeAll(List.of("JAVA_HOME", "JAVA_OPTS"));
-        builder.environment().putAll(environment);
-        Process process = builder.redirectErrorStream(true).start();
-        process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Answer(process.waitFor(), output);
+        Child.Command child = Child.command(command).in(directory);
+        child.builder().environment().keySet().removeAll(List.of("JAVA_HOME", "JAVA_OPTS"));
+        Child.Result result = child.with(environment).run();
+        return new Answer(result.exitCode(), result.output());
     }
 
     /** Runs the installed program with the Java runtime of this test. */
@@ -91,11 +89,10 @@ class ArchiveTest {
         String address = FreePorts.address();
         String monitoring = FreePorts.address();
         Path file = ServeCommandTest.example(directory, address, monitoring);
-        ProcessBuilder builder = new ProcessBuilder(program.toString(), "serve", file.toString());
-        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
-        Process server =
-                builder.redirectError(directory.resolve("log").toFile()).start();
-        try {
+        try (Child child = Child.command(program.toString(), "serve", file.toString())
+                .with(Map.of("JAVA_HOME", System.getProperty("java.home")))
+                .converse(directory.resolve("log"))) {
+            Process server = child.process();
             assertThat(server.inputReader(StandardCharsets.UTF_8).readLine()).startsWith("n1 has started");
             assertThat(server.info().commandLine().orElseThrow()).doesNotContain("TieredStopAtLevel");
             assertThat(quorate("lock", "--connect", address, "backup", "--", "printenv", "QUORATE_FENCING_NUMBER"))
@@ -106,8 +103,6 @@ class ArchiveTest {
             }
             server.destroy();
             assertThat(server.waitFor()).isEqualTo(143);
-        } finally {
-            server.destroyForcibly();
         }
     }
 

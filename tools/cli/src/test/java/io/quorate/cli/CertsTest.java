@@ -9,6 +9,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.quorate.api.Outcome;
 import io.quorate.spi.support.HostPort;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -17,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -160,20 +162,11 @@ final class CertsTest {
             nodes.start("n2");
             nodes.start("n3");
             nodes.write("n1");
-            String java =
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString();
-            String[] status = {
-                java,
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "admin",
-                "--connect",
-                nodes.address("n1"),
-                "--tls",
-                "anna.p12",
-                "status"
-            };
+            String[] status = Child.java(Main.class)
+                    .add("admin", "--connect", nodes.address("n1"), "--tls", "anna.p12", "status")
+                    .builder()
+                    .command()
+                    .toArray(String[]::new);
             assertThat(execute("only-for-tests", status)).containsPattern(END);
             assertThat(execute("hunter2", status))
                     .contains("the variable QUORATE_TLS_PASSWORD does not open anna.p12")
@@ -182,19 +175,14 @@ final class CertsTest {
     }
 
     private String execute(String password, String... command) throws IOException, InterruptedException {
-        Path output = directory.resolve("output");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().put("QUORATE_TLS_PASSWORD", password);
-        Process process = builder.start();
-        try {
+        try (Child child = Child.command(command)
+                .in(directory)
+                .with(Map.of("QUORATE_TLS_PASSWORD", password))
+                .start(Files.createTempFile(directory, "output", ".log"))) {
+            Process process = child.process();
             assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
-        } finally {
-            process.destroyForcibly();
+            return child.output();
         }
-        return Files.readString(output);
     }
 
     /** A program on the machine of the leader begins handshakes all the time, and has no certificate. */

@@ -12,6 +12,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -114,14 +115,10 @@ class LockCommandTest {
     }
 
     private Process spawn(String options, String... command) throws IOException {
-        List<String> words = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
-        words.addAll(List.of(arguments(options, command)));
-        Process process = new ProcessBuilder(words).start();
+        Process process = Child.java(Main.class)
+                .add(arguments(options, command))
+                .builder()
+                .start();
         started.add(process.toHandle());
         return process;
     }

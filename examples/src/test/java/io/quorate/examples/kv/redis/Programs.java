@@ -3,13 +3,13 @@ package io.quorate.examples.kv.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** Finds and runs the programs of others. A missing one skips the test, or fails it with {@code -Dredis.required=true}. */
@@ -38,23 +38,7 @@ final class Programs {
     }
 
     /** Runs a program to its end, and returns its output and its errors. */
-    static String run(ProcessBuilder program, String input) throws IOException, InterruptedException {
-        Path output = Files.createTempFile("redis-client", ".log");
-        Process process = program.redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            process.getOutputStream().write(input.getBytes(StandardCharsets.UTF_8));
-            process.getOutputStream().close();
-            boolean ended = process.waitFor(60, TimeUnit.SECONDS);
-            String text = Files.readString(output).strip();
-            assertThat(ended)
-                    .as("%s ends; its output is:%n%s", program.command(), text)
-                    .isTrue();
-            return text;
-        } finally {
-            process.destroyForcibly();
-            Files.delete(output);
-        }
+    static String run(Child.Command program, String input) throws IOException {
+        return program.within(Duration.ofMinutes(1)).run(input).output().strip();
     }
 }

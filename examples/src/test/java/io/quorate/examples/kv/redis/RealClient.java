@@ -5,11 +5,13 @@ import io.lettuce.core.RedisFuture;
 import io.lettuce.core.ScanIterator;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
@@ -40,7 +42,7 @@ enum RealClient {
     private static final Path INSTALLED = Programs.ROOT.resolve(".quorate/redis-clients");
     private static final String INSTALL = "; run examples/src/test/redis-clients/install";
 
-    String run(String task, int port) throws IOException, InterruptedException {
+    String run(String task, int port) throws IOException {
         boolean tour = task.equals("tour");
         return switch (this) {
             case REDIS_CLI -> tour ? cliTour(port) : cli(port, "", "incr", "n");
@@ -52,14 +54,14 @@ enum RealClient {
         };
     }
 
-    private static String cli(int port, String input, String... args) throws IOException, InterruptedException {
+    private static String cli(int port, String input, String... args) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Programs.find("redis-cli", "redis-tools"), "-h", HOST, "-p", Integer.toString(port)));
         command.addAll(List.of(args));
-        return Programs.run(new ProcessBuilder(command), input).replace('\n', ' ');
+        return Programs.run(Child.command(command), input).replace('\n', ' ');
     }
 
-    private static String cliTour(int port) throws IOException, InterruptedException {
+    private static String cliTour(int port) throws IOException {
         String single = cli(port, "set k v\nget k\nexists x\ndecrby n 2\n");
         // With --pipe, redis-cli only counts the replies.
         String piped = cli(port, "incr n\r\nincr n\r\n", "--pipe").replaceFirst(".*errors: 0, replies: 2", "-1 0");
@@ -67,27 +69,24 @@ enum RealClient {
         return String.join(" ", single, piped, transaction, cli(port, "", "--scan"));
     }
 
-    private static String python(String task, int port) throws IOException, InterruptedException {
+    private static String python(String task, int port) throws IOException {
         Path python = Path.of(System.getProperty(
                 "redis.python", INSTALLED.resolve("python/bin/python").toString()));
         Programs.require(Files.isExecutable(python), "redis-py is missing" + INSTALL);
         return Programs.run(
-                new ProcessBuilder(
-                        python.toString(), SCRIPTS.resolve("client.py").toString(), task, Integer.toString(port)),
+                Child.command(python.toString(), SCRIPTS.resolve("client.py").toString(), task, Integer.toString(port)),
                 "");
     }
 
-    private static String node(String library, String task, int port) throws IOException, InterruptedException {
+    private static String node(String library, String task, int port) throws IOException {
         Path modules = INSTALLED.resolve("npm/node_modules");
         Programs.require(
                 Files.isDirectory(modules.resolve(library)), "the npm package " + library + " is missing" + INSTALL);
-        ProcessBuilder node = new ProcessBuilder(
-                Programs.find("node", "nodejs"),
-                SCRIPTS.resolve("client.js").toString(),
-                library,
-                task,
-                Integer.toString(port));
-        node.environment().put("NODE_PATH", modules.toString());
+        Child.Command node = Child.command(
+                        Programs.find("node", "nodejs"),
+                        SCRIPTS.resolve("client.js").toString())
+                .add(library, task, Integer.toString(port))
+                .with(Map.of("NODE_PATH", modules.toString()));
         return Programs.run(node, "");
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -95,21 +96,11 @@ class RedisComparisonTest {
     @ValueSource(ints = {2, 3})
     void randomRequestsGetTheRepliesOfRedis(int protocol) throws IOException {
         int redisPort = FreePorts.next();
-        Process server = new ProcessBuilder(
-                        Programs.find("redis-server", "redis-server"),
-                        "--bind",
-                        "127.0.0.1",
-                        "--port",
-                        Integer.toString(redisPort),
-                        "--save",
-                        "",
-                        "--databases",
-                        "1")
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("redis.log").toFile())
-                .start();
-        try (SingleNode node = new SingleNode(directory)) {
+        Child.Command command = Child.command(Programs.find("redis-server", "redis-server"))
+                .add("--bind", "127.0.0.1", "--port", Integer.toString(redisPort), "--save", "", "--databases", "1")
+                .in(directory);
+        try (Child server = command.start(directory.resolve("redis.log"));
+                SingleNode node = new SingleNode(directory)) {
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(directory.resolve("redis.log"))
                             .content(StandardCharsets.ISO_8859_1)
@@ -122,8 +113,6 @@ class RedisComparisonTest {
                     compare(seed, redis, kv);
                 }
             }
-        } finally {
-            server.destroyForcibly().onExit().join();
         }
     }
 

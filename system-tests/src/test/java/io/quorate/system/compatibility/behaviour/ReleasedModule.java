@@ -5,6 +5,7 @@ import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.system.compatibility.Tool;
 import io.quorate.system.compatibility.programs.PublishedTypes;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
@@ -23,8 +24,6 @@ final class ReleasedModule {
     private static final List<String> OPTIONS = List.of(
             "-ea",
             "-Xmx1g",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
             "--enable-native-access=ALL-UNNAMED",
             "-Djava.awt.headless=true",
             "-Dscenario.max-seeds=1",
@@ -75,8 +74,7 @@ final class ReleasedModule {
         List<Path> classPath = new ArrayList<>(List.of(classes(), directory.resolve("src/test/resources")));
         classPath.addAll(ClassPaths.toRun(release));
         Path report = root.resolve("results.properties");
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        List<String> command = new ArrayList<>(Child.JAVA);
         command.addAll(OPTIONS);
         command.add("-Dtests.root=" + root);
         command.add("-Djava.io.tmpdir=" + Files.createDirectory(root.resolve("tmp")));

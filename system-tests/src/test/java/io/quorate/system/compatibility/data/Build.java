@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.system.compatibility.data.program.Host;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -57,15 +58,8 @@ record Build(String name, Path program, List<Path> libraries) {
 
     /** Returns the command for a JVM that starts quickly and needs little memory. */
     static List<String> java(List<Path> classPath, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-XX:-UsePerfData",
-                "-Dquorate.log=INFO",
-                "-cp",
-                joined(classPath)));
+        List<String> command = new ArrayList<>(Child.JAVA);
+        command.addAll(List.of("-Xmx256m", "-Dquorate.log=INFO", "-cp", joined(classPath)));
         command.addAll(List.of(arguments));
         return command;
     }

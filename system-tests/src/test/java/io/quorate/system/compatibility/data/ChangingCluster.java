@@ -124,7 +124,7 @@ final class ChangingCluster implements AutoCloseable {
     /** Waits until {@code admin status} at one node shows another node in a part, such as {@code learner}. */
     void awaitPart(Node asked, Node node, String part) {
         asked.await("lists " + node.name() + " as '" + part + "'")
-                .pollInterval(Duration.ofMillis(200))
+                .pollInterval(Duration.ofMillis(50))
                 .until(
                         () -> admin(asked, "status")
                                 .exceptionally(Throwable::toString)

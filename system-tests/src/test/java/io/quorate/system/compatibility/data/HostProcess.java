@@ -7,7 +7,7 @@ import io.quorate.coordination.Coordination;
 import io.quorate.raft.RaftFactory;
 import io.quorate.storage.file.FileLogStorage;
 import io.quorate.system.compatibility.data.program.Host;
-import java.io.BufferedReader;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -31,22 +31,19 @@ final class HostProcess implements AutoCloseable {
 
     private final Build build;
     private final Path log;
-    private final Process process;
+    private final Child child;
     private final PrintWriter requests;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<String, CompletableFuture<String>> open = new ConcurrentHashMap<>();
-    private volatile boolean ended;
+    private final CompletableFuture<Void> listening;
 
     HostProcess(Build build, Path log) throws IOException {
         this.build = build;
         this.log = log;
-        process = new ProcessBuilder(build.command(log.getParent()))
-                .redirectError(log.toFile())
-                .start();
-        requests = new PrintWriter(process.outputWriter(StandardCharsets.UTF_8), true);
-        Thread reader = new Thread(this::readAnswers, "answers of " + log.getFileName());
-        reader.setDaemon(true);
-        reader.start();
+        child = Child.command(build.command(log.getParent())).converse(log);
+        requests = new PrintWriter(child.process().outputWriter(StandardCharsets.UTF_8), true);
+        listening = child.listen(line -> complete(line.split("\t", 3)));
+        listening.whenComplete((nothing, failure) -> failOpenRequests());
     }
 
     /** Sends a request. The future fails if the operation fails, or if the process ends first. */
@@ -55,7 +52,7 @@ final class HostProcess implements AutoCloseable {
         CompletableFuture<String> answer = new CompletableFuture<>();
         open.put(number, answer);
         requests.println(number + "\t" + String.join("\t", words));
-        if (ended) {
+        if (listening.isDone()) {
             failOpenRequests();
         }
         return answer.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -97,18 +94,6 @@ final class HostProcess implements AutoCloseable {
         }
     }
 
-    private void readAnswers() {
-        try (BufferedReader answers = process.inputReader(StandardCharsets.UTF_8)) {
-            for (String line = answers.readLine(); line != null; line = answers.readLine()) {
-                complete(line.split("\t", 3));
-            }
-        } catch (IOException e) {
-            open.values().forEach(answer -> answer.completeExceptionally(e));
-        }
-        ended = true;
-        failOpenRequests();
-    }
-
     private void complete(String[] words) {
         // The JVM itself may print a warning, and a killed process may leave a part of a line.
         if (words.length < 3 || !open.containsKey(words[0])) {
@@ -129,7 +114,7 @@ final class HostProcess implements AutoCloseable {
 
     /** Ends the process like {@code kill -9}, and waits until it is gone. */
     void kill() {
-        process.destroyForcibly().onExit().join();
+        child.kill();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.cli.Main;
 import io.quorate.spi.Release;
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -69,7 +70,7 @@ class ReleaseNamesTest {
 
     private static void awaitStatus(Node node, String... lines) {
         node.await("names the releases")
-                .pollInterval(200, TimeUnit.MILLISECONDS)
+                .pollInterval(50, TimeUnit.MILLISECONDS)
                 .untilAsserted(() -> assertThat(status(node)).contains(lines));
     }
 
@@ -83,19 +84,11 @@ class ReleaseNamesTest {
         return out.toString();
     }
 
-    private String statusByCommandOf(Baseline release, Node node) throws IOException, InterruptedException {
-        Path output = directory.resolve("status.txt");
-        Process command = new ProcessBuilder(Build.java(
-                        release.classPath(), Main.class.getName(), "admin", "--connect", node.address(), "status"))
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
-        try {
-            assertThat(command.waitFor(HostProcess.TIMEOUT.toSeconds(), TimeUnit.SECONDS))
-                    .isTrue();
-            return Files.readString(output);
-        } finally {
-            command.destroyForcibly();
-        }
+    private String statusByCommandOf(Baseline release, Node node) throws IOException {
+        return Child.command(Build.java(release.classPath(), Main.class.getName()))
+                .add("admin", "--connect", node.address(), "status")
+                .within(HostProcess.TIMEOUT)
+                .run()
+                .output();
     }
 }
