@@ -58,9 +58,10 @@
     <!-- Higher where tests mostly wait. -->
     <tests.per-core>1</tests.per-core>
     <tests.heap>1g</tests.heap>
-    <!-- The level of the tests, which the profiles quick and deep change. CONTRIBUTING.md explains the tags. -->
+    <!-- The level of the tests, which the profiles quick, gate and deep change. CONTRIBUTING.md explains the tags. -->
     <tests.level>verify</tests.level>
-    <tests.excluded>mutant,search</tests.excluded>
+    <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
+    <tests.left-out>the linters, the slow tests, the compatibility with the releases, the browser, and all real processes except one cluster. .ci/run runs them</tests.left-out>
     <!-- Limits on the seeds of each scenario, and of the searches within one module. Empty for the numbers of the tests. -->
     <tests.scenario-seeds>1</tests.scenario-seeds>
     <tests.search-seeds>10</tests.search-seeds>
@@ -74,8 +75,15 @@
     <tests.optimizing-jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:FreqInlineSize=60 -XX:InlineSmallCode=600 -XX:MaxInlineLevel=8 -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0</tests.optimizing-jvm>
     <!-- Unusual defaults, so that code that depends on them fails: Turkish letters, Arabic digits, Latin-1, UTC+12:45. -->
     <tests.defaults>-Duser.language=tr -Duser.country=TR -Duser.extensions=u-nu-arab -Dfile.encoding=ISO-8859-1 -Duser.timezone=Pacific/Chatham</tests.defaults>
-    <errorprone>-Xplugin:ErrorProne</errorprone>
-    <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings</errorprone.tests>
+    <!-- The linters run only in the profiles gate and deep. The option -g stands for no option. -->
+    <linters.skip>true</linters.skip>
+    <spotless.check.skip>${linters.skip}</spotless.check.skip>
+    <checkstyle.skip>${linters.skip}</checkstyle.skip>
+    <forbiddenapis.skip>${linters.skip}</forbiddenapis.skip>
+    <errorprone>-g</errorprone>
+    <errorprone.tests>-g</errorprone.tests>
+    <!-- Error Prone skips the sources that JMH generates. -->
+    <errorprone.main>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*</errorprone.main>
 
     <guice.version>7.0.0</guice.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -258,6 +266,8 @@
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
               <configurationParameters>junit.jupiter.execution.timeout.default = 10 m
                 junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
+                junit.jupiter.extensions.autodetection.enabled = true
+                quorate.report-skips = true
                 junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
                 junit.jupiter.execution.parallel.enabled = ${tests.parallel}
                 junit.jupiter.execution.parallel.mode.classes.default = concurrent
@@ -373,17 +383,12 @@
 
   <profiles>
     <profile>
-      <!-- The inner loop: no style checks, no slow tests, and few seeds. -->
+      <!-- The inner loop: no real processes. -->
       <id>quick</id>
       <properties>
         <tests.level>quick</tests.level>
-        <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
-        <spotless.check.skip>true</spotless.check.skip>
-        <checkstyle.skip>true</checkstyle.skip>
-        <forbiddenapis.skip>true</forbiddenapis.skip>
+        <tests.excluded>mutant,search,slow,process,compatibility,smoke</tests.excluded>
         <enforcer.skip>true</enforcer.skip>
-        <errorprone>-g</errorprone>
-        <errorprone.tests>-g</errorprone.tests>
       </properties>
       <build>
         <plugins>
@@ -391,6 +396,18 @@
           <plugin><artifactId>maven-source-plugin</artifactId></plugin>
         </plugins>
       </build>
+    </profile>
+    <profile>
+      <!-- For .ci/run: also the linters, the compatibility with the releases, all slow tests, and more seeds. -->
+      <id>gate</id>
+      <properties>
+        <tests.level>gate</tests.level>
+        <tests.excluded>mutant,search</tests.excluded>
+        <tests.left-out>the mutants and the long searches. .ci/run -Pdeep runs them</tests.left-out>
+        <linters.skip>false</linters.skip>
+        <errorprone>${errorprone.main}</errorprone>
+        <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings</errorprone.tests>
+      </properties>
     </profile>
     <profile>
       <!-- Everything: also all mutants and long searches. -->
@@ -402,6 +419,10 @@
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
         <tests.excluded>none</tests.excluded>
+        <tests.left-out>no test</tests.left-out>
+        <linters.skip>false</linters.skip>
+        <errorprone>${errorprone.main}</errorprone>
+        <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings</errorprone.tests>
       </properties>
       <build>
         <plugins>

@@ -17,6 +17,8 @@
     <!-- Simulations compute while the tests of real processes wait. -->
     <tests.per-core>2</tests.per-core>
     <tests.heap>2g</tests.heap>
+    <!-- The simulations pay for the optimizing JIT compiler, if it compiles only their hottest methods. -->
+    <tests.jvm>${tests.optimizing-jvm} -XX:Tier4InvocationThreshold=30000 -XX:Tier4MinInvocationThreshold=4000 -XX:Tier4CompileThreshold=60000</tests.jvm>
   </properties>
 
   <dependencies>
@@ -72,6 +74,20 @@
             <outer.repository>${session.localRepository.basedir}</outer.repository>
           </systemPropertyVariables>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- This module is the last one, so the build ends by naming what its level has left out. -->
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <phase>verify</phase>
+            <goals><goal>run</goal></goals>
+            <configuration>
+              <target><echo level="info" message="The level ${tests.level} leaves out ${tests.left-out}."/></target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

@@ -18,8 +18,6 @@
     <tests.jvm/>
     <!-- The profile peers uses another directory, so that a normal build never contains its classes. -->
     <classes>classes</classes>
-    <!-- Error Prone skips the sources that JMH generates. -->
-    <errorprone>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.*</errorprone>
   </properties>
 
   <dependencies>
@@ -73,12 +71,6 @@
   </build>
 
   <profiles>
-    <profile>
-      <id>quick</id>
-      <properties>
-        <errorprone>-g</errorprone>
-      </properties>
-    </profile>
     <profile>
       <!-- Adds other implementations for ./quorate bench with QUORATE_PEERS=1. Not part of the normal build. -->
       <id>peers</id>

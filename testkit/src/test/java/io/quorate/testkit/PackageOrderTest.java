@@ -4,9 +4,11 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulator uses its oracles and its engine, and neither of them depends on what users call. */
+@Tag("slow")
 class PackageOrderTest {
     private static final String KIT = "io.quorate.testkit";
 

@@ -21,9 +21,11 @@ import java.util.Set;
 import java.util.Stack;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Edits between two releases. Local classes stand for the classes of each release. */
+@Tag("slow")
 class ShapeEditsTest {
     interface Any {}
 

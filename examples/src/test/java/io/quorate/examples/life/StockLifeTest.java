@@ -9,8 +9,10 @@ import io.quorate.api.StateMachine;
 import io.quorate.testkit.sim.LifeSearch;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class StockLifeTest {
     // @start region=releases
     static final StateMachine<Stock> FIRST = StateMachine.of(Stock::new).command(1, Add.class);

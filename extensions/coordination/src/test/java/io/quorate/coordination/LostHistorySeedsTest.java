@@ -9,10 +9,12 @@ import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Restores, recoveries, wiped clusters and old directories under living clients, in the simulator. */
+@Tag("slow")
 class LostHistorySeedsTest {
     private static final int SEEDS =
             Integer.getInteger("simulator.seeds", "deep".equals(System.getProperty("tests.level")) ? 300 : 8);

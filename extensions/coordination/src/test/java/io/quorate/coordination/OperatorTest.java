@@ -20,9 +20,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.assertj.core.groups.Tuple;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An operator lists the locks of a simulated cluster, and ends leases. */
+@Tag("slow")
 class OperatorTest implements LeaseEnding.Clock {
     private static final Duration HOUR = Duration.ofHours(1);
 

@@ -13,12 +13,14 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks of workers that are no members, in the simulator. */
+@Tag("slow")
 class RemoteLocksTest {
     private static final int SEEDS =
             Integer.getInteger("simulator.seeds", "deep".equals(System.getProperty("tests.level")) ? 200 : 4);

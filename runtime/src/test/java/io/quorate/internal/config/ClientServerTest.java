@@ -39,6 +39,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -321,6 +322,7 @@ class ClientServerTest extends ConfCase {
 
     /** None of them keeps its room, or reads its answers. */
     @Test
+    @Tag("slow")
     void allClientsThatANodeAdmitsShareAQuarterOfItsBudgetAsRoom() {
         serve("limits.pending-bytes = 8MiB");
         long budget = 4 << 20;
@@ -441,6 +443,7 @@ class ClientServerTest extends ConfCase {
     }
 
     @Test
+    @Tag("slow")
     void changedFramesLeaveTheReplicaServingAndKeepNoMemory() {
         serve();
         long session = session(admitted("writer"));

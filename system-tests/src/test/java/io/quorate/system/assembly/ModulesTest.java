@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.ServiceLoader;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class ModulesTest {
     }
 
     @Test
+    @Tag("slow")
     void theRuntimeSeesGuiceAndHoconInItsAssemblyOnly() {
         HouseRules.module("io.quorate.internal");
     }

@@ -25,7 +25,7 @@ class BaselineTest {
 
     @Tag(Baseline.TAG)
     @ParameterizedTest
-    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
     void aReleaseHasItsOwnJarsAndTheirLibraries(Baseline release) {
         assertThat(release.classPath())
                 .allMatch(Files::isRegularFile)

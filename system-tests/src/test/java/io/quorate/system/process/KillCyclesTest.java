@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills and restarts processes under load. {@code tools/scripts/kill-cycles} runs this test for a long time. */
 @Timeout(value = 3, unit = TimeUnit.HOURS)
-@Tag("process")
+@Tag("smoke")
 class KillCyclesTest {
     private static final int CYCLES = Integer.getInteger("kill.cycles", 1);
     private static final long SEED = Long.getLong("quorate.seed", 1);

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -131,6 +132,7 @@ class ChangedTypesTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("slow")
     void ofReleasesThatStartTogetherOnlyThatWithAQuorumTakesPart(Protocols protocol) {
         for (long seed = 1; seed <= 10; seed++) { // The order of the first answers matters.
             form(SimSetup.of(protocol.factory(), seed).withNodes(5), FIRST);

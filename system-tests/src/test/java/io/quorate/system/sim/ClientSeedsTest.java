@@ -6,9 +6,11 @@ import io.quorate.Quorate;
 import io.quorate.testkit.sim.ClientSimulation;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches for defects with remote clients. A failure prints the command that repeats its seed. */
+@Tag("slow")
 class ClientSeedsTest {
     private static final int SEEDS = Level.seeds(3, 6, 200);
     private static final long FROM = Long.getLong("quorate.seed", 1);

@@ -21,10 +21,12 @@ import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** An idle replica sleeps through most ticks. Nothing that a user waits for takes longer because of that. */
+@Tag("slow")
 class NapTest {
 
     private static final long IDLE_MILLIS = 3_000;

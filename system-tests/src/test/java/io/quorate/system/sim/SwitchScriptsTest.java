@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Changes the members and the protocol at random, under load and faults. {@code -Dsimulator.seeds=20000} runs 20,000
  * seeds. To run a single seed: {@code ./quorate test SwitchScriptsTest -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
+@Tag("slow")
 class SwitchScriptsTest {
     private static final int SEEDS = Level.seeds(10, 20, 250);
     private static final long FROM = Long.getLong("quorate.seed", 1);
@@ -31,7 +32,6 @@ class SwitchScriptsTest {
 
     /** A flipped bit or a faulty node must not halt the other nodes or change their disks. */
     @Test
-    @Tag("slow")
     void anAbsurdNumberIsNeitherFatalNorKept() {
         int changes = 0;
         for (long seed = 1; seed <= 20; seed++) {

@@ -28,12 +28,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Builds each situation of docs/autopilot.md in the simulator. */
+@Tag("slow")
 class AutopilotTest {
     private static final long STEADY_MILLIS = 11_000;
     private static final long LATE_MILLIS = Fleet.REPLACE_AFTER_MILLIS + 5_000;

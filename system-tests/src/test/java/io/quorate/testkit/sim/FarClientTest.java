@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Remote clients that have thousands of commands under way, 20 ms from their nodes. */
+@Tag("slow")
 class FarClientTest {
     private static final int ONE_WAY_MILLIS = 20;
     private static final SimSetup SETUP = SimSetup.of(Quorate.with().protocol("raft"), 1);
@@ -172,7 +173,6 @@ class FarClientTest {
         assertDecided(burst(far().client(), new Step(), 10_000));
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aWideWindowKeepsOrderAndExactlyOnceAmongFaults(String protocol) {

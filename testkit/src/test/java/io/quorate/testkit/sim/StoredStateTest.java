@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -122,6 +123,7 @@ class StoredStateTest {
     }
 
     @Test
+    @Tag("slow")
     void aCheckDoesNotWaitForEverForADigestThatHangs() throws IOException {
         write(10);
         slowDownExports(cluster.others(leader()).get(0), 3_600);

@@ -142,6 +142,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void findsAStaleRead() {
         isFound(
                 setup -> new ToyProtocol(setup) {
@@ -170,6 +171,7 @@ class SimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void findsAClusterThatDoesNotRecover() {
         isFound(
                 setup -> new ToyProtocol(setup) {

@@ -29,9 +29,10 @@ class PublishedApiTest {
             "io.quorate.internal.session.SessionBounds",
             "io.quorate.internal.state.SnapshotPolicy");
 
+    /** The newest release has passed this comparison with all earlier ones, so the gate needs to build only that one. */
     @Tag(Baseline.TAG)
     @ParameterizedTest
-    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
     void thePresentBuildKeepsTheApiOfARelease(Baseline baseline) throws IOException {
         try (Build release = Build.of(baseline);
                 Build present = Build.present()) {
