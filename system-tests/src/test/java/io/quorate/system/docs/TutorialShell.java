@@ -1,6 +1,5 @@
 package io.quorate.system.docs;
 
-
 import io.quorate.cli.Main;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.BufferedReader;

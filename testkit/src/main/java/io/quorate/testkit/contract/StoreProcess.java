@@ -1,6 +1,5 @@
 package io.quorate.testkit.contract;
 
-
 import io.quorate.testkit.contract.StoreProgram.Task;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.BufferedReader;
