@@ -388,6 +388,7 @@
       <properties>
         <tests.level>quick</tests.level>
         <tests.excluded>mutant,search,slow,process,compatibility,smoke</tests.excluded>
+        <tests.left-out>the linters, the slow tests, the compatibility with the releases, the browser, and the clusters of real processes</tests.left-out>
         <enforcer.skip>true</enforcer.skip>
       </properties>
       <build>

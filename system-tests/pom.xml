@@ -96,6 +96,7 @@
     <profile>
       <!-- The files with the class paths may be left over from an earlier build, so the tests cannot rely on finding them. -->
       <id>deep</id>
+      <properties><tests.jvm>${tests.optimizing-jvm}</tests.jvm></properties>
       <build>
         <plugins>
           <plugin>

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how open files behave on Windows. {@code tools/scripts/windows} runs this class under Wine. */
-@EnabledOnOs(OS.WINDOWS)
 final class OnWindowsTest {
     @TempDir
     Path directory;
@@ -39,6 +38,7 @@ final class OnWindowsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.WINDOWS)
     void noProgramRemovesOrRenamesTheLockOrAFileThatIsWritten() throws IOException {
         try (DiskFile file = disk.open("file")) {
             for (String name : new String[] {RealDisk.LOCK, "file"}) {
@@ -51,6 +51,7 @@ final class OnWindowsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.WINDOWS)
     void anInspectionDoesNotPreventARenaming() throws IOException {
         try (DiskFile inspected = new RealDisk(directory).openToRead("file")) {
             disk.rename("file", "spare");
@@ -60,6 +61,7 @@ final class OnWindowsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.WINDOWS)
     void aReplacementWaitsForAReader() throws Exception {
         FutureTask<Void> replacement = new FutureTask<>(() -> {
             disk.replace("draft", "file");
@@ -76,6 +78,7 @@ final class OnWindowsTest {
     }
 
     @Test
+    @EnabledOnOs(OS.WINDOWS)
     void aRemovalFailsIfTheFileStaysInUse() throws IOException {
         try (DiskFile file = disk.open("file")) {
             assertThatThrownBy(() -> disk.delete("file"))
