@@ -64,6 +64,8 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
+          <!-- The option of .ci/run would slow down the short builds that tests start. -->
+          <excludedEnvironmentVariables>MAVEN_DEBUG_OPTS</excludedEnvironmentVariables>
           <!-- The compatibility tests build earlier commits with the same Maven, settings and repository. -->
           <systemPropertyVariables>
             <outer.home>${maven.home}</outer.home>

@@ -56,6 +56,11 @@
     <outputDirectory>${project.basedir}/target/${classes}</outputDirectory>
     <plugins>
       <plugin>
+        <!-- The tests count what their JVM allocates, so they run one after another, but in two JVMs. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration><forkCount>2</forkCount></configuration>
+      </plugin>
+      <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <annotationProcessorPaths combine.children="append">

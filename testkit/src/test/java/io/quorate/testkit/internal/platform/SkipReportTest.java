@@ -28,6 +28,7 @@ class SkipReportTest {
         report.testDisabled(context.get(), Optional.of("only on Windows"));
 
         assertThat(console)
-                .containsExactly("Skipped in SkipReportTest: no compiler", "Skipped in SkipReportTest: only on Windows");
+                .containsExactly(
+                        "Skipped in SkipReportTest: no compiler", "Skipped in SkipReportTest: only on Windows");
     }
 }
