@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
  * Runs one seed of each check in a normal build, some 20,000 disks. {@code -Dsimulator.seeds=20} runs 20 seeds. A
  * failure names its seed, and {@code -Dsimulator.seeds=1 -Dquorate.seed=17} replays seed 17.
  */
+@Tag("slow")
 final class CrashTest {
     private static final int SEEDS = Integer.getInteger("simulator.seeds", 1);
     private static final int FIRST = Integer.getInteger("quorate.seed", 2); // StorageMutantTest runs seed 1.

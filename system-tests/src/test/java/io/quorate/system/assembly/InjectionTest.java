@@ -46,12 +46,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application gives objects and parts to real replicas of one node, through Guice or through the builder. */
+@Tag("slow")
 class InjectionTest {
     private static final StateMachine<Sum> MACHINE = StateMachine.of(Sum::new).command(1, Add.class);
     private static final Key<Replica<Sum>> REPLICA = new Key<>() {};

@@ -15,9 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Keeps the library easy to find one's way in. */
+@Tag("slow")
 class StructureTest {
     private static final Path ROOT = Repository.ROOT;
     private static final List<String> LIBRARY = List.of(

@@ -31,12 +31,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What only a client in another process can meet: admission, rights, limits and the loss of its node. */
 @Timeout(60)
+@Tag("slow")
 class RemoteClientTest {
     private static final String ALL = "clients.allow.anonymous = [bank]";
 

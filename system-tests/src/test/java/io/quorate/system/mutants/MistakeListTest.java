@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Keeps {@code tools/scripts/mutants.txt} in step with the sources, in the builds that do not try the mistakes. */
+@Tag("slow")
 class MistakeListTest {
     static List<Mistake> mistakes() throws IOException {
         return MistakeList.read();

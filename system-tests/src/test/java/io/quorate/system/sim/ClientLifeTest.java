@@ -23,11 +23,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Remote clients that come and go, return to their nodes, and meet commands of other releases. */
+@Tag("slow")
 class ClientLifeTest {
     private static final SimSetup SETUP = SimSetup.of(Protocols.RAFT.factory(), 1);
 

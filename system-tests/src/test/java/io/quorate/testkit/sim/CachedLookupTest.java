@@ -11,11 +11,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** New directories with {@code members} and {@code join}, in processes that cache a failed lookup as a JVM does. */
+@Tag("slow")
 class CachedLookupTest {
     private static final long CACHE_MILLIS = 10_000;
     private static final long MICROS = 1_000;

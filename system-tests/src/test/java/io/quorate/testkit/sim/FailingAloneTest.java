@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** One scenario for each case of a command that throws. */
 @ParameterizedClass(name = "{0}, stored: {1}")
 @CsvSource({"omnipaxos, false", "omnipaxos, true", "raft, false", "raft, true"})
+@Tag("slow")
 class FailingAloneTest {
     @Parameter(0)
     String protocol;

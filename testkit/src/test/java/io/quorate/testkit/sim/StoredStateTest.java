@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The runtime's rules for a stored state: commits, the length of the log, exports and checks. */
+@Tag("slow")
 class StoredStateTest {
     private static final int SECOND = 1_000;
     private static final int LONGEST_LOG = 100;

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.AnnotatedElementContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.io.TempDirFactory;
  *
  * <p>With an odd seed, commands fail alone. A statement that fails must then leave the export as it was, also when it is repeated.
  */
+@Tag("slow")
 class SqlSearchTest {
     /** A seed takes about a second, so the search runs a third of those that the level allows. */
     private static final int SEEDS = Math.max(1, Integer.getInteger("simulator.seeds", 450) / 3);

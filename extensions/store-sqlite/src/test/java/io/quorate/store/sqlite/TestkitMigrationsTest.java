@@ -21,11 +21,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An application with migrations, tested as its developer would. */
+@Tag("slow")
 class TestkitMigrationsTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final String SEATS = "create table seat(id integer primary key, owner text)";
