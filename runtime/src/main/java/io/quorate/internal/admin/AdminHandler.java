@@ -17,7 +17,7 @@ import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.Proposals;
-import io.quorate.internal.verdict.FailureNotes;
+import io.quorate.internal.verdict.FailingAlone;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Release;
@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Carries out the requests that {@link AdminServer} has admitted. Any thread may call it. */
 public final class AdminHandler {
@@ -46,7 +47,8 @@ public final class AdminHandler {
     private final ReplicaMetrics metrics;
     private final Proposals proposals;
     private final StateReports reports;
-    private final FailureNotes failures;
+    private final Supplier<List<String>> failures;
+    private final FailingAlone failingAlone;
     private final Pilot pilot;
 
     public AdminHandler(
@@ -63,7 +65,8 @@ public final class AdminHandler {
             ReplicaMetrics metrics,
             Proposals proposals,
             StateReports reports,
-            FailureNotes failures,
+            Supplier<List<String>> failures,
+            FailingAlone failingAlone,
             Pilot pilot) {
         this.me = me;
         this.api = api;
@@ -79,6 +82,7 @@ public final class AdminHandler {
         this.proposals = proposals;
         this.reports = reports;
         this.failures = failures;
+        this.failingAlone = failingAlone;
         this.pilot = pilot;
     }
 
@@ -128,10 +132,10 @@ public final class AdminHandler {
 
     private CompletionStage<?> skip(AdminRequest.Skip skip) {
         if (skip.dryRun()) {
-            return CompletableFuture.supplyAsync(() -> new DryRun(true, failures.plan(skip.index())), loop);
+            return CompletableFuture.supplyAsync(() -> new DryRun(true, failingAlone.plan(skip.index())), loop);
         }
         CompletableFuture<Long> result = new CompletableFuture<>();
-        loop.execute(() -> failures.skip(skip.index(), result));
+        loop.execute(() -> failingAlone.skip(skip.index(), result));
         return result;
     }
 
@@ -141,7 +145,7 @@ public final class AdminHandler {
                 .certified(transport.certifiedUntil(), Instant.now());
         NodeView versioned = versions.waitsFor().map(view::with).orElse(view);
         NodeView all = reports.export().map(versioned::with).orElse(versioned);
-        for (String note : failures.notes()) {
+        for (String note : failures.get()) {
             all = all.with(note);
         }
         all = pilot.outlook().map(all::with).orElse(all);

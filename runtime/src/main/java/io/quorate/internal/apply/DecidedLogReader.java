@@ -2,6 +2,7 @@ package io.quorate.internal.apply;
 
 import io.quorate.api.DecidedEntry;
 import io.quorate.api.EntryKind;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.spi.EntryBlock;
@@ -19,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /** Returns decided entries as data, for clients that read the log. Owned by the loop. */
-public final class DecidedLogReader {
+public final class DecidedLogReader implements Component {
     private final EntryLoader entries;
     private final LongSupplier decided;
     private final LongSupplier base;
@@ -73,7 +74,8 @@ public final class DecidedLogReader {
         }
     }
 
-    public void close(String reason) {
+    @Override
+    public void end(String reason) {
         closed = Optional.of(reason);
         open.values().forEach(scan -> scan.completeExceptionally(new IllegalStateException(reason)));
         open.clear();

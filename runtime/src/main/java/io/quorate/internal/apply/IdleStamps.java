@@ -54,8 +54,12 @@ public final class IdleStamps {
     }
 
     /** Saves the time when a voter is gone. If all nodes are being stopped, the next one takes the quorum with it. */
-    public void disconnected(NodeId peer) {
-        if (epoch.active().filter(now -> now.configuration().isVoter(peer)).isPresent() && isWorthSaving()) {
+    public void disconnected(NodeId peer, boolean hears) {
+        if (hears
+                && epoch.active()
+                        .filter(now -> now.configuration().isVoter(peer))
+                        .isPresent()
+                && isWorthSaving()) {
             write();
         }
     }

@@ -1,13 +1,12 @@
 package io.quorate.internal.apply;
 
-import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.log.LocalLog;
 import io.quorate.internal.snapshot.SnapshotScheduler;
 import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.ApplyFailure;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Snapshot;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -137,11 +136,10 @@ public final class Rewind {
 
     private void replay(long before, EntryBlock block) {
         long last = before + block.count();
-        Map<Long, Verdict> verdicts = log.verdicts().decided(before + 1, last);
+        ApplierTasks.Work work = tasks.applying(before + 1, last, List.of(block));
         tasks.step(
                 () -> {
-                    applier.judge(verdicts);
-                    applier.apply(block);
+                    work.run();
                     return applier.isStopped() ? () -> {} : () -> next(last);
                 },
                 this::failed);

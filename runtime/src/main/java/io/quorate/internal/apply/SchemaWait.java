@@ -1,5 +1,6 @@
 package io.quorate.internal.apply;
 
+import io.quorate.internal.request.OpenQuestions;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,12 +41,9 @@ public final class SchemaWait implements Executor {
         }
     }
 
-    /**
-     * Advances time by one tick. Returns true if the wait has ended.
-     *
-     * @param isWatched true if questions wait for a change of the state. They are not asked meanwhile
-     */
-    public boolean tick(boolean isWatched) {
+    /** Advances time by one tick. Questions that wait for a change of the state are asked when the wait ends. */
+    public void tick(OpenQuestions questions) {
+        boolean isWatched = !questions.isEmpty();
         waited = versions.inForce() > inForce ? 0 : waited + (isHolding && (isWatched || !waiting.isEmpty()) ? 1 : 0);
         inForce = versions.inForce();
         boolean wasHolding = isHolding;
@@ -53,7 +51,7 @@ public final class SchemaWait implements Executor {
         if (wasHolding && !isHolding) {
             waiting.forEach(lane::execute);
             waiting.clear();
+            lane.execute(questions::askAll);
         }
-        return wasHolding && !isHolding;
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.ConfigurationChanges;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerReports;
@@ -18,6 +19,7 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Tells the others about this node, and takes the steps of the {@link Rules} while this node leads. Owned by the loop. */
 public final class Autopilot implements Pilot {
@@ -32,6 +34,7 @@ public final class Autopilot implements Pilot {
     private final PeerReports reports;
     private final ConfigurationChanges changes;
     private final Outbox outbox;
+    private final BooleanSupplier hasJustReported;
     private final Profiles profiles = new Profiles();
     private final Pauses pauses = new Pauses();
     private final MemberWatch watch;
@@ -48,7 +51,9 @@ public final class Autopilot implements Pilot {
             CurrentEpoch epoch,
             PeerReports reports,
             ConfigurationChanges changes,
-            Outbox outbox) {
+            Outbox outbox,
+            BooleanSupplier hasJustReported) {
+        this.hasJustReported = hasJustReported;
         this.me = me;
         this.settings = settings;
         this.epoch = epoch;
@@ -60,14 +65,14 @@ public final class Autopilot implements Pilot {
     }
 
     @Override
-    public void tick(boolean hasReported) {
+    public void tick() {
         now++;
         profiles.tick();
         if (epoch.running().isEmpty()) {
             return;
         }
         EpochRun run = epoch.get();
-        if (hasReported) { // In the same frame, so that no node wakes more often.
+        if (hasJustReported.getAsBoolean()) { // In the same frame, so that no node wakes more often.
             run.tellOthersSinceFormatTwo(profile(watch.links(run.configuration())));
         }
         if (now % PERIOD_TICKS == 0) {
@@ -132,8 +137,8 @@ public final class Autopilot implements Pilot {
     }
 
     @Override
-    public void heard(Hello from, Profile profile) {
-        profiles.heard(from, profile);
+    public void register(Routes routes) {
+        routes.fromAnyNode.on(Profile.class, profiles::heard);
     }
 
     @Override

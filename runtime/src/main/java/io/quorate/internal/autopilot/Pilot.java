@@ -3,24 +3,14 @@ package io.quorate.internal.autopilot;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.change.ChangeRequest;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.epoch.EpochRun;
-import io.quorate.internal.wire.RuntimeMessage;
-import io.quorate.spi.Hello;
 import java.util.Optional;
 
 /** What a replica asks of its {@link Autopilot}. Without one, nothing happens. Owned by the loop. */
-public interface Pilot {
+public interface Pilot extends Component {
     /** Only operators change the members. */
     Pilot NONE = new Pilot() {};
-
-    /**
-     * Advances time by one tick.
-     *
-     * @param hasReported true if the replica has sent its progress to the others in this tick
-     */
-    default void tick(boolean hasReported) {}
-
-    default void heard(Hello from, RuntimeMessage.Profile profile) {}
 
     /** Notes that this node has asked another one to let it join. */
     default void knocked(NodeId at) {}

@@ -1,6 +1,8 @@
 package io.quorate.internal.catchup;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.snapshot.SnapshotCatalog;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Ask;
@@ -23,7 +25,7 @@ import java.util.function.Consumer;
  * The transfer of snapshots between replicas: this one sends and downloads. Continues across epochs. Owned by the loop.
  * The caller of {@link #received} has checked that the sender may take part.
  */
-public final class SnapshotTransfers {
+public final class SnapshotTransfers implements Component {
     /**
      * Functions of the replica for its transfers.
      *
@@ -84,7 +86,18 @@ public final class SnapshotTransfers {
         return rate;
     }
 
-    /** Advances the logical time by one tick. */
+    @Override
+    public void register(Routes routes) {
+        routes.fromPeers.on(RuntimeMessage.Standing.class, (from, standing) -> heard(from.node(), standing.fetched()));
+        routes.fromPeers.on(OfSnapshot.class, (from, message) -> received(from.node(), message));
+    }
+
+    @Override
+    public boolean isIdle() {
+        return rate.isIdle();
+    }
+
+    @Override
     public void tick() {
         rate.tick();
         server.tick();

@@ -2,9 +2,12 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Change;
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.ConnectedNodes;
+import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.ReplicaParts;
@@ -19,12 +22,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Handles configuration changes: requests of this node's clients, and requests to the leader. Owned by the loop. */
-public final class ConfigurationChanges {
+public final class ConfigurationChanges implements Component {
     private static final GuardedLogger LOG = new GuardedLogger(ConfigurationChanges.class);
 
     private static final String ELSEWHERE = "this replica does not take part, ask another one: ";
@@ -34,6 +35,7 @@ public final class ConfigurationChanges {
 
     private final ReplicaParts<?> parts;
     private final CurrentEpoch epoch;
+    private final PeerConnections connections;
     /** Returns the reason why this replica does not take part. */
     private final Supplier<String> health;
 
@@ -49,10 +51,11 @@ public final class ConfigurationChanges {
             CurrentEpoch epoch,
             PeerReports peerReports,
             ConnectedNodes connected,
-            Function<String, CompletionStage<Hello>> probes,
+            PeerConnections connections,
             Supplier<String> health) {
         this.parts = parts;
         this.epoch = epoch;
+        this.connections = connections;
         this.health = health;
         this.context = new ChangeContext(
                 self,
@@ -62,7 +65,7 @@ public final class ConfigurationChanges {
                 this::view,
                 () -> epoch.get().protocol,
                 this::askLeader,
-                probes,
+                connections::probe,
                 parts.settings().initialCluster().members().keySet());
         this.driver = new ChangeDriver(context);
         this.release = new LeadershipRelease(context, connected);
@@ -155,6 +158,7 @@ public final class ConfigurationChanges {
     }
 
     /** True if this replica drives no change, and does not hand over leadership. */
+    @Override
     public boolean isIdle() {
         return driver.isIdle() && release.isIdle() && rollCall.isIdle();
     }
@@ -175,34 +179,32 @@ public final class ConfigurationChanges {
         }
     }
 
-    /**
-     * Advances time by one tick.
-     *
-     * @param moved returns the addresses of members that this node has found elsewhere than the configuration says
-     */
-    public void tick(Supplier<Map<NodeId, String>> moved) {
+    @Override
+    public void tick() {
         if (takesPart()) {
             rollCall.tick();
             driver.tick();
             if (++ticks % ADOPTION_TICKS == 0) {
-                driver.adopt(moved.get(), parts.settings().address());
+                driver.adopt(connections.moved(), parts.settings().address());
             }
             release.tick();
         }
     }
 
+    @Override
     public void end(String reason) {
         driver.end(reason);
         release.end();
     }
 
-    /** Notes a frame of a start that counts. */
-    public void heard(Hello from) {
-        rollCall.heard(from);
+    @Override
+    public void register(Routes routes) {
+        routes.frames.on(rollCall::heard);
+        routes.fromAnyNode.on(OfChange.class, this::received);
     }
 
     /** Handles a message of a member: a request to this node as the leader, or the answer of the leader. */
-    public void received(Hello from, OfChange message) {
+    private void received(Hello from, OfChange message) {
         if (!takesPart() || !epoch.get().isPeer(from)) {
             return;
         }

@@ -7,6 +7,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.clients.RemoteCaller.Ticket;
 import io.quorate.internal.clients.RightNames.Rights;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.join.Lineage;
 import io.quorate.internal.lanes.Lanes;
@@ -39,7 +40,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /** Admits remote clients, reads their frames, and tells them how this node stands. Thread-safe. */
-public final class ClientServer implements Reception {
+public final class ClientServer implements Reception, Component {
     private final String cluster;
     private final ClientSettings settings;
     private final Lanes lanes;
@@ -270,6 +271,7 @@ public final class ClientServer implements Reception {
     }
 
     /** Tells the clients of a change, and sends the answers for which the transport had no room. Called on the loop. */
+    @Override
     public void tick() {
         if (rights.isEmpty()) {
             return;
@@ -314,6 +316,7 @@ public final class ClientServer implements Reception {
     }
 
     /** True if no answer waits for the transport. */
+    @Override
     public boolean isIdle() {
         return unflushed.isEmpty();
     }

@@ -186,7 +186,7 @@ final class ReadyExecutor {
         stamp(block, range);
         log.cache().append(range.first(), block);
         log.configurations().append(range.with(block));
-        log.verdicts().append(range.first(), block);
+        log.listener().append(range.first(), block);
         return block;
     }
 

@@ -4,6 +4,7 @@ import io.quorate.api.Role;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.apply.IdleStamps;
 import io.quorate.internal.change.LeadershipRelease;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Applier;
@@ -13,7 +14,7 @@ import io.quorate.internal.state.Applier;
  * timers. A better voter has applied the entry at which this one stands still. If there is no such entry, a stamp becomes
  * one. So leadership stays where it is if all state machines hang. Owned by the loop.
  */
-public final class BusyLeader {
+public final class BusyLeader implements Component {
     private final StateReports reports;
     private final LeadershipRelease release;
     private final Applier applier;
@@ -36,7 +37,7 @@ public final class BusyLeader {
         this.stamps = stamps;
     }
 
-    /** Advances time by one tick. */
+    @Override
     public void tick() {
         if (!reports.isBusy()) {
             release.responds();

@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.internal.component.Note;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerReports;
@@ -13,7 +14,9 @@ import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Ticks;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Judges if this replica can serve clients. Uses the reports of other members, so it notices a lost quorum and a
@@ -68,7 +71,7 @@ public final class HealthMonitor {
             String fetching,
             Optional<ApplyFailure> failure,
             Optional<String> busy,
-            String alarm) {}
+            Supplier<List<Note>> notes) {}
 
     public HealthMonitor(Hello me, PeerReports reports) {
         this.self = me.node();
@@ -230,13 +233,13 @@ public final class HealthMonitor {
                 "the voters have not elected a leader yet" + election.advice() + movedHere(epoch.configuration());
             case NO_QUORUM -> withoutQuorum(epoch.configuration(), facts);
             case CATCHING_UP -> epoch.learning().isEmpty() ? lag(facts.applied) : epoch.learning();
-            default -> facts.alarm;
+            default -> Note.join(facts.notes.get());
         };
     }
 
     private String withoutQuorum(Configuration configuration, Facts facts) {
         if (contradicts) {
-            return "does not use its leader, because " + facts.alarm;
+            return "does not use its leader, because " + Note.join(facts.notes.get());
         }
         return reports.missingQuorum(configuration, self, leader.equals(Optional.of(self)))
                         .or(() -> missingSnapshots)

@@ -2,6 +2,7 @@ package io.quorate.internal.join;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
@@ -27,7 +28,7 @@ import java.util.function.Consumer;
  * Adds a new directory to a cluster. The node either forms a new cluster together with others, or joins an existing
  * one. Owned by the loop.
  */
-public final class ClusterFormation {
+public final class ClusterFormation implements Component {
     private static final GuardedLogger LOG = new GuardedLogger(ClusterFormation.class);
 
     /** Limited, because the reason depends on messages of other nodes. */
@@ -73,6 +74,7 @@ public final class ClusterFormation {
         return identity.genesis();
     }
 
+    @Override
     public void tick() {
         forming.ifPresent(FormationProtocol::tick);
         exclusion.tick();
@@ -111,10 +113,11 @@ public final class ClusterFormation {
      */
     public void refuse(String reason, Runnable written) {
         writer.write(LogWrite.of(Cell.IDENTITY, IdentityFormat.encode(identity.refused(reason))), written);
-        end();
+        end(reason);
     }
 
-    public void end() {
+    @Override
+    public void end(String reason) {
         ended = true;
         forming = Optional.empty();
     }

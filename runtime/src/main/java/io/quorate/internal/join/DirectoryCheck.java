@@ -3,6 +3,9 @@ package io.quorate.internal.join;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Note;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.epoch.CurrentEpoch;
@@ -12,6 +15,7 @@ import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.setup.ReplicaControl;
 import io.quorate.internal.wire.Outbox;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Entered;
 import io.quorate.internal.wire.RuntimeMessage.Entering;
 import io.quorate.internal.wire.RuntimeMessage.OfStart;
@@ -32,7 +36,7 @@ import java.util.stream.Collectors;
  * Finds copies of directories. Judges the starts of other nodes, and asks them to accept the start of this replica
  * before it takes part. Owned by the loop.
  */
-public final class DirectoryCheck {
+public final class DirectoryCheck implements Component {
     private static final GuardedLogger LOG = new GuardedLogger(DirectoryCheck.class);
     /** The time between two looks for new facts about the other members. They are stored much later anyway. */
     private static final int NOTE_TICKS = Ticks.ofMillis(100);
@@ -129,7 +133,9 @@ public final class DirectoryCheck {
 
     /** Returns the reason why this replica does not take part yet; empty if it does not wait. */
     public Optional<String> waitsFor() {
-        return admission.isOpen() ? Optional.empty() : Optional.of(types.note(admission.waitsFor()));
+        return admission.isOpen()
+                ? Optional.empty()
+                : Optional.of(types.conflict().map(note -> note.text() + "; ").orElse("") + admission.waitsFor());
     }
 
     public void whenOpen(Runnable task) {
@@ -147,6 +153,32 @@ public final class DirectoryCheck {
         admission.end();
     }
 
+    @Override
+    public void end(String reason) {
+        end();
+    }
+
+    @Override
+    public void register(Routes routes) {
+        routes.fromAnyNode.on(OfStart.class, this::received);
+        routes.fromAnyNode.on(RuntimeMessage.Types.class, this::compareTypes);
+        routes.connections.on(peer -> outbox.tell(peer.node(), types.message()));
+        routes.disconnections.on(types::disconnected);
+    }
+
+    private void compareTypes(Hello from, RuntimeMessage.Types told) {
+        types.received(from.node(), told);
+        if (!control.hears()) {
+            outbox.reply(from, types.message()); // The member can then tell operators why this replica has halted.
+        }
+    }
+
+    @Override
+    public Optional<Note> healthNote() {
+        return types.conflict();
+    }
+
+    @Override
     public void tick() {
         guard.tick();
         admission.tick();

@@ -3,6 +3,10 @@ package io.quorate.internal.join;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Note;
+import io.quorate.internal.component.Routes;
+import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.WaitingNodes;
@@ -25,7 +29,7 @@ import java.util.TreeSet;
  * moved on, their files name only each other, so with empty directories they would find no node that knows it. Therefore each
  * member probes their addresses, and tells a new directory there of the cluster. Owned by the loop.
  */
-public final class SecondCluster {
+public final class SecondCluster implements Component {
     private static final GuardedLogger LOG = new GuardedLogger(SecondCluster.class);
 
     /** Half of the time for which a founder waits. */
@@ -42,6 +46,8 @@ public final class SecondCluster {
     private final Map<NodeId, String> settings;
     private final PeerConnections connections;
     private final WaitingNodes waiting;
+    private final CurrentEpoch current;
+    private final ClusterFormation formation;
     private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
 
     private final Map<String, Guest> guests = new TreeMap<>();
@@ -53,18 +59,34 @@ public final class SecondCluster {
     private long now;
 
     /** Creates a watch over the addresses in the genesis and in the settings. */
-    public SecondCluster(Hello me, Map<NodeId, String> settings, PeerConnections connections, WaitingNodes waiting) {
+    public SecondCluster(
+            Hello me,
+            Map<NodeId, String> settings,
+            PeerConnections connections,
+            WaitingNodes waiting,
+            CurrentEpoch current,
+            ClusterFormation formation) {
         this.me = me;
         this.settings = settings;
         this.connections = connections;
         this.waiting = waiting;
+        this.current = current;
+        this.formation = formation;
     }
 
-    /** Advances time by one tick, on a replica that takes part. */
-    public void tick(EpochRun epoch, Configuration genesis) {
+    @Override
+    public void register(Routes routes) {
+        routes.connections.on(
+                peer -> connected(peer, current.get(), formation.genesis().orElseThrow()));
+    }
+
+    @Override
+    public void tick() {
         if (++now % PERIOD_TICKS != 0) {
             return;
         }
+        EpochRun epoch = current.get();
+        Configuration genesis = formation.genesis().orElseThrow();
         report = now - reportedAt > REPORT_TICKS ? "" : report;
         Set<String> addresses = new TreeSet<>(settings.values());
         genesis.members().forEach(member -> addresses.add(member.address()));
@@ -118,7 +140,7 @@ public final class SecondCluster {
     }
 
     /** Greets a guest as soon as it is connected. */
-    public void connected(Hello peer, EpochRun epoch, Configuration genesis) {
+    private void connected(Hello peer, EpochRun epoch, Configuration genesis) {
         if (guests.values().stream().anyMatch(guest -> guest.process.isSameStart(peer))) {
             greet(peer.node(), epoch, genesis);
         }
@@ -146,8 +168,8 @@ public final class SecondCluster {
         warnings.warn("second cluster", () -> me.node() + ": " + report);
     }
 
-    /** Adds the sign of a second cluster, if there is one, to the other notes of the health. */
-    public String note(String other) {
-        return report.isEmpty() || other.isEmpty() ? report + other : report + "; " + other;
+    @Override
+    public Optional<Note> healthNote() {
+        return Note.alarm("second cluster", report);
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.internal.join;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.StartException;
+import io.quorate.internal.component.Note;
 import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.internal.shape.Shape;
 import io.quorate.internal.shape.ShapeEdits;
@@ -213,16 +214,10 @@ public final class TypeAgreement {
         return heard.containsKey(node) && !conflictsWith(node);
     }
 
-    /**
-     * Describes a conflict for the health.
-     *
-     * @param other another note, which comes second; may be empty
-     * @return both notes; empty if there is none
-     */
-    public String note(String other) {
-        if (conflicts.isEmpty()) {
-            return other;
-        }
-        return conflicts.values().iterator().next() + (other.isEmpty() ? "" : "; " + other);
+    /** Describes a conflict for the health. */
+    Optional<Note> conflict() {
+        return Note.alarm(
+                "types",
+                conflicts.isEmpty() ? "" : conflicts.values().iterator().next());
     }
 }

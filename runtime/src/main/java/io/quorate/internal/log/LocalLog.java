@@ -7,29 +7,29 @@ package io.quorate.internal.log;
  * @param cache the newest entries
  * @param configurations the configurations in the log
  * @param writer writes to the disk
- * @param verdicts the verdicts in the log
+ * @param listener follows the entries
  * @param entries loads entries from the cache or the disk
  */
 public record LocalLog(
         LogCache cache,
         ConfigurationHistory configurations,
         LogWriter writer,
-        LoggedVerdicts verdicts,
+        LogListener listener,
         EntryLoader entries) {
     /** Creates the log of recovered parts. */
-    public LocalLog(LogCache cache, ConfigurationHistory configurations, LogWriter writer, LoggedVerdicts verdicts) {
-        this(cache, configurations, writer, verdicts, new EntryLoader(cache, writer));
+    public LocalLog(LogCache cache, ConfigurationHistory configurations, LogWriter writer, LogListener listener) {
+        this(cache, configurations, writer, listener, new EntryLoader(cache, writer));
     }
 
-    /** Creates the log of an application that has no verdicts. */
+    /** Creates a log without a listener. */
     public LocalLog(LogCache cache, ConfigurationHistory configurations, LogWriter writer) {
-        this(cache, configurations, writer, new LoggedVerdicts(false));
+        this(cache, configurations, writer, LogListener.NONE);
     }
 
     /** Forgets the entries from an index on. The caller also removes them from the disk. */
     public void truncate(long from) {
         cache.truncate(from);
         configurations.truncate(from);
-        verdicts.truncate(from);
+        listener.truncate(from);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.internal.log;
 
 import io.quorate.api.DurationHistogram;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.data.IdentityFormat;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogStorage;
@@ -29,7 +30,7 @@ import java.util.function.LongSupplier;
  * <p>Calls and callbacks run on the loop. Only the storage runs on the lane of the writer. A read keeps its place
  * between the writes, so it sees the log as it was at the time of the call.
  */
-public final class LogWriter {
+public final class LogWriter implements Component {
     /**
      * The time after which a request to the disk counts as hanging: about two election timeouts. By then, the other
      * nodes have another leader. A healthy disk is not slower.
@@ -202,7 +203,7 @@ public final class LogWriter {
         return durable;
     }
 
-    /** Advances time by one tick. */
+    @Override
     public void tick() {
         ticksUnderWay += busy ? 1 : 0;
         ticksWithNotes = notes.isEmpty() ? 0 : ticksWithNotes + 1;

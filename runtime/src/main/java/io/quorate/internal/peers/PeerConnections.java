@@ -4,9 +4,12 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.catchup.EntryServer;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.epoch.KnownNodes;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Transport;
 import io.quorate.spi.support.Ticks;
@@ -19,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /** Connects this replica to the nodes of its {@link AddressBook}. Owned by the loop. */
-public final class PeerConnections {
+public final class PeerConnections implements Component {
     /** The time between two looks at the nodes that wait, and at the members that do not answer. */
     private static final int PERIOD_TICKS = Ticks.ofMillis(500);
 
@@ -98,7 +101,18 @@ public final class PeerConnections {
         return dialled.containsValue(address);
     }
 
-    /** Advances time by one tick. */
+    @Override
+    public void register(Routes routes) {
+        routes.fromPeers.on(RuntimeMessage.Moved.class, (from, moved) -> told(from, moved.entry()));
+        routes.fromPeers.on(RuntimeMessage.Want.class, (from, want) -> entryServer.want(from.node(), want));
+        // A removed node remains a peer for a while, or for as long as a member misses the epoch.
+        routes.fromAnyNode.on(
+                RuntimeMessage.Profile.class,
+                (from, profile) ->
+                        epoch.running().filter(now -> now.hasRemoved(from)).ifPresent(now -> stranger(from)));
+    }
+
+    @Override
     public void tick() {
         if (knowsMembers && ++ticks % PERIOD_TICKS == 0) {
             redial();
@@ -112,7 +126,7 @@ public final class PeerConnections {
     }
 
     /** Notes an entry with the new address of a member, unless this node's log has it or has gone on. */
-    public void told(Hello from, Configuration entry) {
+    private void told(Hello from, Configuration entry) {
         if (!book.hides(from) && epoch.get().lacks(entry)) {
             book.told(from.node(), entry);
         }
@@ -128,6 +142,11 @@ public final class PeerConnections {
         epoch.running()
                 .filter(now -> !now.status().configuration().contains(from.node(), from.incarnation()))
                 .ifPresent(now -> waits(from, true));
+    }
+
+    /** Notes a connection to a node that may wait to become a member. */
+    public void answered(Hello peer) {
+        reports.waiting().answered(peer);
     }
 
     /** Notes a node that is no longer a member, or that this node does not know as one yet. */

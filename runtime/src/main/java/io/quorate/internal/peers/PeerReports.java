@@ -4,8 +4,11 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
@@ -26,7 +29,7 @@ import java.util.function.Predicate;
  * to become members. Nodes are identified by id and incarnation: a node with a member's name but another directory is a
  * different node. Owned by the loop.
  */
-public final class PeerReports {
+public final class PeerReports implements Component {
     /** The time after which a node without a report counts as unreachable. */
     public static final long REACHABLE_TICKS = Ticks.ofMillis(3_000);
 
@@ -51,7 +54,14 @@ public final class PeerReports {
     /** Creates an empty collection of reports. */
     public PeerReports() {}
 
-    /** Advances time by one tick. */
+    @Override
+    public void register(Routes routes) {
+        routes.fromPeers.on(Standing.class, this::heard);
+        routes.fromPeers.on(StateReport.class, this::reported);
+        routes.fromPeers.on(RuntimeMessage.Exporting.class, (from, message) -> exports(from.node()));
+    }
+
+    @Override
     public void tick() {
         now++;
         waiting.tick();

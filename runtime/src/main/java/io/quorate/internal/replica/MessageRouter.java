@@ -1,32 +1,21 @@
 package io.quorate.internal.replica;
 
 import io.quorate.api.NodeId;
-import io.quorate.internal.apply.IdleStamps;
-import io.quorate.internal.apply.StateHome;
-import io.quorate.internal.autopilot.Pilot;
-import io.quorate.internal.catchup.EntryServer;
-import io.quorate.internal.catchup.SnapshotTransfers;
-import io.quorate.internal.change.ConfigurationChanges;
+import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.data.InitialCluster;
-import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochAnnouncer;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.epoch.EpochTransition;
-import io.quorate.internal.health.ReplicaMetrics;
-import io.quorate.internal.health.StateReports;
 import io.quorate.internal.join.ClusterFormation;
 import io.quorate.internal.join.DirectoryCheck;
 import io.quorate.internal.join.Lineage;
 import io.quorate.internal.join.SecondCluster;
-import io.quorate.internal.join.TypeAgreement;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerReleases;
-import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.ReplicaControl;
-import io.quorate.internal.verdict.VerdictExchange;
 import io.quorate.internal.wire.Frame;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeCodec;
@@ -34,10 +23,12 @@ import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Channel;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Message;
-import io.quorate.spi.Origin;
 import java.util.List;
 
-/** Passes messages of other replicas to the responsible component. Owned by the loop. */
+/**
+ * Decides which frames count, and tells outsiders of the cluster. All other messages go to the core, or to the components that
+ * have registered in {@link Routes}. Owned by the loop.
+ */
 final class MessageRouter {
     private final Hello me;
     private final ReplicaControl control;
@@ -46,22 +37,12 @@ final class MessageRouter {
     private final ClusterFormation formation;
     private final SecondCluster secondCluster;
     private final DirectoryCheck directories;
-    private final TypeAgreement types;
     private final PeerConnections connections;
     private final ConnectedNodes connected;
-    private final PeerReports peerReports;
     private final PeerReleases releases;
     private final EpochAnnouncer announcer;
     private final EpochTransition transition;
-    private final ConfigurationChanges changes;
-    private final IdleStamps stamps;
-    private final StateReports reports;
-    private final ReplicaMetrics metrics;
-    private final EntryServer entryServer;
-    private final SnapshotTransfers transfers;
-    private final StateHome state;
-    private final VerdictExchange verdicts;
-    private final Pilot pilot;
+    private final Routes routes;
     /** The address of frames from nodes that know only the name of the cluster. */
     private final Frame.Address name;
 
@@ -77,22 +58,12 @@ final class MessageRouter {
             ClusterFormation formation,
             SecondCluster secondCluster,
             DirectoryCheck directories,
-            TypeAgreement types,
             PeerConnections connections,
             ConnectedNodes connected,
-            PeerReports peerReports,
             PeerReleases releases,
             EpochAnnouncer announcer,
             EpochTransition transition,
-            ConfigurationChanges changes,
-            IdleStamps stamps,
-            StateReports reports,
-            ReplicaMetrics metrics,
-            EntryServer entryServer,
-            SnapshotTransfers transfers,
-            StateHome state,
-            VerdictExchange verdicts,
-            Pilot pilot) {
+            Routes routes) {
         this.me = me;
         this.control = control;
         this.epoch = epoch;
@@ -100,22 +71,12 @@ final class MessageRouter {
         this.formation = formation;
         this.secondCluster = secondCluster;
         this.directories = directories;
-        this.types = types;
         this.connections = connections;
         this.connected = connected;
-        this.peerReports = peerReports;
         this.releases = releases;
         this.announcer = announcer;
         this.transition = transition;
-        this.changes = changes;
-        this.stamps = stamps;
-        this.reports = reports;
-        this.metrics = metrics;
-        this.entryServer = entryServer;
-        this.transfers = transfers;
-        this.state = state;
-        this.verdicts = verdicts;
-        this.pilot = pilot;
+        this.routes = routes;
         this.name = new Frame.Address(InitialCluster.fingerprint(me.cluster()), 0, 0);
         this.home = name;
     }
@@ -180,22 +141,18 @@ final class MessageRouter {
 
     /** Handles a new connection to a peer, if its start counts. */
     void joined(Hello peer) {
-        peerReports.waiting().answered(peer);
+        connections.answered(peer);
         outbox.connected(peer.node());
         epoch.active().ifPresent(now -> {
             now.connected(peer);
-            secondCluster.connected(peer, now, formation.genesis().orElseThrow());
-            outbox.tell(peer.node(), types.message());
+            routes.connections.pass(peer);
         });
     }
 
     void disconnected(NodeId peer) {
         connected.remove(peer);
         outbox.disconnected(peer);
-        types.disconnected(peer);
-        if (control.hears()) {
-            stamps.disconnected(peer);
-        }
+        routes.disconnections.pass(peer);
     }
 
     void received(Hello from, Frame.Reader frame) {
@@ -211,7 +168,7 @@ final class MessageRouter {
         if (!control.hears() || !directories.heard(from, frame.writes())) {
             return;
         }
-        changes.heard(from);
+        routes.frames.pass(from);
         if (connections.isHidden(from)) {
             epoch.running().ifPresent(now -> announce(now, from));
         } else {
@@ -254,66 +211,25 @@ final class MessageRouter {
             connections.blank(from);
         } else if (message instanceof RuntimeMessage.Genesis genesis) {
             formation.genesis(genesis.configuration());
-        } else if (message instanceof RuntimeMessage.OfStart ofStart) {
-            directories.received(from, ofStart);
-        } else if (message instanceof RuntimeMessage.Types told) {
-            compareTypes(from, told);
         } else if (message instanceof RuntimeMessage.EpochAnnouncement announcement) {
             epoch.active().ifPresent(now -> transition.told(now, announcement));
             formation.told(from.node(), announcement);
             formation.others().ifPresent(connections::dial);
-        } else if (message instanceof RuntimeMessage.OfChange ofChange) {
-            changes.received(from, ofChange);
-        } else if (message instanceof RuntimeMessage.Profile profile) {
-            pilot.heard(from, profile);
-            // A removed node remains a peer for a while, or for as long as a member misses the epoch.
-            epoch.running().filter(now -> now.hasRemoved(from)).ifPresent(now -> connections.stranger(from));
-        } else {
-            epoch.active().ifPresent(now -> receivedInEpoch(now, from, inEpoch, message));
+        } else if (!routes.fromAnyNode.pass(from, message) && epoch.active().isPresent()) {
+            receivedInEpoch(epoch.get(), from, inEpoch, message);
         }
     }
 
-    private void compareTypes(Hello from, RuntimeMessage.Types told) {
-        types.received(from.node(), told);
-        if (!control.hears()) {
-            outbox.reply(from, types.message()); // The member can then tell operators why this replica has halted.
-        }
-    }
-
-    /** Handles a message that only peers may send: the members, and those of the previous epoch. A report for a verdict counts from any node. */
+    /** Handles a message that only peers may send: the members, and those of the previous epoch. */
     private void receivedInEpoch(EpochRun now, Hello from, long inEpoch, RuntimeMessage message) {
-        if (message instanceof RuntimeMessage.OfVerdict report) {
-            verdicts.heard(new Origin(from.node(), OriginNumber.of(from)), report);
-        } else if (now.isPeer(from)) {
-            passToReplica(now, from, message);
+        if (now.isPeer(from)) {
+            routes.fromPeers.pass(from, message);
+            if (message instanceof RuntimeMessage.Standing standing && now.isNewsTo(standing)) {
+                announce(now, from);
+            }
             now.received(from, inEpoch, message);
         } else if (message instanceof RuntimeMessage.Standing) {
             answerNonMember(now, from);
-        }
-    }
-
-    /** Passes a message of a member to the parts that outlive an epoch. {@link EpochRun} gets every message, too. */
-    private void passToReplica(EpochRun now, Hello from, RuntimeMessage message) {
-        if (message instanceof RuntimeMessage.Standing standing) {
-            peerReports.heard(from, standing);
-            transfers.heard(from.node(), standing.fetched());
-            metrics.heard(from.node(), standing.applied(), now.status().decided());
-            if (now.isNewsTo(standing)) {
-                announce(now, from);
-            }
-        } else if (message instanceof RuntimeMessage.StateReport report) {
-            peerReports.reported(from, report);
-            reports.reported(from.node(), report);
-        } else if (message instanceof RuntimeMessage.Moved moved) {
-            connections.told(from, moved.entry());
-        } else if (message instanceof RuntimeMessage.Exporting) {
-            peerReports.exports(from.node());
-        } else if (message instanceof RuntimeMessage.Library library) {
-            state.heard(from.node(), library);
-        } else if (message instanceof RuntimeMessage.Want want) {
-            entryServer.want(from.node(), want);
-        } else if (message instanceof RuntimeMessage.OfSnapshot ofSnapshot) {
-            transfers.received(from.node(), ofSnapshot);
         }
     }
 

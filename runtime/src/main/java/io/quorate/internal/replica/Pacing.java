@@ -7,6 +7,7 @@ import io.quorate.internal.apply.DueTimers;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.apply.Subscriptions;
 import io.quorate.internal.catchup.EntryServer;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.request.ArrivedCommands;
@@ -33,7 +34,7 @@ import io.quorate.spi.Status;
  * <p>The next tick ends each delay, and the first decision of a tick is never delayed. Neither are writes and
  * acknowledgements. {@code SimulatedCostsTest} counts what the delays save. Owned by the loop.
  */
-final class Pacing {
+final class Pacing implements Component {
     /** With a slower disk or state machine, an early start of the replication is worth more than a large batch. */
     private static final long SLOW_WRITE_NANOS = 1_500_000;
 
@@ -81,8 +82,8 @@ final class Pacing {
         this.open = requests.proposals().open();
     }
 
-    /** Advances time by one tick. */
-    void tick() {
+    @Override
+    public void tick() {
         decisionsInTick = 0;
     }
 

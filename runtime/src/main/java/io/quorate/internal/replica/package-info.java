@@ -3,15 +3,16 @@
  *
  * <ul>
  *   <li>{@code LocalReplica} is the API. It passes the calls of clients and of the transport to the loop.
- *   <li>{@code ReplicaAssembly} creates the parts, and gives each one its collaborators.
- *   <li>{@code ReplicaLoop} begins the replica, orders the steps of each turn, and ends it.
- *   <li>{@code MessageRouter} passes the messages of other nodes to the parts.
+ *   <li>{@code ReplicaAssembly} creates the components, gives each one its collaborators, and lists them.
+ *   <li>{@code ReplicaStart} leads the replica into its first epoch, and into each later one.
+ *   <li>{@code ReplicaLoop} orders the steps of each turn, and ends the replica.
+ *   <li>{@code MessageRouter} passes the messages of other nodes to the components that have registered for them.
  *   <li>{@code Pacing} decides when work waits for a larger batch, and when a thread or a node is woken.
  * </ul>
  *
- * <p>A new part gets its collaborators in its constructor, a line in the assembly, and its calls in the loop. If it
- * must stop the replica, it gets a {@code ReplicaControl}. A part with timed work belongs in both {@code ReplicaLoop.tick} and
- * {@code ReplicaLoop.isIdle}; otherwise a nap delays that work.
+ * <p>A new component implements {@code Component}, and the assembly creates and lists it. That gives it ticks, messages, a note
+ * in the health, and an end. If it must stop the replica, it gets a {@code ReplicaControl}. While it has timed work, it must
+ * not be idle, or a nap delays that work.
  *
  * <p>All parts live until the replica ends, except the {@code EpochRun} in {@code CurrentEpoch}. The state machine, the
  * waiting commands and the download of a snapshot therefore continue when an epoch ends.

@@ -1,6 +1,7 @@
 package io.quorate.internal.request;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.data.KnownLeader;
 import java.util.Optional;
 
@@ -16,7 +17,8 @@ import java.util.Optional;
  * @param <S> the type of the state
  */
 public record ClientRequests<S>(
-        Proposals proposals, Reads reads, Sessions<S> sessions, OpenQuestions questions, ClusterClock clock) {
+        Proposals proposals, Reads reads, Sessions<S> sessions, OpenQuestions questions, ClusterClock clock)
+        implements Component {
     /** Adopts a new leader. It gets all open requests again. */
     public void lead(KnownLeader leadership) {
         proposals.lead(leadership);
@@ -29,6 +31,7 @@ public record ClientRequests<S>(
         reads.reconnected(peer);
     }
 
+    @Override
     public void tick() {
         proposals.tick();
         reads.tick();
@@ -37,6 +40,7 @@ public record ClientRequests<S>(
     }
 
     /** True if no command or read is open, and no question is new. */
+    @Override
     public boolean isIdle() {
         return proposals.open().bytes().now() == 0 && reads.open() == 0 && sessions.isIdle() && questions.isIdle();
     }
@@ -63,7 +67,8 @@ public record ClientRequests<S>(
     }
 
     /** Ends all requests, and refuses new ones from now on. */
-    public void close(String reason) {
+    @Override
+    public void degraded(String reason) {
         sessions.end(reason);
         proposals.close(reason);
         reads.close(reason);

@@ -62,8 +62,7 @@ public final class Applier {
     private final Optional<AppliedResults> results;
     private final Executions executions;
     private Runnable atCheck = () -> {};
-    /** Commits a store, before and after the migrations of a switch. */
-    Runnable aroundMigration = () -> {};
+    private Runnable aroundMigration = () -> {};
 
     /** The end of the snapshot of the start; -1 if there is none. */
     private long startIndex = -1;
@@ -123,7 +122,7 @@ public final class Applier {
      */
     public void begin(Configuration configuration, List<Long> recoveries, long datedFrom) {
         sessions.recoveredAt(recoveries);
-        context.datedFrom = datedFrom;
+        context.dateFrom(datedFrom);
         beginning = new SnapshotHead(Mark.NONE, 0, LogTime.BEGIN, 1, configuration, new TreeMap<>(), List.of());
         origins.become(beginning);
     }
@@ -156,13 +155,13 @@ public final class Applier {
      */
     public void beginReplay() {
         isWhole = true;
-        executions.isReplaying = true;
+        executions.replay(true);
         changes.restart(false);
     }
 
     /** Ends a replay, if one runs. */
     public void endReplay() {
-        executions.isReplaying = false;
+        executions.replay(false);
     }
 
     /** Returns to the empty state before the first entry. A store must be empty already. */
@@ -174,15 +173,19 @@ public final class Applier {
         }
         sessions.become(SessionSnapshot.NONE);
         context.timers.become(Timers.Kept.NONE);
-        context.version = 1;
         continueAt(beginning);
         isUnprepared = true;
         prepare();
     }
 
+    /** Sets the task that commits a store, before and after the migrations of a switch. */
+    void aroundMigration(Runnable commit) {
+        aroundMigration = commit;
+    }
+
     /** Sets the verdicts on the next entries. */
     public void judge(Map<Long, SystemEntry.Verdict> verdicts) {
-        executions.verdicts = verdicts;
+        executions.judge(verdicts);
     }
 
     /**
@@ -257,7 +260,7 @@ public final class Applier {
     private void advance(EntryBlock block, int position, ByteBuffer bytes) {
         long epoch = origins.epoch() + (block.kind(position) == EntryKind.STOP_SIGN ? 1 : 0);
         log.add(bytes, block.size(position, position + 1), epoch, block.round(position));
-        context.index++;
+        context.advance();
         current.lazySet(context.index);
         if (!SystemEntry.is(SystemEntry.STAMP, block, position)) {
             eras.entry(context.index, epoch, block.round(position));
@@ -327,7 +330,7 @@ public final class Applier {
         SystemEntry entry = found.get();
         if (entry instanceof SystemEntry.Stamp stamp) {
             TimeStamp time = stamped(stamp.time());
-            context.time = context.time.then(time);
+            context.stamp(time);
             eras.stamp(context.index, log.round(context.index), time);
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
@@ -351,7 +354,7 @@ public final class Applier {
         if (ofRuntime.isEmpty()) {
             sessions.at(context.time());
             report(sequence, sessions.open(context.index, bounds(payload)));
-        } else if (ofRuntime.get() instanceof SystemEntry.Check && !executions.isReplaying) {
+        } else if (ofRuntime.get() instanceof SystemEntry.Check && !executions.isReplaying()) {
             atCheck.run();
             if (isOwn()) {
                 open.applied(sequence, context.index, null);
@@ -364,7 +367,7 @@ public final class Applier {
      * used the same start numbers. A replay answers nothing.
      */
     private boolean isOwn() {
-        return !executions.isReplaying
+        return !executions.isReplaying()
                 && origin.start() == start
                 && origin.node().equals(self)
                 && origins.isMember(self, incarnation);
@@ -380,7 +383,7 @@ public final class Applier {
 
     /** Notes for subscribers that the present entry applies another command than it contains, or none. */
     private void except(Optional<byte[]> command) {
-        if (!executions.isReplaying) {
+        if (!executions.isReplaying()) {
             exceptions.put(context.index, command);
         }
     }
@@ -491,7 +494,7 @@ public final class Applier {
         Invariant.check(
                 mark.index() == context.index,
                 () -> "a snapshot at " + mark + ", but the state is at index " + context.index);
-        return origins.head(mark, log.newest(), context.time, context.version, executions.failures);
+        return origins.head(mark, log.newest(), context.time, context.version, executions.failures());
     }
 
     /**
@@ -563,16 +566,14 @@ public final class Applier {
             throw failed(ApplyFailure.thrown(mark.index(), e));
         }
         continueAt(head);
-        if (!executions.isReplaying && isSnapshot && mark.index() != startIndex) {
+        if (!executions.isReplaying() && isSnapshot && mark.index() != startIndex) {
             origins.row(self, incarnation).ifPresentOrElse(this::crossed, open::forgotten);
         }
     }
 
     private void continueAt(SnapshotHead head) {
         origins.become(head);
-        executions.failures = head.failures();
-        context.index = head.mark().index();
-        context.time = head.time();
+        executions.continueAt(head);
         eras.jump(
                 context.index,
                 origins.epoch(),
@@ -605,7 +606,7 @@ public final class Applier {
 
     /** Returns the entries that were skipped up to the last applied one. */
     public Failures failures() {
-        return executions.failures;
+        return executions.failures();
     }
 
     public LogEras eras() {

@@ -3,6 +3,7 @@ package io.quorate.internal.state;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.internal.data.LogTime;
+import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.CommandFormat;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,6 +28,29 @@ final class ApplyContext implements Context {
 
     ApplyContext(CommandFormat commands) {
         this.commands = commands;
+    }
+
+    void dateFrom(long first) {
+        datedFrom = first;
+    }
+
+    void moveTo(long newIndex, LogTime newTime, int inForce) {
+        index = newIndex;
+        time = newTime;
+        version = inForce;
+    }
+
+    void advance() {
+        index++;
+    }
+
+    void stamp(TimeStamp stamp) {
+        time = time.then(stamp);
+    }
+
+    Context inVersion(int next) {
+        version = next;
+        return this;
     }
 
     @Override

@@ -53,7 +53,7 @@ public final class Committer {
         this.applier = applier;
         this.store = application.stored().orElseThrow().store();
         this.positions = new PositionWriter(applier, application, store, pieceBytes);
-        applier.aroundMigration = this::commitAroundMigration;
+        applier.aroundMigration(this::commitAroundMigration);
     }
 
     /** Notes the fingerprint of the cluster, before any other call. */

@@ -22,12 +22,12 @@ final class Executions {
     private final Optional<AppliedResults> results;
 
     /** The verdicts on the present entries. */
-    Map<Long, Verdict> verdicts = Map.of();
+    private Map<Long, Verdict> verdicts = Map.of();
 
-    Failures failures = Failures.NONE;
+    private Failures failures = Failures.NONE;
 
     /** True while entries are applied a second time. Their effects were seen already, and they must not throw. */
-    boolean isReplaying;
+    private boolean isReplaying;
 
     Executions(
             Application<?> application,
@@ -38,6 +38,27 @@ final class Executions {
         this.context = context;
         this.changes = changes;
         this.results = results;
+    }
+
+    void judge(Map<Long, Verdict> next) {
+        verdicts = next;
+    }
+
+    void replay(boolean begins) {
+        isReplaying = begins;
+    }
+
+    boolean isReplaying() {
+        return isReplaying;
+    }
+
+    Failures failures() {
+        return failures;
+    }
+
+    void continueAt(SnapshotHead head) {
+        failures = head.failures();
+        context.moveTo(head.mark().index(), head.time(), head.version());
     }
 
     /** Applies a command. Returns its result, or its {@link CommandFailure} if it is skipped. */
@@ -171,18 +192,13 @@ final class Executions {
 
     private void migrate(int next) {
         try {
-            application.migrate(context.version, next, this::contextOf);
+            application.migrate(context.version, next, context::inVersion);
         } catch (IOException e) {
             throw ApplyFailure.ofStore(context.index, e);
         } catch (Throwable e) {
             String subject = "the migration of version " + context.version;
             throw thrown(subject, subject, true, e);
         }
-    }
-
-    private Context contextOf(int version) {
-        context.version = version;
-        return context;
     }
 
     /** A node with an older release must not apply anything in a version that it does not know. */
@@ -196,14 +212,12 @@ final class Executions {
     /** Puts a version into force, without a migration. */
     void adopt(int version) {
         checkKnown(version);
-        context.version = version;
+        context.inVersion(version);
         application.enter(version);
     }
 
     /** Returns the facts for the migrations that precede the conversion of a snapshot. Their timers are dropped. */
     Context scratch(int version) {
-        ApplyContext scratch = new ApplyContext(application.commands());
-        scratch.version = version;
-        return scratch;
+        return new ApplyContext(application.commands()).inVersion(version);
     }
 }

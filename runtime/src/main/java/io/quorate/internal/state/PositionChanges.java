@@ -120,10 +120,8 @@ final class PositionChanges {
     /** The timers have their own changes, so those of this context only give the command the same numbers as before. */
     private void repeat(OfPart earlier) {
         ApplyContext then = new ApplyContext(application.commands());
-        then.index = earlier.index;
-        then.time = earlier.time;
-        then.version = earlier.version;
-        then.datedFrom = context.datedFrom;
+        then.moveTo(earlier.index, earlier.time, earlier.version);
+        then.dateFrom(context.datedFrom);
         then.timers.become(Timers.Kept.none(earlier.nextTimer));
         application.apply(application.commands().decode(earlier.command), then);
     }

@@ -3,18 +3,23 @@ package io.quorate.internal.verdict;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
+import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.apply.Feeder;
+import io.quorate.internal.apply.Rewind;
+import io.quorate.internal.component.Routes;
+import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
-import io.quorate.internal.log.LoggedVerdicts;
 import io.quorate.internal.peers.PeerReports;
-import io.quorate.internal.request.Proposals;
+import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.state.Thrown;
 import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.Stopped;
 import io.quorate.internal.wire.RuntimeMessage.Threw;
 import io.quorate.internal.wire.RuntimeMessage.Waived;
+import io.quorate.spi.Hello;
 import io.quorate.spi.Origin;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
@@ -24,15 +29,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
  * Reports the entries that throw on this replica, and keeps the applier before those that await a verdict. While this replica
  * leads, it appends the verdicts. Owned by the loop.
  */
-public final class VerdictExchange {
+public final class VerdictExchange implements FailingAlone {
     private static final GuardedLogger LOG = new GuardedLogger(VerdictExchange.class);
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
+    private static final int RETIRING_TICKS = Ticks.ofMillis(50);
 
     /** A replica that has applied so much less than another one would delay each verdict with its commands. */
     private static final long FAR_BEHIND = 100_000;
@@ -41,8 +48,8 @@ public final class VerdictExchange {
     private final LoggedVerdicts log;
     private final Feeder feeder;
     private final PeerReports peers;
-    private final Proposals proposals;
-    private final Executor loop;
+    private final Replica replica;
+    private final Skips skips;
     private final Jury jury = new Jury();
     private final LookAhead lookAhead = new LookAhead();
 
@@ -59,23 +66,47 @@ public final class VerdictExchange {
 
     private long now;
 
-    public VerdictExchange(
-            Origin self, LoggedVerdicts log, Feeder feeder, PeerReports peers, Proposals proposals, Executor loop) {
-        this.self = self;
+    /** The components of the replica that the agreement steers. */
+    public record Replica(
+            Hello me,
+            CurrentEpoch epoch,
+            Feeder feeder,
+            Rewind rewind,
+            PeerReports peers,
+            ClientRequests<?> requests,
+            Executor loop) {}
+
+    public VerdictExchange(LoggedVerdicts log, Replica replica) {
+        this.self = new Origin(replica.me.node(), OriginNumber.of(replica.me));
         this.log = log;
-        this.feeder = feeder;
-        this.peers = peers;
-        this.proposals = proposals;
-        this.loop = loop;
+        this.replica = replica;
+        this.feeder = replica.feeder;
+        this.peers = replica.peers;
+        this.skips = new Skips(this, replica.epoch, replica.me.address());
     }
 
-    /** False if no entry can fail alone. Then all methods do nothing. */
-    public boolean areNeeded() {
-        return log.isNeeded();
+    @Override
+    public void register(Routes routes) {
+        // A removed node may still be the origin of a command.
+        routes.fromAnyNode.on(
+                OfVerdict.class,
+                (from, report) -> replica.epoch
+                        .active()
+                        .ifPresent(now -> heard(new Origin(from.node(), OriginNumber.of(from)), report)));
     }
 
-    /** Handles an entry that has thrown on this replica. */
-    public void threw(Thrown thrown, EpochRun epoch) {
+    @Override
+    public Map<Long, Verdict> verdicts(long first, long last) {
+        return log.decided(first, last);
+    }
+
+    @Override
+    public void applied(long index, AppliedChunk chunk) {
+        skips.applied(index, chunk);
+    }
+
+    @Override
+    public void threw(Thrown thrown) {
         LOG.warn(
                 "{}: {} has thrown at index {}, and is undone",
                 self.node(),
@@ -84,18 +115,29 @@ public final class VerdictExchange {
                 thrown.getCause());
         waiting = Optional.of(thrown);
         since = now;
-        report(epoch);
+        report(replica.epoch.get());
+        replica.rewind.to(thrown.index() - 1);
     }
 
-    /** Tells the others that this replica gives no more results. All its commands must have ended. */
-    public void stopped(EpochRun epoch) {
-        isStopped = areNeeded();
-        report(epoch);
+    /** Tells the others that this replica gives no more results. All its commands have ended by now. */
+    @Override
+    public void degraded(String reason) {
+        skips.end(reason);
+        isStopped = true;
+        replica.epoch.running().ifPresent(this::report);
+    }
+
+    @Override
+    public int leave() {
+        replica.requests.degraded("the replica was closed");
+        isStopped = true;
+        report(replica.epoch.get());
+        return RETIRING_TICKS;
     }
 
     private void report(EpochRun epoch) {
         Optional<OfVerdict> own = isStopped
-                ? Optional.of(new Stopped(proposals.open().lastAnswered()))
+                ? Optional.of(new Stopped(replica.requests.proposals().open().lastAnswered()))
                 : waiting.map(thrown -> new Threw(thrown.index()));
         own.ifPresent(message -> {
             tellAll(message, epoch);
@@ -110,17 +152,14 @@ public final class VerdictExchange {
         epoch.tellOthersSinceFormatTwo(message);
     }
 
-    /** Handles the report of any node of the cluster. A removed one may still be the origin of a command. */
-    public void heard(Origin from, OfVerdict message) {
+    private void heard(Origin from, OfVerdict message) {
         jury.heard(from, message);
         hasNews = true;
     }
 
-    /** Advances time by one tick. */
-    public void tick(EpochRun epoch) {
-        if (!areNeeded()) {
-            return;
-        }
+    @Override
+    public void tick() {
+        EpochRun epoch = replica.epoch.get();
         jury.tick();
         if (++now % REPEAT_TICKS == 0) {
             report(epoch);
@@ -130,7 +169,10 @@ public final class VerdictExchange {
                 .toList();
         lookAhead.tick(standings, epoch.held(), feeder.applied() < feeder.decided());
         isAlone = epoch.otherMembers().isEmpty();
-        proposals.holdBack(standings.stream().anyMatch(other -> other.applied() > feeder.applied() + FAR_BEHIND));
+        replica.requests
+                .proposals()
+                .holdBack(standings.stream().anyMatch(other -> other.applied() > feeder.applied() + FAR_BEHIND));
+        skips.tick();
     }
 
     /** Returns the other members that have reported recently. */
@@ -144,11 +186,8 @@ public final class VerdictExchange {
         return peers.standing(member).map(Standing::applied).orElse(0L);
     }
 
-    /** Ends a turn. Call this after the work of the core, so that the log has all its entries, and before the applier is fed. */
+    @Override
     public void turn(EpochRun epoch, Status status) {
-        if (!areNeeded()) {
-            return;
-        }
         log.progress(epoch.compactedTo(), feeder.applied(), EpochRun.held(status));
         if (waiting.isPresent() && isOver(waiting.get().index())) {
             waiting = Optional.empty();
@@ -174,7 +213,7 @@ public final class VerdictExchange {
                 : waiting.filter(own -> own.index() == index && hasFailed(index, epoch))
                         .map(Thrown::verdict);
         if (verdict.isPresent() && epoch.requests().append(verdict.get())) {
-            loop.execute(() -> {}); // Only begins the turn that carries it out.
+            replica.loop.execute(() -> {}); // Only begins the turn that carries it out.
         }
     }
 
@@ -194,6 +233,21 @@ public final class VerdictExchange {
     }
 
     // For operators
+
+    @Override
+    public Optional<String> longWait() {
+        return skips.longWait();
+    }
+
+    @Override
+    public List<String> plan(long index) {
+        return skips.plan(index);
+    }
+
+    @Override
+    public void skip(long index, CompletableFuture<Long> result) {
+        skips.skip(index, result);
+    }
 
     /** Returns the entry at which this replica waits for a verdict. */
     Optional<Thrown> waiting() {

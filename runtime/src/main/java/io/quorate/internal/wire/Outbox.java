@@ -1,6 +1,7 @@
 package io.quorate.internal.wire;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.log.EntryLoader;
 import io.quorate.spi.Channel;
 import io.quorate.spi.EntryRange;
@@ -35,7 +36,7 @@ import java.util.function.LongSupplier;
  * {@linkplain Message#isDeferrable deferrable} messages get at most one frame of their own in each tick, unless clients
  * of the receiver wait. Further ones leave with the next urgent message, or in the next tick.
  */
-public final class Outbox {
+public final class Outbox implements Component {
     private static final int MAX_NODES = 1_000;
     private static final RuntimeMessage RUNS = new RuntimeMessage.Runs(Release.PRESENT.version());
 
@@ -364,6 +365,7 @@ public final class Outbox {
     }
 
     /** Advances time by one tick. Deferred messages leave at the end of this turn. */
+    @Override
     public void tick() {
         now++;
     }
@@ -402,8 +404,8 @@ public final class Outbox {
         }
     }
 
-    /** True if no message waits. */
-    public boolean isEmpty() {
+    @Override
+    public boolean isIdle() {
         return unsent.isEmpty();
     }
 

@@ -64,7 +64,7 @@ class DecidedLogReaderTest {
         CompletableFuture<List<DecidedEntry>> waiting = scan(1, 1_000);
         CompletableFuture<List<DecidedEntry>> second = scan(1, 1_000);
         assertThat(waiting).isNotDone();
-        reader.close("the replica was closed");
+        reader.end("the replica was closed");
         assertThat(waiting).isCompletedExceptionally();
         assertThat(second).isCompletedExceptionally();
     }

@@ -43,7 +43,8 @@ class HealthMonitorTest {
     private Health healthAfterATick() {
         monitor.tick(epoch, 0);
         return monitor.judge(
-                epoch, new HealthMonitor.Facts(true, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), ""));
+                epoch,
+                new HealthMonitor.Facts(true, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of));
     }
 
     private void leaderReports(Optional<NodeId> itsLeader, boolean hearsThisNode) {

@@ -62,7 +62,7 @@ class ClusterFormationTest {
     void aReplicaThatIsClosedMeanwhileDoesNotTakePart() {
         ClusterFormation formation = begun("n1");
         disk.runAll();
-        formation.end();
+        formation.end("closed");
         loop.runAll();
         assertThat(opened).isEmpty();
     }

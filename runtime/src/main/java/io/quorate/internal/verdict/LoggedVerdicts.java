@@ -1,18 +1,25 @@
-package io.quorate.internal.log;
+package io.quorate.internal.verdict;
 
 import io.quorate.api.EntryKind;
+import io.quorate.api.StartException;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.format.Application;
+import io.quorate.internal.log.LogListener;
+import io.quorate.internal.setup.RecoveredState;
+import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.Origin;
 import io.quorate.spi.ProposalId;
+import io.quorate.spi.disk.FileErrors;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -20,10 +27,8 @@ import java.util.TreeMap;
  * The verdicts in the log, and the origins of the entries that are not applied yet. Both include undecided entries. Owned by
  * the loop.
  */
-public final class LoggedVerdicts {
+public final class LoggedVerdicts implements LogListener {
     private static final int READ_BYTES = 1 << 20;
-
-    private final boolean isNeeded;
 
     /** The first verdict on each entry, by the index of that entry and by its own. */
     private final TreeMap<Long, Logged> bySubject = new TreeMap<>();
@@ -49,27 +54,32 @@ public final class LoggedVerdicts {
         }
     }
 
-    /** Creates an object without entries. If the application can have no verdicts, it stays empty, and costs nothing. */
-    public LoggedVerdicts(boolean isNeeded) {
-        this.isNeeded = isNeeded;
+    /** Returns nothing if no entry can fail alone, in this release or in another one that the directory has run. */
+    public static Optional<LoggedVerdicts> ifNeeded(
+            Application<?> application, RememberedTypes remembered, LogStorage storage, RecoveredState recovered) {
+        return application.needsVerdicts() || remembered.stored().hasLaterRules()
+                ? Optional.of(new LoggedVerdicts(storage, recovered))
+                : Optional.empty();
     }
 
-    public boolean isNeeded() {
-        return isNeeded;
-    }
-
-    /** Reads the entries of a recovered log after an index, up to its last one. */
-    public void read(LogStorage storage, long after, long last) throws IOException {
-        for (long next = after + 1; isNeeded && next <= last; ) {
-            EntryBlock block = storage.read(next, last, READ_BYTES);
-            append(next, block);
-            next += block.count();
+    /** Reads the entries of a recovered log that may be applied again. */
+    private LoggedVerdicts(LogStorage storage, RecoveredState recovered) {
+        long base = recovered.recovery().base().index();
+        long last = recovered.recovery().log().last();
+        try {
+            for (long next = Math.max(base, recovered.snapshots().first()) + 1; next <= last; ) {
+                EntryBlock block = storage.read(next, last, READ_BYTES);
+                append(next, block);
+                next += block.count();
+            }
+        } catch (IOException e) {
+            throw new StartException(StartException.Subject.STORAGE, FileErrors.explain(e), e);
         }
     }
 
-    /** Notes entries that are appended to the log. */
+    @Override
     public void append(long first, EntryBlock block) {
-        for (int i = 0; isNeeded && i < block.count(); i++) {
+        for (int i = 0; i < block.count(); i++) {
             if (SystemEntry.is(SystemEntry.VERDICT, block, i)) {
                 note(first + i, SystemEntry.find(block.payload(i)).orElse(null));
             } else if (block.kind(i) == EntryKind.COMMAND && !SystemEntry.is(SystemEntry.STAMP, block, i)) {
@@ -99,7 +109,7 @@ public final class LoggedVerdicts {
         }
     }
 
-    /** Forgets the entries from an index on. */
+    @Override
     public void truncate(long from) {
         forget(byPosition.tailMap(from, true));
         while (!runs.isEmpty() && runs.peekLast().first >= from) {
@@ -116,7 +126,7 @@ public final class LoggedVerdicts {
     }
 
     /** Notes the entry before the log, the last applied one, and the last one that is decided and durable. */
-    public void progress(long base, long applied, long newHeld) {
+    void progress(long base, long applied, long newHeld) {
         held = Math.max(held, newHeld);
         if (!byPosition.isEmpty() && byPosition.firstKey() <= base) {
             forget(byPosition.headMap(base, true));
@@ -127,12 +137,12 @@ public final class LoggedVerdicts {
     }
 
     /** True if the log has a verdict on an entry, decided or not. */
-    public boolean has(long index) {
+    boolean has(long index) {
         return bySubject.containsKey(index);
     }
 
     /** Returns the verdicts that count, on the entries from one index to another. Any thread may use the result. */
-    public Map<Long, Verdict> decided(long first, long last) {
+    Map<Long, Verdict> decided(long first, long last) {
         if (bySubject.isEmpty()) {
             return Map.of();
         }
@@ -146,7 +156,7 @@ public final class LoggedVerdicts {
     }
 
     /** Returns the first entry after an index whose verdict does not count yet; the highest number if there is none. */
-    public long firstUndecided(long after) {
+    long firstUndecided(long after) {
         if (byPosition.isEmpty()) {
             return Long.MAX_VALUE;
         }
@@ -158,7 +168,7 @@ public final class LoggedVerdicts {
     }
 
     /** Returns the origins of the entries from an index that is not applied yet to the end of the log. */
-    public Set<Origin> originsFrom(long index) {
+    Set<Origin> originsFrom(long index) {
         Set<Origin> origins = new LinkedHashSet<>();
         runs.stream().filter(run -> run.last >= index).forEach(run -> origins.add(run.origin));
         return origins;

@@ -4,8 +4,6 @@ import io.quorate.api.NodeId;
 import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.epoch.CurrentEpoch;
-import io.quorate.internal.state.ApplyFailure;
-import io.quorate.internal.state.Failures;
 import io.quorate.internal.state.Thrown;
 import io.quorate.spi.Origin;
 import io.quorate.spi.logging.GuardedLogger;
@@ -16,12 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Tells operators which commands have failed and why a verdict waits, and carries out {@code admin skip}. Owned by the loop. */
-public final class FailureNotes {
-    private static final GuardedLogger LOG = new GuardedLogger(FailureNotes.class);
+/** Tells operators why a verdict waits, and carries out {@code admin skip}. Owned by the loop. */
+final class Skips {
+    private static final GuardedLogger LOG = new GuardedLogger(Skips.class);
 
     /** A verdict that only waits for a slow member comes before this. */
     private static final int LONG_TICKS = Jury.PATIENCE_TICKS + Ticks.ofMillis(1_000);
@@ -29,26 +26,20 @@ public final class FailureNotes {
     private final VerdictExchange verdicts;
     private final CurrentEpoch epoch;
     private final String address;
-    private final Supplier<Optional<ApplyFailure>> degraded;
     private final List<Skip> skips = new ArrayList<>();
-    private volatile Failures failures = Failures.NONE;
     private long calendar;
 
     /** An operator who waits until an entry is passed. */
     private record Skip(long index, List<Origin> waived, CompletableFuture<Long> passed) {}
 
-    /** Creates the notes of the node that listens at an address. */
-    public FailureNotes(
-            VerdictExchange verdicts, CurrentEpoch epoch, String address, Supplier<Optional<ApplyFailure>> degraded) {
+    Skips(VerdictExchange verdicts, CurrentEpoch epoch, String address) {
         this.verdicts = verdicts;
         this.epoch = epoch;
         this.address = address;
-        this.degraded = degraded;
     }
 
     /** Notes the end of a task of the applier. */
-    public void applied(long index, AppliedChunk chunk) {
-        failures = chunk.failures();
+    void applied(long index, AppliedChunk chunk) {
         calendar = chunk.time().time().calendar();
         if (!skips.isEmpty()) {
             skips.removeIf(skip -> skip.index <= index && skip.passed.complete(skip.index));
@@ -56,7 +47,7 @@ public final class FailureNotes {
     }
 
     /** Answers the operators whose decision is not enough, because a further origin is missing. */
-    public void tick() {
+    void tick() {
         skips.removeIf(skip -> !skip.waived.containsAll(silent(skip.index))
                 && verdicts.waiting()
                         .filter(thrown -> thrown.index() == skip.index)
@@ -65,26 +56,8 @@ public final class FailureNotes {
                         "the report of a further process is missing now; read the status, and run the command again")));
     }
 
-    /** Returns the number of entries that the cluster has skipped. Any thread may call this. */
-    public long count() {
-        return failures.count();
-    }
-
-    /** Returns the notes for the status. */
-    public List<String> notes() {
-        List<String> notes = new ArrayList<>();
-        degraded.get()
-                .filter(failure -> !failure.values().isEmpty())
-                .ifPresent(failure -> notes.add("the entry at index " + failure.index() + " is " + failure.values()));
-        failures.command()
-                .ifPresent(last ->
-                        notes.add("entries that have failed alone: " + failures.count() + ". The last command was "
-                                + last.text() + ". The log of a node that has tried it has the stack trace"));
-        return notes;
-    }
-
     /** Describes a long wait for a verdict, for the health. */
-    public Optional<String> longWait() {
+    Optional<String> longWait() {
         return verdicts.waiting().isEmpty() || verdicts.waitedTicks() < LONG_TICKS
                 ? Optional.empty()
                 : verdicts.waiting().map(this::longWait);
@@ -135,14 +108,10 @@ public final class FailureNotes {
      *
      * @throws IllegalStateException if this replica does not wait for a verdict on this entry
      */
-    public List<String> plan(long index) {
+    List<String> plan(long index) {
         Thrown thrown = verdicts.waiting()
                 .filter(waiting -> waiting.index() == index)
-                .orElseThrow(() -> new IllegalStateException("this node does not wait for a verdict on index " + index
-                        + verdicts.waiting()
-                                .map(other -> ", but on index " + other.index())
-                                .orElse("")
-                        + "; its status names the entry at which it waits"));
+                .orElseThrow(() -> notAwaited(index, verdicts.waiting().map(Thrown::index)));
         List<Origin> missing = silent(index);
         if (missing.isEmpty()) {
             throw new IllegalStateException(
@@ -157,8 +126,14 @@ public final class FailureNotes {
                         + "If that process ran a release in which the command works, it may have acknowledged it, and that write is lost");
     }
 
+    static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
+        return new IllegalStateException("this node does not wait for a verdict on index " + index
+                + awaited.map(other -> ", but on index " + other).orElse("")
+                + "; its status names the entry at which it waits");
+    }
+
     /** Waives the reports that are missing for an entry. The result completes when this replica has passed the entry. */
-    public void skip(long index, CompletableFuture<Long> result) {
+    void skip(long index, CompletableFuture<Long> result) {
         try {
             LOG.warn("an operator has decided to {}", String.join(", and to ", plan(index)));
             skips.add(new Skip(index, verdicts.waive(index, epoch.get()), result));
@@ -168,7 +143,7 @@ public final class FailureNotes {
     }
 
     /** Answers the waiting operators, because the replica applies nothing any more. */
-    public void end(String reason) {
+    void end(String reason) {
         skips.forEach(skip -> skip.passed.completeExceptionally(new IllegalStateException(reason)));
         skips.clear();
     }
