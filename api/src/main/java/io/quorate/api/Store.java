@@ -13,7 +13,7 @@ import java.util.Optional;
  * exactly the content of its last commit, and the replica applies the rest of the log again.
  *
  * <p>One thread at a time calls a store and its state, but not always the same one. Other threads use its
- * {@linkplain #freeze views} meanwhile. Methods may block. After an {@link IOException}, and after any
+ * {@linkplain #freeze views} meanwhile, or {@link #interrupt} it. Methods may block. After an {@link IOException}, and after any
  * exception from {@link #commit}, {@link #clear} or {@link #load}, the replica only closes the store. {@code StoreContract} in the testkit checks an
  * implementation.
  *
@@ -131,6 +131,19 @@ public interface Store<S> extends AutoCloseable {
     default boolean rollback() throws IOException {
         return false;
     }
+
+    /**
+     * Asks the store to end a command or a migration that does not return. The running call of the {@link #state} should
+     * soon throw a {@link RuntimeException}, and so should every later one, until the next {@link #rollback}. That rollback
+     * always follows, after the command has returned or thrown, and leaves the store as healthy as after any other mistake
+     * of a command. So {@link #check} and {@link #migrate} must not report an interrupt as an {@link IOException}.
+     *
+     * <p>Another thread calls this method, possibly several times, and possibly just after the command has ended. It must
+     * neither block nor throw. By default it does nothing, and only a restart of the node ends such a command.
+     *
+     * @since 0.4.0
+     */
+    default void interrupt() {}
 
     /**
      * Runs the migrations of a switch to a newer version. The open transaction is empty before, and a {@link #commit} or a

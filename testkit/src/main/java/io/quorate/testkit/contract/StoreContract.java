@@ -437,6 +437,24 @@ public abstract class StoreContract<S> {
     }
 
     /**
+     * Another thread interrupts a command, the time after a command, and a migration. The store may ignore that, or refuse
+     * the further changes, but its database has not failed. After a rollback, it works as before.
+     *
+     * @throws Exception fails the test
+     * @since 0.4.0
+     */
+    @Test
+    public void aRollbackEndsAnInterrupt() throws Exception {
+        assumeRollback();
+        try (Store<S> store = open(directory())) {
+            history().commit(store, 1);
+            history().assertOutlastsInterrupts(store, 1);
+            history().migrate(store, 2);
+        }
+        history().assertStored(directory(), 2, "after interrupts, a migration and a restart");
+    }
+
+    /**
      * A process is killed at each step of a migration and its commit. The store then has all of it with the new position, or
      * none of it with the old one.
      *

@@ -1,6 +1,7 @@
 package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.Store;
@@ -8,10 +9,14 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.IntConsumer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
 /**
  * Numbered commits for {@link StoreContract}. The number determines both the position and the content, so a store shows
@@ -107,6 +112,33 @@ final class StoreHistory<S> {
         assertContent(store.state(), commit, when);
         assertContent(store.readOnlyState(), commit, when);
         PieceHistory.assertPieces(store, commit, when);
+    }
+
+    /** Interrupts changes at several moments, and expects one commit after each rollback. */
+    void assertOutlastsInterrupts(Store<S> store, int commit) throws IOException {
+        Runnable interrupted = () -> {
+            changeAll(store.state(), LOADED);
+            assertThat(CompletableFuture.runAsync(store::interrupt, task -> new Thread(task, "interrupt").start()))
+                    .as("the call of interrupt")
+                    .succeedsWithin(Duration.ofMinutes(1));
+        };
+        Runnable continued = () -> {
+            interrupted.run();
+            changeAll(store.state(), LAST);
+        };
+        for (ThrowingCallable use :
+                List.<ThrowingCallable>of(continued::run, interrupted::run, () -> store.migrate(continued))) {
+            mayBeRefused(use);
+            mayBeRefused(store::check);
+            assertRollsBack(store, commit, "after the rollback of an interrupt");
+        }
+    }
+
+    private static void mayBeRefused(ThrowingCallable use) {
+        Throwable thrown = catchThrowable(use);
+        if (thrown != null) {
+            assertThat(thrown).as("what an interrupted store throws").isInstanceOf(RuntimeException.class);
+        }
     }
 
     /** Commits the position and the pieces of a commit, with the content as it is. */

@@ -23,6 +23,8 @@ enum StoreFlaw {
     ROLLS_BACK_NO_PIECES("aRollbackReturnsToTheLastCommit", "after a rollback, piece 5"),
     ROLLS_BACK_ITS_VIEW("aRollbackKeepsOpenViews", "an open view after a rollback"),
     HIDES_A_FAILED_MIGRATION("aMigrationThatThrowsIsRolledBack", "what migrate throws"),
+    STAYS_INTERRUPTED("aRollbackEndsAnInterrupt", "still interrupted"),
+    TAKES_AN_INTERRUPT_FOR_A_FAILURE("aRollbackEndsAnInterrupt", "what an interrupted store throws"),
     COMMITS_A_MIGRATION_AT_ONCE("aKillAtAnyStepOfAMigrationLeavesAWholeCommit", "of a migration"),
     BELONGS_TO_ONE_THREAD("anyThreadMayUseTheStore", "wrong thread"),
     LOCKS_ONLY_THE_NAME("aSecondOpenIsRefused", "under another name"),

@@ -49,6 +49,7 @@ final class ToyStore implements Store<ToyStore.Table> {
     private Map<Integer, byte[]> lastView = Map.of();
     private Optional<byte[]> position = Optional.empty();
     private boolean loaded;
+    private volatile boolean isInterrupted;
 
     /** The state. */
     final class Table {
@@ -210,7 +211,17 @@ final class ToyStore implements Store<ToyStore.Table> {
     }
 
     @Override
+    public void interrupt() {
+        isInterrupted = true;
+    }
+
+    @Override
     public void migrate(Runnable work) throws IOException {
+        if (isInterrupted && has(StoreFlaw.STAYS_INTERRUPTED)) {
+            throw new IllegalStateException("still interrupted");
+        } else if (isInterrupted && has(StoreFlaw.TAKES_AN_INTERRUPT_FOR_A_FAILURE)) {
+            throw new IOException("interrupted");
+        }
         try {
             work.run();
         } catch (RuntimeException e) {

@@ -22,6 +22,8 @@ import org.rocksdb.WriteBatchWithIndex;
  * buffers. The changes since the last commit are in native memory, too. It keeps up to 512 files open.
  */
 public final class RocksStore implements Store<KeyValues> {
+    private static final String INTERRUPTED = "the replica has interrupted this command or migration";
+
     /** Guards the native objects, because a call on a closed one would crash the JVM. */
     private final Object lock = new Object();
 
@@ -37,6 +39,12 @@ public final class RocksStore implements Store<KeyValues> {
     private int runningScans;
     private boolean closed;
     private volatile Optional<Exception> failure = Optional.empty();
+
+    /** Set by any thread, without the lock. Holds until the next rollback. */
+    private volatile boolean isInterrupted;
+
+    /** True if the interrupt has stopped a command, which may have caught the exception. */
+    private boolean hasStoppedCommand;
 
     /** Uses the native objects. */
     private interface Call<T> {
@@ -86,6 +94,13 @@ public final class RocksStore implements Store<KeyValues> {
 
     @Override
     public void check() throws IOException {
+        checkDatabase();
+        if (hasStoppedCommand) {
+            throw new IllegalStateException(INTERRUPTED);
+        }
+    }
+
+    private void checkDatabase() throws IOException {
         if (failure.isPresent()) {
             throw failed(failure.get());
         }
@@ -108,7 +123,14 @@ public final class RocksStore implements Store<KeyValues> {
     @Override
     public boolean rollback() throws IOException {
         endTransaction(pieceKeys::rollBack);
+        isInterrupted = false;
+        hasStoppedCommand = false;
         return true;
+    }
+
+    @Override
+    public void interrupt() {
+        isInterrupted = true;
     }
 
     @Override
@@ -193,7 +215,7 @@ public final class RocksStore implements Store<KeyValues> {
                 throw new IllegalStateException("the RocksDB in " + database.directory
                         + " is closed. Use the state only" + " within a command, a query or a read");
             }
-            check();
+            checkDatabase();
             try {
                 return call.run();
             } catch (RocksDBException e) {
@@ -296,6 +318,7 @@ public final class RocksStore implements Store<KeyValues> {
 
         private void visit(RocksIterator entries, BiPredicate<byte[], byte[]> visitor) throws RocksDBException {
             while (entries.isValid()) {
+                stopIfInterrupted();
                 byte[] key = entries.key();
                 byte[] next = Database.after(key); // The visitor may overwrite its array.
                 long before = changes;
@@ -311,7 +334,15 @@ public final class RocksStore implements Store<KeyValues> {
             entries.status();
         }
 
+        private void stopIfInterrupted() {
+            if (isInterrupted) {
+                hasStoppedCommand |= isWritable;
+                throw new IllegalStateException(INTERRUPTED);
+            }
+        }
+
         private <T> T unchecked(Call<T> call) {
+            stopIfInterrupted();
             try {
                 return guarded(call);
             } catch (IOException e) {

@@ -192,6 +192,11 @@ public final class SqliteStore implements Store<Sql> {
         return true;
     }
 
+    @Override
+    public void interrupt() {
+        transaction.interrupt();
+    }
+
     /**
      * Runs migrations without foreign keys, so that they can rebuild a table that others refer to.
      *

@@ -32,6 +32,8 @@ final class Transaction {
     private static final String LARGEST_ROW_ID = "the row id " + Long.MAX_VALUE + " is refused, because SQLite would"
             + " choose the next ones at random: declare the table WITHOUT ROWID";
 
+    private static final String INTERRUPTED = "the replica has interrupted this command or migration";
+
     /** The errors that a statement causes on every replica. All others are failures of this database. */
     private static final Set<Integer> MISTAKES =
             Set.of(Codes.SQLITE_ERROR, Codes.SQLITE_TOOBIG, Codes.SQLITE_MISMATCH, Codes.SQLITE_LOCKED);
@@ -57,6 +59,12 @@ final class Transaction {
 
     /** True from the beginning of a migration to the end of its transaction. Foreign keys are off meanwhile. */
     private boolean isMigrating;
+
+    /** Set by any thread, without the lock. Holds until the next rollback. */
+    private volatile boolean isInterrupted;
+
+    /** False during the store's own changes, which an interrupt must not leave half done. */
+    private boolean isInterruptible;
 
     private long changesAtBegin;
     private boolean isFailingAlone;
@@ -94,7 +102,8 @@ final class Transaction {
         ProgressHandler.setHandler(database.connection(), STEPS_BETWEEN_CLOCK_READS, new ProgressHandler() {
             @Override
             protected int progress() {
-                return isReading && System.nanoTime() - readBegin > readLimit.toNanos() ? 1 : 0;
+                boolean isLate = isReading && System.nanoTime() - readBegin > readLimit.toNanos();
+                return isLate || (isInterruptible && isInterrupted) ? 1 : 0;
             }
         });
         database.connection().addUpdateListener(rowIds);
@@ -134,18 +143,24 @@ final class Transaction {
         }
     }
 
-    /** Rolls back, forgets the mistake of a command, and begins the next transaction. */
+    /** Ends the running statement of the application, and refuses the later ones. Does not wait for the lock. */
+    void interrupt() {
+        isInterrupted = true;
+    }
+
+    /** Rolls back, forgets an interrupt and the mistake of a command, and begins the next transaction. */
     synchronized void rollBack() throws IOException {
         if (failure == null || failure instanceof UncheckedIOException) {
             check();
         }
         failure = null;
+        isInterrupted = false;
         hasLargestRowId = false;
         restart(this::dropChanges, false);
     }
 
     private void dropChanges() throws SQLException {
-        // SQLite may have rolled back by itself, after an AUTOINCREMENT counter has run out.
+        // SQLite may have rolled back by itself, after an interrupt or after an AUTOINCREMENT counter has run out.
         if (isOpen) {
             database.run("rollback");
         }
@@ -165,6 +180,7 @@ final class Transaction {
         check();
         Optional<String> violation;
         try {
+            isInterruptible = true;
             violation = ForeignKeys.violation(database);
         } catch (SQLException e) {
             RuntimeException translated = translate(false, "pragma foreign_key_check", e);
@@ -172,6 +188,8 @@ final class Transaction {
                 throw broken.getCause();
             }
             throw translated;
+        } finally {
+            isInterruptible = false;
         }
         if (violation.isPresent()) {
             failure = new IllegalArgumentException(violation.get());
@@ -243,6 +261,9 @@ final class Transaction {
             check();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        if (isInterrupted) {
+            throw mistake(isRead, sql, INTERRUPTED, null);
         }
         try {
             return execute(isRead, sql, values, reader);
@@ -397,6 +418,7 @@ final class Transaction {
     private <T> T step(boolean isRead, String sql, Cached cached, Object[] values, Reader<T> reader)
             throws SQLException {
         try {
+            isInterruptible = true;
             isReading = isRead;
             readBegin = isRead ? System.nanoTime() : 0;
             cached.statement.start(values);
@@ -406,6 +428,7 @@ final class Transaction {
             }
             return result;
         } finally {
+            isInterruptible = false;
             isReading = false;
             putBack(sql, cached);
         }
@@ -438,7 +461,13 @@ final class Transaction {
                 : mistake(isRead, sql, e.getMessage(), e);
     }
 
+    /** SQLite rolls the whole transaction back if it interrupts a change. Within a change of the schema, it may report an error. */
     private RuntimeException translate(boolean isRead, String sql, SQLException e) {
+        boolean isOfInterrupt = e.getErrorCode() == Codes.SQLITE_INTERRUPT || e.getErrorCode() == Codes.SQLITE_ERROR;
+        return isInterrupted && isOfInterrupt ? mistake(isRead, sql, INTERRUPTED, e) : translateError(isRead, sql, e);
+    }
+
+    private RuntimeException translateError(boolean isRead, String sql, SQLException e) {
         int code = e.getErrorCode();
         if (isOpen && code == Codes.SQLITE_CONSTRAINT) {
             return hasLargestRowId ? mistake(isRead, sql, LARGEST_ROW_ID, e) : new ConstraintException(reason(e), e);

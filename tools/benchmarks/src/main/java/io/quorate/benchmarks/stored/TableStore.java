@@ -59,6 +59,11 @@ public class TableStore implements Store<Table> {
     }
 
     @Override
+    public void interrupt() {
+        opened.store().interrupt();
+    }
+
+    @Override
     public void migrate(Runnable work) throws IOException {
         opened.store().migrate(work);
     }
