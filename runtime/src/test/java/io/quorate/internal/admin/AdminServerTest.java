@@ -85,6 +85,7 @@ class AdminServerTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation")
     void questionsAreAnswered() {
         ask(visitor, new AdminRequest.Status());
         ask(visitor, new AdminRequest.Change(new ChangeRequest.RemoveLearner(N2), true));

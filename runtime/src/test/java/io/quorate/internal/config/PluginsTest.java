@@ -78,7 +78,7 @@ class PluginsTest extends ConfCase {
                           - quorate.storage: no storage is named 'announcd'; did you mean 'announced'? (on the class path: \
                         announced)
                               at n1.conf: 8
-                          left out: """)
+                          left out:""")
                 .contains("Broken could not be instantiated: java.lang.IllegalStateException: native library missing")
                 .contains("left out: io.quorate.spi.plugin.Plugin: Provider com.acme.Gone not found");
     }
