@@ -1,6 +1,8 @@
 package io.quorate.internal.lanes;
 
 import io.quorate.spi.logging.GuardedLogger;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Calls code that must not end the calling thread when it fails: callbacks of users, and the last steps of a stopping
@@ -29,11 +31,26 @@ public final class Guard {
      * Returns the reason of a failure for an operator. The message of an error of the JVM is often only the name of a class, so the
      * type of the error comes first.
      *
-     * @param failure of any kind
-     * @return never empty
+     * @param failure of any kind, even one whose methods throw
+     * @return never null
      */
     public static String reason(Throwable failure) {
-        return failure instanceof Error || failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        Optional<String> message = failure instanceof Error ? Optional.empty() : ask(failure::getMessage);
+        return message.orElseGet(() -> describe(failure));
+    }
+
+    /** Returns the class and the message of an exception of the application, or only its class if it cannot describe itself. */
+    public static String describe(Throwable failure) {
+        return ask(failure::toString).orElseGet(() -> failure.getClass().getName());
+    }
+
+    /** Calls a method that an exception of the application may override. Empty if it throws or returns null. */
+    public static <T> Optional<T> ask(Supplier<T> method) {
+        try {
+            return Optional.ofNullable(method.get());
+        } catch (Throwable e) {
+            return Optional.empty();
+        }
     }
 
     static void log(String what, Throwable failure) {

@@ -5,18 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.slf4j.LoggerFactory;
 
+@Timeout(value = 30, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 final class LogTextTest {
-    @Test
-    void noArgumentCanForgeALine() {
-        CompletableFuture<ILoggingEvent> line = new CompletableFuture<>();
+    private final CompletableFuture<ILoggingEvent> line = new CompletableFuture<>();
+
+    @BeforeEach
+    void listen() {
         AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
             @Override
             protected void append(ILoggingEvent event) {
@@ -28,7 +33,35 @@ final class LogTextTest {
         backend.setLevel(Level.INFO);
         backend.setAdditive(false);
         backend.addAppender(appender);
+    }
 
+    @Test
+    void anExceptionThatCannotDescribeItselfKeepsItsLineItsFramesAndItsCause() {
+        Exception broken = new IOException(new ArithmeticException("the origin")) {
+            @Override
+            public String getMessage() {
+                throw new IllegalStateException();
+            }
+        };
+        new GuardedLogger(LogTextTest.class).info("has thrown", broken);
+
+        assertThat(ThrowableProxyUtil.asString(line.join().getThrowableProxy()))
+                .contains(broken.getClass().getName(), "at " + LogTextTest.class.getName(), "the origin");
+    }
+
+    @Test
+    void aHugeChainOfCausesKeepsItsLine() {
+        Exception chain = new IOException("first");
+        for (int i = 0; i < 20_000; i++) {
+            chain = new IOException("later", chain);
+        }
+        new GuardedLogger(LogTextTest.class).info("has thrown", chain);
+
+        assertThat(line.join().getThrowableProxy().getMessage()).isEqualTo("java.io.IOException: later");
+    }
+
+    @Test
+    void noArgumentCanForgeALine() {
         new GuardedLogger(LogTextTest.class).info("{} {}", "a\nERROR b", List.of("\u001b[2J"), new IOException("full"));
 
         assertThat(line.join().getFormattedMessage()).isEqualTo("a?ERROR b [?[2J]");

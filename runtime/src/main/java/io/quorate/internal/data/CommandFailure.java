@@ -1,11 +1,13 @@
 package io.quorate.internal.data;
 
 import io.quorate.api.CommandFailedException;
+import io.quorate.internal.lanes.Guard;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * A command or a migration that has thrown, as the leader describes it. Verdicts and snapshots contain it, so its format
@@ -20,14 +22,50 @@ public record CommandFailure(long index, String subject, String reason, String p
     private static final int MOST_CHARACTERS = 500;
     private static final int MOST_BYTES = 4 * MOST_CHARACTERS;
 
-    /** Describes an exception that the code of a class has caused, or any code outside the JDK and the runtime. */
+    /** The beginnings of the messages with which the JDK refuses a size that no heap allows. */
+    private static final List<String> FIXED_LIMITS = List.of(
+            "Requested array size exceeds VM limit",
+            "Requested string length exceeds VM limit",
+            "Required array length ",
+            "Required array size too large",
+            "Required length exceeds implementation limit",
+            "Required pattern length too large",
+            "Pattern too complex",
+            "Encoded size is too large",
+            "Overflow: String length out of range",
+            "Total length of constants is out of range",
+            "String size ",
+            "UTF16 String size is ",
+            "too large to fit in a String");
+
+    /**
+     * Describes an exception that the code of a class has caused, or any code outside the JDK and the runtime. Its methods
+     * may throw or return null.
+     */
     public static CommandFailure of(long index, String subject, Throwable cause) {
-        String place = Arrays.stream(cause.getStackTrace())
+        String place = Guard.ask(() -> placeOf(cause)).orElse("");
+        return new CommandFailure(index, cut(subject), cut(Guard.describe(cause)), cut(place));
+    }
+
+    /** True for an error that more heap could cure. False for a limit of the JVM, which every replica meets alike. */
+    public static boolean isOfFullHeap(Throwable cause) {
+        if (!(cause instanceof OutOfMemoryError)) {
+            return false;
+        }
+        try {
+            String message = String.valueOf(cause.getMessage());
+            return FIXED_LIMITS.stream().noneMatch(message::startsWith);
+        } catch (Throwable e) {
+            return e instanceof OutOfMemoryError; // Otherwise it is a broken subclass, which the JVM never throws.
+        }
+    }
+
+    private static String placeOf(Throwable cause) {
+        return Arrays.stream(cause.getStackTrace())
                 .filter(CommandFailure::isOfApplication)
                 .findFirst()
                 .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
-        return new CommandFailure(index, cut(subject), cut(cause.toString()), cut(place));
     }
 
     private static boolean isOfApplication(StackTraceElement frame) {

@@ -1,6 +1,7 @@
 package io.quorate.internal.state;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.StoredState;
 import io.quorate.internal.lanes.Guard;
@@ -10,6 +11,8 @@ import io.quorate.internal.lanes.Guard;
  * correct.
  */
 public final class ApplyFailure extends RuntimeException {
+    private static final int MOST_CHARACTERS = 2_000;
+
     private final long index;
 
     /** True if the state before the entry at the index is good, and the replica can return to it. */
@@ -40,7 +43,9 @@ public final class ApplyFailure extends RuntimeException {
     /** Creates the failure of the migration that prepares an empty state. */
     static ApplyFailure ofFirstMigration(Throwable cause) {
         return new ApplyFailure(
-                0, "the migration of version 1 has thrown " + cause + "; correct it, and start this node again", cause);
+                0,
+                "the migration of version 1 has thrown " + described(cause) + "; correct it, and start this node again",
+                cause);
     }
 
     /** Creates the failure of an application that gives no empty state. */
@@ -58,12 +63,18 @@ public final class ApplyFailure extends RuntimeException {
 
     /** Creates the failure of a state machine that has thrown. */
     static ApplyFailure thrown(long index, Throwable cause) {
-        String advice = cause instanceof OutOfMemoryError ? "give the process more heap (-Xmx), or " : "";
+        String advice = CommandFailure.isOfFullHeap(cause) ? "give the process more heap (-Xmx), or " : "";
         return new ApplyFailure(
                 index,
-                "the state machine failed at index " + index + ": " + cause + "; a restart repeats this, so " + advice
-                        + "start a release whose commands do not throw there",
+                "the state machine failed at index " + index + ": " + described(cause) + "; a restart repeats this, so "
+                        + advice + "start a release whose commands do not throw there",
                 cause);
+    }
+
+    /** The health and each refusal repeat this text, so its length has a limit. */
+    private static String described(Throwable cause) {
+        String text = Guard.describe(cause);
+        return text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) + "..." : text;
     }
 
     /** Creates the failure of a codec that does not know a command. */

@@ -134,7 +134,7 @@ final class Executions {
         boolean needsVerdict = mayFailAlone
                 && !isReplaying
                 && !verdicts.containsKey(context.index)
-                && !(cause instanceof OutOfMemoryError);
+                && !CommandFailure.isOfFullHeap(cause);
         return needsVerdict
                 ? new Thrown(failures.count() + 1, CommandFailure.of(context.index, subject, cause), values, cause)
                 : ApplyFailure.ofCommand(context.index, values, cause);
