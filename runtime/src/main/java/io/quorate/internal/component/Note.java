@@ -9,23 +9,24 @@ import java.util.stream.Collectors;
  * One statement in the health of a replica.
  *
  * @param source the subject of the component that makes it
- * @param isAlarm true if answers of the cluster may be wrong
  */
-public record Note(String source, boolean isAlarm, String text) {
+public record Note(String source, String text) {
+    /** The sources whose notes come first, the gravest one first. All others follow in the order of their components. */
+    private static final List<String> GRAVE = List.of("types", "second cluster", "comparison", "snapshots", "commits");
+
     /** Creates a note, unless the text is empty. */
     public static Optional<Note> of(String source, String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(new Note(source, false, text));
+        return text.isEmpty() ? Optional.empty() : Optional.of(new Note(source, text));
     }
 
-    /** Creates an alarm, unless the text is empty. */
-    public static Optional<Note> alarm(String source, String text) {
-        return text.isEmpty() ? Optional.empty() : Optional.of(new Note(source, true, text));
+    private int rank() {
+        return GRAVE.contains(source) ? GRAVE.indexOf(source) : GRAVE.size();
     }
 
-    /** Joins notes to the detail of the health: the alarms first, and otherwise in the order of their sources. */
+    /** Joins notes to the detail of the health. */
     public static String join(List<Note> notes) {
         return notes.stream()
-                .sorted(Comparator.comparing((Note note) -> !note.isAlarm).thenComparing(Note::source))
+                .sorted(Comparator.comparingInt(Note::rank))
                 .map(Note::text)
                 .collect(Collectors.joining("; "));
     }

@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Message;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -30,18 +31,22 @@ public final class Routes {
 
         /** Registers a handler for one type, or for each one of a sealed family. */
         public <M extends Message> void on(Class<M> type, BiConsumer<Hello, M> handler) {
-            for (Class<?> one : type.isSealed() ? type.getPermittedSubclasses() : new Class<?>[] {type}) {
-                handlers.merge(one, (from, message) -> handler.accept(from, type.cast(message)), BiConsumer::andThen);
+            add(type, (from, message) -> handler.accept(from, type.cast(message)));
+        }
+
+        private void add(Class<?> type, BiConsumer<Hello, Message> handler) {
+            if (type.isSealed()) {
+                List.of(type.getPermittedSubclasses()).forEach(member -> add(member, handler));
+            } else {
+                handlers.merge(type, handler, BiConsumer::andThen);
             }
         }
 
-        /** Returns false if the message has no handler. */
-        public boolean pass(Hello from, Message message) {
+        public void pass(Hello from, Message message) {
             BiConsumer<Hello, Message> handler = handlers.get(message.getClass());
             if (handler != null) {
                 handler.accept(from, message);
             }
-            return handler != null;
         }
     }
 

@@ -170,6 +170,6 @@ public final class SecondCluster implements Component {
 
     @Override
     public Optional<Note> healthNote() {
-        return Note.alarm("second cluster", report);
+        return Note.of("second cluster", report);
     }
 }

@@ -216,7 +216,7 @@ public final class TypeAgreement {
 
     /** Describes a conflict for the health. */
     Optional<Note> conflict() {
-        return Note.alarm(
+        return Note.of(
                 "types",
                 conflicts.isEmpty() ? "" : conflicts.values().iterator().next());
     }

@@ -204,6 +204,7 @@ final class MessageRouter {
 
     /** Handles a message of the runtime, from any node. */
     private void receivedOfRuntime(Hello from, long inEpoch, RuntimeMessage message) {
+        routes.fromAnyNode.pass(from, message);
         if (message instanceof RuntimeMessage.Blank blank) {
             formation.genesis().ifPresent(genesis -> answer(from, new RuntimeMessage.Genesis(genesis)));
             formation.blank(from, blank);
@@ -215,7 +216,7 @@ final class MessageRouter {
             epoch.active().ifPresent(now -> transition.told(now, announcement));
             formation.told(from.node(), announcement);
             formation.others().ifPresent(connections::dial);
-        } else if (!routes.fromAnyNode.pass(from, message) && epoch.active().isPresent()) {
+        } else if (epoch.active().isPresent()) {
             receivedInEpoch(epoch.get(), from, inEpoch, message);
         }
     }

@@ -25,7 +25,7 @@ class ComponentsTest {
 
         @Override
         public void register(Routes all) {
-            all.fromPeers.on(RuntimeMessage.OfStart.class, (from, message) -> calls.add(name + " hears"));
+            all.fromPeers.on(RuntimeMessage.class, (from, message) -> calls.add(name + " hears"));
         }
 
         @Override
@@ -51,20 +51,20 @@ class ComponentsTest {
         components.add(() -> true, new Probe("b", Optional.empty()));
 
         components.tick();
-        assertThat(routes.fromPeers.pass(null, new RuntimeMessage.Entering())).isTrue();
-        assertThat(routes.fromAnyNode.pass(null, new RuntimeMessage.Entering())).isFalse();
+        routes.fromPeers.pass(null, new RuntimeMessage.Entering());
+        routes.fromAnyNode.pass(null, new RuntimeMessage.Entering());
         components.end("ends");
 
         assertThat(calls).containsExactly("b ticks", "a hears", "b hears", "a ends", "b ends");
     }
 
     @Test
-    void theHealthNamesAlarmsFirstAndLeavesOutEmptyNotes() {
+    void theHealthNamesTheGravestNoteFirstAndLeavesOutEmptyNotes() {
         components.add(
                 () -> true,
                 new Probe("a", Note.of("snapshots", "cannot take snapshots")),
                 new Probe("b", Note.of("commits", "")),
-                new Probe("c", Note.alarm("types", "an alarm")));
+                new Probe("c", Note.of("types", "an alarm")));
 
         assertThat(Note.join(components.notes())).isEqualTo("an alarm; cannot take snapshots");
         assertThat(Note.join(List.of())).isEmpty();
