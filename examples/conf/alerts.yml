@@ -35,3 +35,9 @@ groups:
       - alert: QuorateCertificateExpires
         expr: quorate_certificate_expiry_days < 14
         annotations: { summary: "the certificate of {{ $labels.instance }} expires soon" }
+      - alert: QuorateMigrationFailed
+        expr: quorate_migration_failed == 1
+        annotations: { summary: "{{ $labels.instance }} serves an earlier version, because a migration has failed" }
+      - alert: QuorateTimerFailed
+        expr: quorate_timer_failed == 1
+        annotations: { summary: "a timer has failed, and does not fire again. The health of {{ $labels.instance }} names it" }

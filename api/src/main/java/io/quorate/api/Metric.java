@@ -125,7 +125,20 @@ public enum Metric {
     FAILURE_TOLERANCE(
             Kind.GAUGE,
             "quorate_failure_tolerance",
-            "Voters that may fail now without the loss of the quorum, as far as this node hears them");
+            "Voters that may fail now without the loss of the quorum, as far as this node hears them"),
+
+    APPLICATION_VERSION(
+            Kind.GAUGE,
+            "quorate_application_version",
+            "Version of the application that is in force, as far as this node has applied the log"),
+    MIGRATION_FAILED(
+            Kind.GAUGE,
+            "quorate_migration_failed",
+            "1 if a migration has failed and no later version is in force, otherwise 0"),
+    TIMER_FAILED(
+            Kind.GAUGE,
+            "quorate_timer_failed",
+            "1 if the command of a timer has failed within the last hour, otherwise 0");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

@@ -2,6 +2,7 @@ package io.quorate.internal.format;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.SnapshotFormat.Frozen;
@@ -259,17 +260,29 @@ public final class Application<S> {
         return failsAlone(version) || !migrations(1, version).isEmpty();
     }
 
-    /** Returns the reason why a query must wait for a migration of its own version or an earlier one; empty if it need not. */
-    public Optional<String> tooEarly(Query<?, ?> query, int inForce) {
-        return inForce >= version
-                ? Optional.empty()
-                : machine.types().stream()
-                        .filter(type -> type.type().isInstance(query))
-                        .filter(type -> !migrations(inForce, type.version()).isEmpty())
-                        .findFirst()
-                        .map(type -> "the query needs the migration to version " + type.version()
-                                + " of the application, but" + " version " + inForce
-                                + " is in force; the status of a node names the reason");
+    /**
+     * Returns the reason why a query must wait for a migration of its own version or an earlier one; empty if it need not.
+     * The reason invites a retry, unless only another release can help.
+     *
+     * @param failed the version of the last switch that has failed
+     * @param limit the newest version that the settings of this node allow
+     */
+    public Optional<String> tooEarly(Query<?, ?> query, int inForce, int failed, int limit) {
+        if (inForce >= version) {
+            return Optional.empty();
+        }
+        boolean needsCorrection = failed > inForce && failed >= Math.min(version, limit);
+        return machine.types().stream()
+                .filter(type -> type.type().isInstance(query))
+                .filter(type -> !migrations(inForce, type.version()).isEmpty())
+                .findFirst()
+                .map(type -> "the query needs the migration to version " + type.version()
+                        + " of the application, but version " + inForce + " is in force"
+                        + (needsCorrection ? ", because a migration has failed" : "")
+                        + "; the status of a node names the reason")
+                .map(reason -> needsCorrection
+                        ? reason
+                        : Outcome.Dropped.retryable(reason).reason());
     }
 
     /**

@@ -4,12 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.PrometheusText;
 import io.quorate.Quorate;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.Metrics;
+import io.quorate.api.StateMachine;
+import io.quorate.testkit.TestCluster;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,13 +84,18 @@ class FaultAlertsTest {
     private void scrape(String node) {
         Map<String, Double> sample = new HashMap<>();
         sample.put("up{job=\"quorate\"}", cluster.isUp(node) ? 1.0 : 0.0);
-        cluster.replica(node)
-                .ifPresent(replica -> PrometheusText.of(replica.metrics())
-                        .lines()
-                        .filter(line -> !line.startsWith("#"))
-                        .map(line -> line.split(" "))
-                        .forEach(line -> sample.put(line[0], Double.valueOf(line[1]))));
+        cluster.replica(node).ifPresent(replica -> sample.putAll(sample(replica.metrics())));
         history.computeIfAbsent(node, name -> new ArrayList<>()).add(sample);
+    }
+
+    private static Map<String, Double> sample(Metrics metrics) {
+        Map<String, Double> sample = new HashMap<>();
+        PrometheusText.of(metrics)
+                .lines()
+                .filter(line -> !line.startsWith("#"))
+                .map(line -> line.split(" "))
+                .forEach(line -> sample.put(line[0], Double.valueOf(line[1])));
+        return sample;
     }
 
     private void inject(Kind kind, int strength, String... nodes) {
@@ -110,7 +121,42 @@ class FaultAlertsTest {
         start(protocol);
         watch(80);
         assertThat(alerts()).isEmpty();
-        assertThat(AlertRule.read(ALERTS)).hasSize(9);
+        assertThat(AlertRule.read(ALERTS)).hasSize(11);
+    }
+
+    /** Throws when a timer fires it. */
+    record Ring(boolean isDue) implements Command<Bell, Void> {
+        @Override
+        public Void apply(Bell bell, Context context) {
+            if (isDue) {
+                throw new ArithmeticException("a bug");
+            }
+            context.after(Duration.ofSeconds(1), new Ring(true));
+            return null;
+        }
+    }
+
+    static final class Bell {}
+
+    private void watch(TestCluster<Bell> bells) {
+        bells.advance(Duration.ofSeconds(AlertRule.SECONDS));
+        history.put("n1", List.of(sample(bells.replica("n1").metrics())));
+    }
+
+    @Test
+    void aFailedTimer() throws IOException {
+        var bells = TestCluster.of(3, StateMachine.of(Bell::new).failingAlone().command(1, Ring.class));
+        bells.replica("n1").propose(new Ring(false)).join().orThrow();
+        watch(bells);
+        assertThat(alerts()).containsExactly("QuorateTimerFailed");
+    }
+
+    @Test
+    void aFailedMigration() throws IOException {
+        var machine =
+                StateMachine.of(Bell::new).command(1, Ring.class).version(2).migration(new Ring(true)::apply);
+        watch(TestCluster.of(3, machine));
+        assertThat(alerts()).containsExactly("QuorateMigrationFailed");
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.quorate.api.Metric;
 import io.quorate.api.Metrics;
 import io.quorate.api.Replica;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -56,12 +57,13 @@ public final class ReplicaMeters implements MeterBinder {
     }
 
     private void counters(MeterRegistry registry, Metric metric) {
-        metrics.values(metric)
-                .keySet()
-                .forEach(value -> FunctionCounter.builder(name(metric), metrics, all -> all.value(metric, value))
-                        .description(metric.help())
-                        .tags(tags(metric, value))
-                        .register(registry));
+        // A value without a label may still be missing.
+        Set<String> values =
+                metric.label().isEmpty() ? Set.of("") : metrics.values(metric).keySet();
+        values.forEach(value -> FunctionCounter.builder(name(metric), metrics, all -> all.value(metric, value))
+                .description(metric.help())
+                .tags(tags(metric, value))
+                .register(registry));
     }
 
     private void gauges(MeterRegistry registry, Metric metric) {

@@ -57,6 +57,20 @@ class ReplicaMetersTest {
     }
 
     @Test
+    void aCounterThatIsMissingAtTheStartAppearsLater() {
+        TestCluster<Sum> failing =
+                TestCluster.of(3, StateMachine.of(Sum::new).failingAlone().command(1, Add.class));
+        failing.replica("n1").propose(new Add(1)).join().orThrow();
+        failing.isolate("n1");
+        failing.restart("n1");
+        new ReplicaMeters(failing.replica("n1")).bindTo(registry);
+        assertThat(scrape()).contains("quorate_commands_thrown_total NaN");
+        failing.heal();
+        failing.replica("n1").propose(new Add(1)).join().orThrow();
+        assertThat(scrape()).contains("quorate_commands_thrown_total 0.0");
+    }
+
+    @Test
     void durationsAreHistograms() {
         new ReplicaMeters(replica).bindTo(registry);
         replica.propose(new Add(1)).join().orThrow();

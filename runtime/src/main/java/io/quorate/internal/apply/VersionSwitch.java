@@ -100,6 +100,11 @@ public final class VersionSwitch implements Proposals.Versions {
                 + all.migration().map(CommandFailure::text).orElse("");
     }
 
+    @Override
+    public boolean hasFailed() {
+        return failures.version() > inForce && offered <= failures.version();
+    }
+
     /** True if a switch has failed, and a member has no later version, so that no other one can come. */
     private boolean isBlocked() {
         return failures.version() > inForce
@@ -181,7 +186,7 @@ public final class VersionSwitch implements Proposals.Versions {
 
     /** Describes why the version of this node is not in force yet, as text for the operator; empty if it is. */
     public Optional<String> waitsFor() {
-        if (failures.version() > inForce && offered <= failures.version()) {
+        if (hasFailed()) {
             return Optional.of(failureOf(failures));
         }
         return offered <= inForce

@@ -18,7 +18,6 @@ import io.quorate.internal.messages.RemoteAnswer.Overloaded;
 import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
-import io.quorate.internal.messages.Retries;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.PendingRead;
 import io.quorate.internal.request.SessionProposal;
@@ -244,9 +243,10 @@ public final class RequestHandler {
             return Optional.of(
                     new Failure(id, Cause.DROPPED, applier.failure().get().getMessage()));
         }
-        Optional<String> early = application.tooEarly(query, applier.version());
+        Optional<String> early = application.tooEarly(
+                query, applier.version(), applier.failures().version(), settings.maxVersion());
         if (early.isPresent()) {
-            return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, Retries.mark(early.get())));
+            return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, early.get()));
         }
         slowQueries.begin(ticket);
         try {
@@ -259,7 +259,8 @@ public final class RequestHandler {
         } catch (TooLargeException e) {
             return Optional.of(new Failure(id, Cause.FAILED, "the query was asked" + Answers.tooLarge("its answer")));
         } catch (Throwable e) {
-            return Optional.of(new Failure(id, Cause.FAILED, "the query has failed on " + settings.node() + ": " + e));
+            return Optional.of(new Failure(
+                    id, Cause.FAILED, "the query has failed on " + settings.node() + ": " + Guard.describe(e)));
         } finally {
             slowQueries.end();
         }

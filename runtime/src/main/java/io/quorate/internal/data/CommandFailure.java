@@ -6,8 +6,13 @@ import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A command or a migration that has thrown, as the leader describes it. Verdicts and snapshots contain it, so its format
@@ -21,6 +26,9 @@ import java.util.List;
 public record CommandFailure(long index, String subject, String reason, String place) {
     private static final int MOST_CHARACTERS = 500;
     private static final int MOST_BYTES = 4 * MOST_CHARACTERS;
+
+    /** Marks the subject of a timer, and has its date. Logs and snapshots contain such subjects. */
+    private static final Pattern TIMER = Pattern.compile(" \\(timer of (\\S+)\\)$");
 
     /** The beginnings of the messages with which the JDK refuses a size that no heap allows. */
     private static final List<String> FIXED_LIMITS = List.of(
@@ -45,6 +53,21 @@ public record CommandFailure(long index, String subject, String reason, String p
     public static CommandFailure of(long index, String subject, Throwable cause) {
         String place = Guard.ask(() -> placeOf(cause)).orElse("");
         return new CommandFailure(index, cut(subject), cut(Guard.describe(cause)), cut(place));
+    }
+
+    /** Returns the subject for a command that a timer has fired at a date. */
+    public static String ofTimer(String subject, Instant date) {
+        return subject + " (timer of " + date + ")";
+    }
+
+    /** Returns the date of a timer's command; empty for any other failure. */
+    public Optional<Instant> timerDate() {
+        Matcher timer = TIMER.matcher(subject);
+        try {
+            return timer.find() ? Optional.of(Instant.parse(timer.group(1))) : Optional.empty();
+        } catch (DateTimeParseException e) {
+            return Optional.empty();
+        }
     }
 
     /** True for an error that more heap could cure. False for a limit of the JVM, which every replica meets alike. */

@@ -37,6 +37,11 @@ public final class Proposals {
 
         /** Returns the reason why a command must not wait until a version is in force; empty if it should wait. */
         Optional<String> refusal(int version);
+
+        /** True if the switch to the version of this replica has failed, so that no retry can help. */
+        default boolean hasFailed() {
+            return false;
+        }
     }
 
     private final Origin origin;
@@ -369,7 +374,11 @@ public final class Proposals {
         Optional<String> reason = refusal(command.version);
         if (reason.isPresent()) {
             command.isTooNew = true;
-            open.settle(sequence, Outcome.Dropped.retryable(reason.get()));
+            open.settle(
+                    sequence,
+                    versions.hasFailed()
+                            ? new Outcome.Dropped<>(reason.get())
+                            : Outcome.Dropped.retryable(reason.get()));
         }
         return reason.isPresent();
     }

@@ -335,7 +335,7 @@ public final class Applier {
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
                 except(Optional.of(command));
-                execute(ofTimer(due.number(), command));
+                executions.asTimer(() -> execute(ofTimer(due.number(), command)));
             });
         } else if (entry instanceof SystemEntry.Switch next) {
             executions.switchTo(next.version());

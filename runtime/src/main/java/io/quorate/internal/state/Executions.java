@@ -29,6 +29,8 @@ final class Executions {
     /** True while entries are applied a second time. Their effects were seen already, and they must not throw. */
     private boolean isReplaying;
 
+    private boolean isOfTimer;
+
     Executions(
             Application<?> application,
             ApplyContext context,
@@ -81,6 +83,16 @@ final class Executions {
         }
     }
 
+    /** Runs the work of a timer that fires. */
+    void asTimer(Runnable work) {
+        isOfTimer = true;
+        try {
+            work.run();
+        } finally {
+            isOfTimer = false;
+        }
+    }
+
     /**
      * Encodes a result for the session table. The result is replicated state: without it, the replica would differ from
      * the others.
@@ -114,7 +126,8 @@ final class Executions {
     }
 
     private RuntimeException thrown(Command<?, ?> command, Throwable cause) {
-        String subject = "the command " + command.getClass().getSimpleName();
+        String name = "the command " + command.getClass().getSimpleName();
+        String subject = isOfTimer ? CommandFailure.ofTimer(name, context.date()) : name;
         return thrown(subject, valuesOf(command), application.failsAlone(context.version), cause);
     }
 

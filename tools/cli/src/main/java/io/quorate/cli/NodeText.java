@@ -42,15 +42,20 @@ final class NodeText {
 
     private static String releases(NodeReport report) {
         return report.all().stream()
-                .map(one -> one.node() + ": " + release(one))
+                .map(one -> one.node() + ": " + release(one, report.view().status()))
                 .collect(Collectors.joining("\n" + " ".repeat(10)));
     }
 
-    private static String release(NodeReport.Running running) {
+    private static String release(NodeReport.Running running, ReplicaStatus status) {
         return running.release().map(release -> "Quorate " + release).orElse("not known")
                 + running.applicationVersion()
-                        .map(version -> ", application version " + version)
+                        .map(version -> ", application version " + version + unlessInForce(version, status))
                         .orElse("");
+    }
+
+    /** A node that does not serve may not know the version in force. */
+    private static String unlessInForce(int version, ReplicaStatus status) {
+        return status.canServe() && version != status.version() ? " (" + status.version() + " is in force)" : "";
     }
 
     private static String line(String title, String text) {

@@ -31,6 +31,17 @@ class StatusNotesTest {
     }
 
     @Test
+    void aVersionThatIsNotInForceNamesTheOneThatIs() {
+        assertThat(statusWithVersion(3)).contains("application version 3 (1 is in force)\n");
+        assertThat(statusWithVersion(1)).contains("application version 1\n");
+    }
+
+    private static String statusWithVersion(int version) {
+        var running = new NodeReport.Running(NodeId.of("n1"), Optional.of("0.4.0"), Optional.of(version));
+        return NodeText.status(new NodeReport(report().view(), List.of(running)));
+    }
+
+    @Test
     void aNodeWithoutTheAutopilotDoesNotMentionIt() {
         assertThat(NodeText.status(report("renew it"))).doesNotContain("autopilot");
         assertThat(NodeValues.status(report("renew it"))).doesNotContainKey("autopilot");
