@@ -2,205 +2,217 @@ package io.quorate.internal.verdict;
 
 import io.quorate.testkit.model.Fingerprint;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 
 /**
- * A state of {@link VerdictModel}. A step changes a copy. Nodes have the numbers 0 to 2, and an origin is
- * {@code 3 * start + node}. Indexes begin at 1.
+ * A state of {@link VerdictModel}. Commands have the names A and B, and verdicts refer to their positions 1 and 2.
+ *
+ * <p>A <em>history</em> is the state of an application, as a text: {@code A-B+} says that A has failed and then B has worked.
+ *
+ * @param leader the number of the leader, or {@link #NOBODY}
+ * @param decided the entries that every later leader has
+ * @param shown the longest history that an answer or a read could have shown
+ * @param violation the invariant that the last step has violated; empty if there is none
+ * @param faults the number of faults so far
  */
-final class VerdictState {
-    static final int NODES = 3;
+record VerdictState(List<Node> nodes, int leader, Log decided, String shown, String violation, int faults) {
+    static final int NOBODY = -1;
 
-    enum Kind {
-        COMMAND,
-        APPLIED,
-        FAILED
+    static final char COMMAND = '=';
+    static final char WORKED = '+';
+    static final char FAILED = '-';
+    static final char REFUSED = '~';
+    static final char DOUBTFUL = '?';
+    static final char HANGS = '!';
+
+    static final String CONTRADICTED = "an answer or a read is contradicted";
+    static final String UNTRIED = "a verdict claims a success that no trial has had";
+
+    /** A log with two characters for each entry: {@code =A=B~1+2} has two commands, refused(1) and applied(2). */
+    record Log(String text) {
+        int size() {
+            return text.length() / 2;
+        }
+
+        Log first(int size) {
+            return size >= size() ? this : new Log(text.substring(0, 2 * size));
+        }
+
+        Log with(char kind, Object subject) {
+            return new Log(text + kind + subject);
+        }
+
+        boolean startsWith(Log other) {
+            return text.startsWith(other.text);
+        }
+
+        /** Returns true if an entry of this kind, after the given number of entries, refers to the position. */
+        boolean has(char kind, int position, int after) {
+            for (int at = 2 * after; at < text.length(); at += 2) {
+                if (text.charAt(at) == kind && text.charAt(at + 1) == '0' + position) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        boolean hasVerdictAfter(int size) {
+            return text.indexOf(WORKED, 2 * size) >= 0 || text.indexOf(FAILED, 2 * size) >= 0;
+        }
+
+        String commands() {
+            int first = text.indexOf(COMMAND);
+            int last = text.lastIndexOf(COMMAND);
+            return first < 0 ? "" : text.charAt(first + 1) + (last == first ? "" : text.substring(last + 1, last + 2));
+        }
+
+        /** Returns the number of commands that verdicts cover. The later ones are open. */
+        int judged() {
+            int judged = 0;
+            for (int at = 0; at < text.length(); at += 2) {
+                if (text.charAt(at) == WORKED || text.charAt(at) == FAILED) {
+                    judged = Math.max(judged, text.charAt(at + 1) - '0');
+                }
+            }
+            return judged;
+        }
+
+        /** Returns the history that a replay of this log gives. */
+        String history() {
+            StringBuilder history = new StringBuilder();
+            for (int position = 1; position <= judged(); position++) {
+                char outcome = has(FAILED, position, 0) ? FAILED : WORKED;
+                history.append(commands().charAt(position - 1)).append(has(REFUSED, position, 0) ? REFUSED : outcome);
+            }
+            return history.toString();
+        }
     }
 
-    /** Only a command has an origin. */
-    record Entry(Kind kind, int origin) {}
+    /** A trial of the commands from the position {@code first} on, with the whole history that it has reached. */
+    record Trial(int first, String history) {
+        static final Trial NONE = new Trial(1, "");
 
-    enum Phase {
-        RUNS,
-        /** The first command has thrown. */
-        WAITS,
-        /** Closed or degraded. */
-        STOPPED
+        int last() {
+            return history.length() / 2;
+        }
+
+        char outcome(int position) {
+            return position < 1 || position > last() ? ' ' : history.charAt(2 * position - 1);
+        }
+
+        boolean endsWith(char outcome) {
+            return outcome(last()) == outcome;
+        }
+
+        boolean hasWorked() {
+            return endsWith(WORKED) || endsWith(REFUSED);
+        }
+
+        /** Returns true if the replica has rewound, and only remembers the failure. */
+        boolean hasThrown() {
+            return endsWith(FAILED) || endsWith(DOUBTFUL);
+        }
+    }
+
+    enum Health {
+        SERVES,
+        /** Has thrown at a success, or hangs in one. It still votes, and may lead. */
+        DEGRADED,
+        /** Hangs in a void trial that nothing interrupts. */
+        FORGOTTEN,
+        DEAD
     }
 
     /**
-     * A replica.
+     * A voter.
      *
-     * @param hasVerdict true if it has got the verdict as a leader. The log of any other node may lag
-     * @param skipped true if its state lacks the effect of the first command, although it has passed it
-     * @param answered the last command to which this start has given an answer
+     * @param release the outcomes of A and B on this node, such as {@code +-}
+     * @param known the number of entries that it knows to be decided
+     * @param applied the history that it has committed, and shows
      */
-    record Node(int start, Phase phase, boolean hasVerdict, int applied, boolean skipped, int answered) {
-        Node in(Phase next) {
-            return new Node(start, next, hasVerdict, applied, skipped, answered);
+    record Node(String release, Health health, Log log, int known, String applied, Trial trial) {
+        static Node started(String release, Log log, String applied) {
+            return new Node(release, Health.SERVES, log, 0, applied, Trial.NONE);
         }
 
-        Node holding(boolean verdict) {
-            return new Node(start, phase, verdict, applied, skipped, answered);
+        Node in(Health next) {
+            return new Node(release, next, log, known, applied, trial);
         }
 
-        Node passing(boolean hasSkipped) {
-            return new Node(start, Phase.RUNS, hasVerdict, applied + 1, hasSkipped, answered);
+        Node holding(Log entries, int decided) {
+            return new Node(release, health, entries, Math.max(known, decided), applied, trial);
         }
 
-        Node answering(int index) {
-            return new Node(start, phase, hasVerdict, applied, skipped, index);
+        Node showing(String history) {
+            return new Node(release, health, log, known, history, trial);
         }
 
-        Node restarted(boolean keepsState) {
-            return new Node(start + 1, Phase.RUNS, hasVerdict, keepsState ? applied : 0, keepsState && skipped, 0);
+        Node trying(Trial next) {
+            return new Node(release, health, log, known, applied, next);
         }
 
-        boolean hasEffect() {
-            return applied > 0 && !skipped;
-        }
-    }
-
-    /**
-     * All reports that were ever sent. The leader may have heard any of them, however old.
-     *
-     * @param threw a bit for each origin at which the first command has thrown
-     * @param closed the origin that has closed; -1 if there is none
-     * @param answered the last command that it had answered
-     * @param applied true if a replica has ever had the effect of the first command
-     */
-    record Reports(int threw, int closed, int answered, boolean applied) {
-        static final Reports NONE = new Reports(0, -1, 0, false);
-
-        Reports withThrow(int origin) {
-            return new Reports(threw | 1 << origin, closed, answered, applied);
+        Log decided() {
+            return log.first(known);
         }
 
-        Reports withSuccess() {
-            return new Reports(threw, closed, answered, true);
+        boolean serves() {
+            return health == Health.SERVES;
         }
     }
 
-    /** The log of the leader. It is empty only before the first step. */
-    List<Entry> log = List.of();
-
-    int decided = 1;
-    int leader;
-    boolean hasChangedLeader;
-    Node[] nodes = new Node[NODES];
-    Reports reports = Reports.NONE;
-
-    /** True if a client has got an answer from a state with the effect of the first command. */
-    boolean answeredWithEffect;
-
-    boolean answeredWithoutEffect;
-
-    /** True if a verdict has survived on a follower, although the leader that appended it has lost it in a crash. */
-    boolean hasOrphan;
-
-    VerdictState() {
-        Arrays.fill(nodes, new Node(0, Phase.RUNS, false, 0, false, 0));
+    Node node(int number) {
+        return nodes.get(number);
     }
 
-    VerdictState(VerdictState other) {
-        log = other.log;
-        decided = other.decided;
-        leader = other.leader;
-        hasChangedLeader = other.hasChangedLeader;
-        nodes = other.nodes.clone();
-        reports = other.reports;
-        answeredWithEffect = other.answeredWithEffect;
-        answeredWithoutEffect = other.answeredWithoutEffect;
-        hasOrphan = other.hasOrphan;
+    /** Replaces a node. Clients may see all that it has applied, so any two replicas are compared, too. */
+    VerdictState with(int number, Node node) {
+        List<Node> changed = new ArrayList<>(nodes);
+        changed.set(number, node);
+        Log longest = node.known > decided.size() ? node.decided() : decided;
+        return new VerdictState(changed, leader, longest, shown, violation, faults).showing(node.applied);
     }
 
-    int origin(int node) {
-        return NODES * nodes[node].start + node;
+    VerdictState showing(String history) {
+        if (shown.startsWith(history)) {
+            return this;
+        }
+        return history.startsWith(shown)
+                ? new VerdictState(nodes, leader, decided, history, violation, faults)
+                : violating(CONTRADICTED);
     }
 
-    int restarts() {
-        return nodes[0].start + nodes[1].start + nodes[2].start;
+    VerdictState violating(String invariant) {
+        return new VerdictState(nodes, leader, decided, shown, invariant, faults);
     }
 
-    Entry entry(int index) {
-        return log.get(index - 1);
+    VerdictState ledBy(int number) {
+        return new VerdictState(nodes, number, decided, shown, violation, faults);
     }
 
-    /** Returns the index of the first entry of a kind after the first command; the highest number if there is none. */
-    int indexOf(Kind kind) {
-        for (int index = 2; index <= log.size(); index++) {
-            if (entry(index).kind == kind) {
-                return index;
+    VerdictState withFaults(int count) {
+        return new VerdictState(nodes, leader, decided, shown, violation, count);
+    }
+
+    /** Leaves out the numbers of the nodes, because no rule depends on them. */
+    void write(Fingerprint out) {
+        List<Node> sorted = new ArrayList<>(nodes);
+        sorted.sort(Comparator.comparingInt(Node::hashCode));
+        for (Node node : sorted) {
+            out.add(node.health.ordinal()).add(node.known).add(node.trial.first);
+            write(out, node.release, node.log.text, node.applied, node.trial.history);
+        }
+        out.add(leader == NOBODY ? NOBODY : sorted.indexOf(node(leader))).add(faults);
+        out.add(violation.length());
+        write(out, decided.text, shown);
+    }
+
+    private static void write(Fingerprint out, String... texts) {
+        for (String text : texts) {
+            out.add(text.length());
+            for (int at = 0; at < text.length(); at += 2) {
+                out.add(text.charAt(at) << 16 | text.charAt(at + 1));
             }
         }
-        return Integer.MAX_VALUE;
-    }
-
-    int firstVerdict() {
-        return Math.min(indexOf(Kind.APPLIED), indexOf(Kind.FAILED));
-    }
-
-    boolean hasDecided(Kind kind) {
-        return indexOf(kind) <= decided;
-    }
-
-    void append(Kind kind, int origin) {
-        List<Entry> longer = new ArrayList<>(log);
-        longer.add(new Entry(kind, origin));
-        log = longer;
-        nodes[leader] = nodes[leader].holding(firstVerdict() <= log.size());
-    }
-
-    /** Lets a node lead whose log has this length. The later entries are lost. */
-    void lead(int node, int length) {
-        leader = node;
-        hasChangedLeader = true;
-        log = List.copyOf(log.subList(0, length));
-        for (int other = 0; other < NODES; other++) {
-            nodes[other] = nodes[other].holding(firstVerdict() <= length && (other == node || nodes[other].hasVerdict));
-        }
-    }
-
-    /** Passes the next entry on a node, which answers it if it is its origin. */
-    void pass(int node, boolean skipped) {
-        nodes[node] = nodes[node].passing(skipped);
-        int index = nodes[node].applied;
-        if (entry(index).equals(new Entry(Kind.COMMAND, origin(node)))) {
-            nodes[node] = nodes[node].answering(index);
-            answeredWithEffect |= !skipped;
-            answeredWithoutEffect |= skipped;
-        }
-    }
-
-    void close(int node) {
-        nodes[node] = nodes[node].in(Phase.STOPPED);
-        reports = new Reports(reports.threw, origin(node), nodes[node].answered, reports.applied);
-    }
-
-    void write(Fingerprint out) {
-        out.add(log.size()).add(decided);
-        log.forEach(entry -> out.add(entry.kind.ordinal()).add(entry.origin));
-        for (Node node : nodes) {
-            out.add(node.start)
-                    .add(node.phase.ordinal())
-                    .add(bit(node.hasVerdict))
-                    .add(node.applied);
-            out.add(bit(node.skipped)).add(node.answered);
-        }
-        if (firstVerdict() > decided) { // Afterwards, no step depends on these.
-            out.add(reports.threw).add(reports.closed).add(reports.answered).add(bit(reports.applied));
-            out.add(leader).add(bit(hasChangedLeader));
-        }
-        out.add(bit(hasOrphan)).add(bit(answeredWithEffect)).add(bit(answeredWithoutEffect));
-    }
-
-    private static int bit(boolean value) {
-        return value ? 1 : 0;
-    }
-
-    @Override
-    public String toString() {
-        return log + ", " + decided + " decided, " + Arrays.toString(nodes);
     }
 }
