@@ -135,8 +135,8 @@ public final class AdminHandler {
             return CompletableFuture.supplyAsync(() -> new DryRun(true, failingAlone.plan(skip.index())), loop);
         }
         CompletableFuture<Long> result = new CompletableFuture<>();
-        loop.execute(() -> failingAlone.skip(skip.index(), result));
-        return result;
+        return CompletableFuture.runAsync(() -> failingAlone.skip(skip.index(), result), loop)
+                .thenCompose(begun -> result);
     }
 
     /** Returns the diagnostics of this node. Runs on the loop. */
@@ -148,6 +148,7 @@ public final class AdminHandler {
         for (String note : failures.get()) {
             all = all.with(note);
         }
+        all = failingAlone.statusNote().map(all::with).orElse(all);
         all = pilot.outlook().map(all::with).orElse(all);
         long skipped = metrics.skipped.sum();
         return skipped == 0

@@ -35,6 +35,9 @@ public final class Rewind {
     private long target;
     private long from;
 
+    /** The last entry that a degraded replica may show, if it has failed in a trial. */
+    private long good = Long.MAX_VALUE;
+
     /** Creates an object that rests. {@code base} returns the entry before the log. */
     public Rewind(
             Applier applier,
@@ -62,6 +65,7 @@ public final class Rewind {
     public void to(long index) {
         done = new CompletableFuture<>();
         target = index;
+        tasks.undo();
         feeder.returnTo(index);
         scheduler.returned(index);
         tasks.step(
@@ -80,8 +84,9 @@ public final class Rewind {
                     "this replica has no good state, so back up another node: " + failure.getMessage()));
             return;
         }
+        good = Math.min(good, tasks.unconfirmed() - 1);
         if (!isUnderWay()) {
-            to(failure.index() - 1);
+            to(Math.min(good, failure.index() - 1));
         }
         var unused = done.whenComplete((nothing, thrown) -> {
             if (thrown == null) {

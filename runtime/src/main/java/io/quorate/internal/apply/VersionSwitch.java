@@ -135,9 +135,15 @@ public final class VersionSwitch implements Proposals.Versions {
         pause = Math.max(0, pause - 1);
         // A replica whose state machine has failed never learns that the switch is in the log.
         if (pause == 0 && serves && offered > inForce) {
-            int next = all.stream().mapToInt(this::version).min().orElse(0);
-            pause = next > Math.max(inForce, failures.version()) && propose.test(next) ? PAUSE_TICKS : 0;
+            int next = next(all);
+            pause = next > 0 && propose.test(next) ? PAUSE_TICKS : 0;
         }
+    }
+
+    /** Returns the version to which some members can switch; 0 if there is none. */
+    public int next(List<Member> all) {
+        int common = all.stream().mapToInt(this::version).min().orElse(0);
+        return common > Math.max(inForce, failures.version()) ? common : 0;
     }
 
     /** Returns the newest version that a member supports; 0 if it has not reported recently. */

@@ -1,6 +1,7 @@
 package io.quorate.internal.change;
 
 import io.quorate.api.Change;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.component.Component;
 import io.quorate.internal.component.Routes;
@@ -20,9 +21,12 @@ import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 
 /** Handles configuration changes: requests of this node's clients, and requests to the leader. Owned by the loop. */
 public final class ConfigurationChanges implements Component {
@@ -91,6 +95,11 @@ public final class ConfigurationChanges implements Component {
                         new ChangeContext.View(now.number, status.configuration(), status.decided(), status.leader()));
     }
 
+    /** Lets the leader wait a moment before it removes members, until they meet a condition. */
+    public void beforeRemoval(Predicate<Set<NodeId>> condition) {
+        rollCall.beforeRemoval(condition);
+    }
+
     /** Returns the part that gives up leadership. */
     public LeadershipRelease release() {
         return release;
@@ -132,10 +141,10 @@ public final class ConfigurationChanges implements Component {
         return Optional.empty();
     }
 
-    /** Transfers leadership before this replica closes. */
-    public void leave(CompletableFuture<Void> left) {
+    /** Transfers leadership before this replica closes, if possible to a voter with the lowest rank. */
+    public void leave(CompletableFuture<Void> left, ToLongFunction<Member> rank) {
         if (takesPart()) {
-            release.leave(left);
+            release.leave(left, rank);
         } else {
             left.complete(null);
         }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToLongFunction;
 
 /**
  * Transfers leadership to another voter if this replica should not lead, because it cannot serve clients or is about to
@@ -34,6 +35,7 @@ public final class LeadershipRelease {
     /** True if the reason lasts until the process ends. */
     private boolean lasts;
 
+    private ToLongFunction<Member> rank = voter -> 0;
     private long now;
     private long closeAt = Long.MAX_VALUE;
     private long askAt;
@@ -91,6 +93,12 @@ public final class LeadershipRelease {
      * @param left completes as soon as another replica leads or none can, and after half a second at the latest
      */
     public void leave(CompletableFuture<Void> left) {
+        leave(left, voter -> 0);
+    }
+
+    /** Does the same, and first asks the voters with the lowest rank. */
+    void leave(CompletableFuture<Void> left, ToLongFunction<Member> ofVoter) {
+        rank = ofVoter;
         leaving.add(left);
         askAt = now;
         closeAt = now + CLOSING_TICKS;
@@ -150,7 +158,7 @@ public final class LeadershipRelease {
                 .filter(voter -> !voter.id().equals(replica.self())
                         && connected.at(voter.id()).isPresent())
                 .filter(voter -> applied(voter) >= needed)
-                .sorted(Comparator.comparingLong(this::applied).reversed())
+                .sorted(Comparator.comparingLong(rank).thenComparingLong(voter -> -applied(voter)))
                 .map(Member::id)
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.quorate.internal.change;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.wire.RuntimeMessage.ConfigurationRequest;
@@ -14,6 +15,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Holds a request back at the leader until a quorum of the next voters has sent a frame after it. A stop-sign cannot be
@@ -33,6 +36,7 @@ final class RollCall {
     private final ChangeContext replica;
     private final ConnectedNodes connected;
     private final List<Held> held = new ArrayList<>();
+    private Predicate<Set<NodeId>> mayRemove = nodes -> true;
     private long now;
 
     RollCall(ChangeContext replica, ConnectedNodes connected) {
@@ -78,7 +82,7 @@ final class RollCall {
     void tick() {
         now++;
         for (Held one : List.copyOf(held)) {
-            if (hasQuorum(one)) {
+            if (hasQuorum(one) && (now - one.since >= PATIENCE_TICKS || mayRemove.test(leaving(one.request)))) {
                 held.remove(one);
                 one.answer.accept(replica.answer(one.request));
             } else if (now - one.since >= PATIENCE_TICKS) {
@@ -86,6 +90,18 @@ final class RollCall {
                 one.answer.accept(Admission.LAGGING);
             }
         }
+    }
+
+    /** Sets a further condition for a request that removes members. It cannot delay the request beyond the roll call's time. */
+    void beforeRemoval(Predicate<Set<NodeId>> condition) {
+        mayRemove = condition;
+    }
+
+    private Set<NodeId> leaving(ConfigurationRequest request) {
+        return replica.newest().members().stream()
+                .map(Member::id)
+                .filter(node -> request.next().member(node).isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private boolean hasQuorum(Held one) {

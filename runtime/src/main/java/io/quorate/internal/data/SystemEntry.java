@@ -11,6 +11,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * An entry that the runtime writes for itself. In the log, it is marked like the entry of a session, and the first byte
@@ -22,6 +25,8 @@ import java.util.Optional;
  * timer: byte 5 | long number
  * switch: byte 6 | int version
  * verdict: byte 7 | number index | number ordinal | optional failure, with the length of all three
+ * marker: byte 8
+ * refusal: byte 9 | number first | number last | caller, with the length of all three
  * </pre>
  */
 public sealed interface SystemEntry {
@@ -39,6 +44,15 @@ public sealed interface SystemEntry {
 
     /** The first byte of a verdict. */
     byte VERDICT = 7;
+
+    /** The only byte of the marker. */
+    byte MARKER = 8;
+
+    /** The first byte of a refusal. */
+    byte REFUSAL = 9;
+
+    /** The largest verdict or refusal. */
+    int MAX_BYTES = 1 << 14;
 
     /**
      * The sequence of the leader's own entries. Commands begin with 1, and a leader refuses others. So no client can
@@ -68,15 +82,14 @@ public sealed interface SystemEntry {
     record Switch(int version) implements SystemEntry {}
 
     /**
-     * Decides about an earlier entry that has thrown on some replica. Only the first verdict on an entry counts.
+     * Decides about an earlier entry. Only the first verdict on an entry counts. After the {@link Marker}, it also says that all
+     * entries before that one have worked, unless they have a verdict already.
      *
      * @param index the index of that entry
      * @param ordinal the number of failed entries up to and with this one; 0 if it has not failed
      * @param failure present if all replicas skip the entry; empty if a replica has applied it, so that all must
      */
     record Verdict(long index, long ordinal, Optional<CommandFailure> failure) implements SystemEntry {
-        private static final int MAX_BYTES = 1 << 14;
-
         public static Verdict applied(long index) {
             return new Verdict(index, 0, Optional.empty());
         }
@@ -86,29 +99,42 @@ public sealed interface SystemEntry {
         }
 
         public byte[] encode() {
-            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            bytes.write(VERDICT);
-            try {
-                new WireOutput(MAX_BYTES)
-                        .number(index)
-                        .number(ordinal)
-                        .optional(failure, CommandFailure::write)
-                        .writeTo(bytes);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-            return bytes.toByteArray();
+            return withLength(
+                    VERDICT, out -> out.number(index).number(ordinal).optional(failure, CommandFailure::write));
         }
+    }
 
-        private static Optional<SystemEntry> decode(ByteBuffer rest) {
-            byte[] bytes = new byte[rest.remaining()];
-            rest.get(bytes);
-            try {
-                return Optional.of(WireInput.readFrom(new ByteArrayInputStream(bytes), MAX_BYTES)
-                        .whole(in -> new Verdict(in.number(), in.number(), in.optional(CommandFailure::read))));
-            } catch (IOException | MalformedException e) {
-                return Optional.empty();
-            }
+    /** From the first such entry on, every entry that may fail alone needs a verdict before anybody sees its effects. */
+    record Marker() implements SystemEntry {}
+
+    /** Refuses the commands of one caller within some earlier entries, none of which has a verdict yet. They have no effect. */
+    record Refusal(long first, long last, Caller caller) implements SystemEntry {
+        public byte[] encode() {
+            return withLength(REFUSAL, out -> caller.write(out.number(first).number(last)));
+        }
+    }
+
+    private static byte[] withLength(byte kind, Consumer<WireOutput> fields) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(kind);
+        WireOutput out = new WireOutput(MAX_BYTES);
+        fields.accept(out);
+        try {
+            out.writeTo(bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    private static Optional<SystemEntry> withLength(ByteBuffer rest, Function<WireInput, SystemEntry> fields) {
+        byte[] bytes = new byte[rest.remaining()];
+        rest.get(bytes);
+        try {
+            return Optional.of(WireInput.readFrom(new ByteArrayInputStream(bytes), MAX_BYTES)
+                    .whole(fields));
+        } catch (IOException | MalformedException e) {
+            return Optional.empty();
         }
     }
 
@@ -158,23 +184,36 @@ public sealed interface SystemEntry {
         int first = bytes.position() + 1;
         int length = bytes.remaining() - 1;
         return switch (length < 0 ? 0 : bytes.get(first - 1)) {
-            case CHECK -> length == 0 ? Optional.of(new Check()) : Optional.empty();
+            case CHECK -> ofLength(length, 0, Check::new);
             case STAMP -> Optional.of(new Stamp(bytes.slice(first, length)));
             case TIMER ->
-                length == Long.BYTES ? Optional.of(new Due(bytes.slice().getLong(1))) : Optional.empty();
+                ofLength(length, Long.BYTES, () -> new Due(bytes.slice().getLong(1)));
             case SWITCH ->
-                length == Integer.BYTES ? Optional.of(new Switch(bytes.slice().getInt(1))) : Optional.empty();
-            case VERDICT -> Verdict.decode(bytes.slice(first, length));
+                ofLength(length, Integer.BYTES, () -> new Switch(bytes.slice().getInt(1)));
+            case VERDICT ->
+                withLength(
+                        bytes.slice(first, length),
+                        in -> new Verdict(in.number(), in.number(), in.optional(CommandFailure::read)));
+            case MARKER -> ofLength(length, 0, Marker::new);
+            case REFUSAL ->
+                withLength(bytes.slice(first, length), in -> new Refusal(in.number(), in.number(), Caller.read(in)));
             default -> Optional.empty();
         };
     }
 
+    private static Optional<SystemEntry> ofLength(int length, int expected, Supplier<SystemEntry> entry) {
+        return length == expected ? Optional.of(entry.get()) : Optional.empty();
+    }
+
     /** True if an entry is one that the leader has written for itself, and begins with a byte such as {@link #STAMP}. */
     static boolean is(byte kind, EntryBlock block, int position) {
-        if (block.kind(position) != EntryKind.COMMAND || block.sequence(position) != OF_LEADER) {
-            return false;
-        }
-        ByteBuffer payload = block.payload(position);
-        return payload.hasRemaining() && payload.get(payload.position()) == kind;
+        return block.kind(position) == EntryKind.COMMAND
+                && block.sequence(position) == OF_LEADER
+                && kindOf(block.payload(position)) == kind;
+    }
+
+    /** Returns the first byte of a payload; 0 if it is empty. */
+    static byte kindOf(ByteBuffer payload) {
+        return payload.hasRemaining() ? payload.get(payload.position()) : 0;
     }
 }

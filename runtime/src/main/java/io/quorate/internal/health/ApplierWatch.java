@@ -46,11 +46,13 @@ final class ApplierWatch {
     }
 
     /** Describes the problem for an operator; empty if there is none. */
-    Optional<String> problem() {
+    Optional<String> problem(boolean isMigrating) {
         return !isBusy()
                 ? Optional.empty()
                 : Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with "
-                        + (entry == 0 ? "a read or a snapshot" : "the command at log index " + entry)
+                        + (entry == 0
+                                ? "a read or a snapshot"
+                                : (isMigrating ? "the migration" : "the command") + " at log index " + entry)
                         + ". This replica answers no clients until that ends. If it does not end, a thread dump (jstack)"
                         + " shows the code, in the thread whose name ends with -applier. Correct it, and start this node"
                         + " again");

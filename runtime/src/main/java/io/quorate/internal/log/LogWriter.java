@@ -57,6 +57,7 @@ public final class LogWriter implements Component {
 
     private long durable;
     private boolean busy;
+    private boolean isHeld;
     private int ticksUnderWay;
     private boolean failed;
     private final DurationHistogram times = new DurationHistogram();
@@ -230,6 +231,14 @@ public final class LogWriter implements Component {
         return ticksUnderWay;
     }
 
+    /** Lets requests wait, so that they share a sync with later ones, or lets them go. */
+    public void hold(boolean holds) {
+        isHeld = holds;
+        if (!failed) {
+            next();
+        }
+    }
+
     private void enqueue(Request request) {
         if (!failed) {
             waiting.add(request);
@@ -238,7 +247,7 @@ public final class LogWriter implements Component {
     }
 
     private void next() {
-        if (busy || waiting.isEmpty()) {
+        if (busy || isHeld || waiting.isEmpty()) {
             return;
         }
         busy = true;

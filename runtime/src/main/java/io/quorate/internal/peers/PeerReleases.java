@@ -103,4 +103,18 @@ public final class PeerReleases {
                 .map(heard -> nodes.get(DirectoryId.of(member)))
                 .flatMap(evidence -> evidence.release);
     }
+
+    /** True if the last start of a member that this node has heard runs 0.4.0 or a later release. */
+    public boolean knowsMarker(Member member) {
+        return Optional.ofNullable(nodes.get(DirectoryId.of(member)))
+                .flatMap(evidence -> evidence.release)
+                .filter(release -> !release.matches("0\\.[123]\\..*"))
+                .isPresent();
+    }
+
+    /** Returns the tick at which this node first heard the present start of a member; the highest number if it has not. */
+    public long heardSince(Member member) {
+        Evidence evidence = nodes.get(DirectoryId.of(member));
+        return evidence == null ? Long.MAX_VALUE : evidence.since;
+    }
 }

@@ -13,12 +13,13 @@ import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.request.ArrivedCommands;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.OpenCommands;
+import io.quorate.internal.verdict.FailingAlone;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.spi.Status;
 
 /**
  * Decides when a replica lets work wait, and when it wakes a thread or another node. Waking costs more than a small
- * command, so a busy replica delays three steps:
+ * command, so a busy replica delays four steps:
  *
  * <table>
  * <caption>The delayed steps</caption>
@@ -29,9 +30,11 @@ import io.quorate.spi.Status;
  *     <td>clients or learners wait there</td><td>{@link Outbox}</td></tr>
  * <tr><td>the loop learns of applied entries</td><td>the next turn</td>
  *     <td>it has work that depends on them</td><td>{@link ApplierTasks}</td></tr>
+ * <tr><td>the leader writes and sends new commands</td><td>its verdict on them, if they can fail alone</td>
+ *     <td>an earlier verdict is under way</td><td>{@link LogWriter}, {@link Outbox}</td></tr>
  * </table>
  *
- * <p>The next tick ends each delay, and the first decision of a tick is never delayed. Neither are writes and
+ * <p>The next tick ends each delay, and the first decision of a tick is never delayed. Neither are other writes and
  * acknowledgements. {@code SimulatedCostsTest} counts what the delays save. Owned by the loop.
  */
 final class Pacing implements Component {
@@ -52,10 +55,20 @@ final class Pacing implements Component {
     private final DueTimers timers;
     private final Subscriptions subscriptions;
     private final EntryServer entryServer;
+    private final FailingAlone failingAlone;
     private final ArrivedCommands arrived;
     private final OpenCommands open;
     /** The number of turns in this tick that have brought a decision. */
     private int decisionsInTick;
+
+    /** True while the write and the frames of new entries wait. */
+    private boolean holds;
+
+    /** True if a tick has come meanwhile. */
+    private boolean isOverdue;
+
+    /** The end of the log after the last turn. */
+    private long last;
 
     Pacing(
             NodeId self,
@@ -67,7 +80,9 @@ final class Pacing implements Component {
             ApplierTasks tasks,
             DueTimers timers,
             Subscriptions subscriptions,
-            EntryServer entryServer) {
+            EntryServer entryServer,
+            FailingAlone failingAlone) {
+        this.failingAlone = failingAlone;
         this.self = self;
         this.epoch = epoch;
         this.requests = requests;
@@ -85,6 +100,7 @@ final class Pacing implements Component {
     @Override
     public void tick() {
         decisionsInTick = 0;
+        isOverdue |= holds;
     }
 
     // New commands
@@ -124,6 +140,21 @@ final class Pacing implements Component {
         return applied < status.decided() && nanosPerEntry < SLOW_ENTRY_NANOS;
     }
 
+    // The write
+
+    /** Keeps the write of a turn from beginning before {@link #releaseWrite}. */
+    void holdWrite() {
+        writer.hold(failingAlone != FailingAlone.NONE);
+    }
+
+    /** Lets new entries wait for the leader's verdict, which would otherwise need a sync of its own on each replica. */
+    void releaseWrite(Status status) {
+        holds = !isOverdue && (holds || status.last() > last) && failingAlone.awaitsOwnVerdict();
+        isOverdue = false;
+        last = status.last();
+        writer.hold(holds);
+    }
+
     // The applier
 
     /**
@@ -146,6 +177,10 @@ final class Pacing implements Component {
 
     /** Sends the frames of a turn, and tells the leader if it must not delay its decisions. */
     void sendFrames() {
+        if (holds && epoch.active().isPresent()) {
+            return;
+        }
+        writer.hold(false);
         outbox.endTurn(clientsWait());
         if (epoch.active().isEmpty() || feeder.isBarred()) {
             // The other members need the decision: of a stop-sign to open the next epoch, of an entry to report on it.

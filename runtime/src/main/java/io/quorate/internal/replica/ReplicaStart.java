@@ -5,12 +5,15 @@ import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.epoch.EpochFactory;
 import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.format.Application;
 import io.quorate.internal.join.Lineage;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.snapshot.StartSnapshot;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Invariant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Leads a replica from its directory into its first epoch, and from each epoch into the next. Owned by the loop. */
@@ -23,7 +26,13 @@ final class ReplicaStart {
     /** The epoch that this replica opens as soon as the other members accept its start. */
     private Optional<Epoch> entering = Optional.empty();
 
-    ReplicaStart(ReplicaAssembly all, RecoveredState recovered) {
+    /** False while the state lacks the first migration of its application. Reads wait in {@link #early} until then. */
+    private boolean isPrepared;
+
+    private final List<Runnable> early = new ArrayList<>();
+
+    ReplicaStart(ReplicaAssembly all, RecoveredState recovered, Application<?> application) {
+        this.isPrepared = application.migrations(0, 1).isEmpty();
         this.all = all;
         this.recovered = recovered;
     }
@@ -63,6 +72,18 @@ final class ReplicaStart {
         takePart(begun);
         all.changes.begin();
         all.directories.end();
+        isPrepared = true;
+        early.forEach(Runnable::run);
+        early.clear();
+    }
+
+    /** Runs a task as soon as this replica may read its state. */
+    void whenReadable(Runnable task) {
+        if (isPrepared) {
+            all.directories.whenOpen(task);
+        } else {
+            early.add(task);
+        }
     }
 
     /** Continues with the next epoch, or with a learner instead of a protocol core. */

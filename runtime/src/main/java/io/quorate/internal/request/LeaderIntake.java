@@ -12,8 +12,10 @@ import io.quorate.spi.Origin;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Adds forwarded commands to the leader's log. Takes the commands of each origin in order and without gaps. So a lost
@@ -24,6 +26,8 @@ public final class LeaderIntake {
     private final Origin self;
     private final ClusterClock clock;
     private final Map<Source, Stream> streams = new HashMap<>();
+    private List<Origin> delayed = List.of();
+    private Set<NodeId> paused = Set.of();
 
     /**
      * One directory of a node. The former directory of a replaced node may still forward commands, which must not be
@@ -79,7 +83,7 @@ public final class LeaderIntake {
         Stream stream = goesOn ? newest : new Stream(new Origin(origin, start), 0);
         EntryBlock block = commands.block().orElse(EntryBlock.EMPTY);
         int skip = skip(stream, block);
-        if (late || after > stream.through || skip == block.count()) {
+        if (late || after > stream.through || skip == block.count() || isDelayed(stream.origin, block)) {
             return stream.through;
         }
         EntryRange fresh = skip == 0 ? commands : EntryRange.of(0, block.slice(skip, block.count()));
@@ -89,6 +93,22 @@ public final class LeaderIntake {
         long through = block.sequence(block.count() - 1);
         streams.put(source, new Stream(stream.origin, through));
         return through;
+    }
+
+    /** Takes no commands without a session from some origins, until the next call. The origins send them again. */
+    void delay(List<Origin> origins) {
+        delayed = origins;
+    }
+
+    /** Takes no commands at all from some nodes, in the same way. */
+    void pause(Set<NodeId> nodes) {
+        paused = nodes;
+    }
+
+    private boolean isDelayed(Origin origin, EntryBlock block) {
+        return paused.contains(origin.node())
+                || (delayed.contains(origin)
+                        && !IntStream.range(0, block.count()).allMatch(block::isOfSession));
     }
 
     /** Appends commands to the log, after a stamp if one is due. */

@@ -115,6 +115,15 @@ public final class OpenCommands {
         }
     }
 
+    /** Ends a command that the leader has refused. It has no effect, and may be repeated. Called on the applier's lane. */
+    public void refused(long sequence) {
+        settleEach(
+                sequence,
+                command -> true,
+                command -> Outcome.Dropped.retryable(
+                        "the leader has refused the command, because so many commands of this caller throw that others would have to wait"));
+    }
+
     /** Removes and counts a decided command, after all that it has overtaken. Returns null if it has ended already. */
     private Pending decided(long sequence, long index) {
         Pending command = removeIfFirst(sequence, index);
@@ -204,7 +213,7 @@ public final class OpenCommands {
     }
 
     /** Ends all commands. */
-    void settleAll(String reason) {
+    public void settleAll(String reason) {
         settleEach(
                 last(),
                 command -> true,

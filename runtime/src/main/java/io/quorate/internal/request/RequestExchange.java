@@ -5,7 +5,6 @@ import io.quorate.api.Role;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.LeaderRound;
 import io.quorate.internal.data.OriginNumber;
-import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Clocks;
@@ -22,6 +21,7 @@ import io.quorate.spi.Status;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
@@ -144,9 +144,19 @@ public final class RequestExchange {
         return requests.clock().now().isPresent() && intake.switchTo(version);
     }
 
-    /** Adds a verdict to the log. Returns false if this replica cannot do so now. */
-    public boolean append(SystemEntry.Verdict verdict) {
-        return intake.appendOwn(verdict.encode());
+    /** Adds an entry of the leader to the log. Returns false if this replica cannot do so now. */
+    public boolean append(byte[] entry) {
+        return intake.appendOwn(entry);
+    }
+
+    /** Lets the commands of some origins wait while this replica leads, unless they have a session. */
+    public void delay(List<Origin> origins) {
+        intake.delay(origins);
+    }
+
+    /** Lets all commands of some nodes wait while this replica leads. */
+    public void pause(Set<NodeId> nodes) {
+        intake.pause(nodes);
     }
 
     /** Returns the clocks of this replica, for the other members. */

@@ -64,6 +64,11 @@ public final class SessionEntry {
         return command(session, NEVER, settled, new byte[0]);
     }
 
+    /** Returns the session of a command; 0 for any other entry. */
+    public static long sessionOf(ByteBuffer bytes) {
+        return isCommand(bytes) ? bytes.getLong(bytes.position() + 1) : 0;
+    }
+
     static boolean isCommand(ByteBuffer bytes) {
         int at = bytes.position();
         if (bytes.remaining() < HEAD || bytes.get(at) != COMMAND) {

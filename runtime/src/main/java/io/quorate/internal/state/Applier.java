@@ -8,6 +8,7 @@ import io.quorate.api.SnapshotFormat;
 import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.EpochRound;
 import io.quorate.internal.data.LogTime;
+import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.Application;
@@ -59,6 +60,7 @@ public final class Applier {
     private final Origins origins = new Origins();
     private final LogDigest log = new LogDigest();
     private final LogEras eras = new LogEras();
+    private final Withheld withheld = new Withheld();
     private final Optional<AppliedResults> results;
     private final Executions executions;
     private Runnable atCheck = () -> {};
@@ -83,6 +85,10 @@ public final class Applier {
     private final AtomicLong current = new AtomicLong();
 
     private volatile boolean isStopped;
+    private long beforeTrial;
+    private volatile boolean isMigrating;
+    private volatile boolean isInterrupted;
+    private volatile boolean isHurried;
 
     private Optional<ApplyFailure> failure = Optional.empty();
     /** False from that failure until a replay begins. */
@@ -110,7 +116,7 @@ public final class Applier {
         this.changes = new PositionChanges(application, sessions, context);
         this.open = open;
         this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();
-        this.executions = new Executions(application, context, changes, results);
+        this.executions = new Executions(application, context, changes, results, withheld);
     }
 
     /**
@@ -154,6 +160,11 @@ public final class Applier {
      * state, and applies entries again. Clients and subscribers learn nothing of that.
      */
     public void beginReplay() {
+        if (withheld.isOn()) {
+            withheld.discard();
+            exceptions.clear();
+        }
+        isInterrupted = false;
         isWhole = true;
         executions.replay(true);
         changes.restart(false);
@@ -183,9 +194,39 @@ public final class Applier {
         aroundMigration = commit;
     }
 
-    /** Sets the verdicts on the next entries. */
-    public void judge(Map<Long, SystemEntry.Verdict> verdicts) {
-        executions.judge(verdicts);
+    /** Sets what the log says about the next entries. */
+    public void judge(Rulings rulings) {
+        executions.judge(rulings);
+    }
+
+    /** Withholds the answers and commits of the next entries, until {@link #confirmTrial} or {@link #beginReplay}. */
+    public void beginTrial() {
+        withheld.begin();
+        beforeTrial = context.index;
+        isHurried = false;
+    }
+
+    /** Ends a trial after the present entry. Any thread may call this. */
+    public void hurry() {
+        isHurried = true;
+    }
+
+    public void confirmTrial() {
+        checkIsWhole();
+        withheld.confirm();
+    }
+
+    /** Ends the work of a store in a trial, which must be undone afterwards. Any thread may call this. */
+    public void interrupt() {
+        if (!isInterrupted) {
+            isInterrupted = true;
+            application.stored().ifPresent(state -> state.store().interrupt());
+        }
+    }
+
+    /** True while a migration runs. Any thread may call this. */
+    public boolean isMigrating() {
+        return isMigrating;
     }
 
     /**
@@ -214,10 +255,16 @@ public final class Applier {
             current.lazySet(0);
             throw e;
         } catch (ApplyFailure e) {
+            if (isInterrupted) {
+                current.lazySet(0);
+                throw new Thrown(0, CommandFailure.of(context.index, "an interrupted entry", e), "", e);
+            }
             throw failed(e);
         } catch (RuntimeException | Error e) {
             failed(e);
             throw e;
+        } finally {
+            isMigrating = false;
         }
     }
 
@@ -231,10 +278,11 @@ public final class Applier {
     private void applyEach(EntryBlock block) {
         ByteBuffer bytes = block.bytes();
         ByteBuffer payloads = block.bytes().asReadOnlyBuffer();
-        for (int i = 0; i < block.count() && !isStopped; i++) {
+        for (int i = 0; i < block.count() && !isStopped && !isCutShort(); i++) {
             boolean migrates = migrates(block, i);
             if (migrates) {
                 aroundMigration.run();
+                isMigrating = true;
             }
             advance(block, i, bytes);
             switch (block.kind(i)) {
@@ -250,10 +298,15 @@ public final class Applier {
                 case NOOP -> {}
             }
             if (migrates) {
-                aroundMigration.run();
+                isMigrating = false;
+                withheld.show(aroundMigration);
             }
         }
         current.lazySet(0);
+    }
+
+    private boolean isCutShort() {
+        return withheld.isOn() && context.index > beforeTrial && isHurried;
     }
 
     /** Moves the index, the digest and the era to the next entry. The era of a stamp follows when it is decoded. */
@@ -262,8 +315,10 @@ public final class Applier {
         log.add(bytes, block.size(position, position + 1), epoch, block.round(position));
         context.advance();
         current.lazySet(context.index);
-        if (!SystemEntry.is(SystemEntry.STAMP, block, position)) {
-            eras.entry(context.index, epoch, block.round(position));
+        long index = context.index;
+        long round = block.round(position);
+        if (eras.mayBegin(epoch, round) && !SystemEntry.is(SystemEntry.STAMP, block, position)) {
+            withheld.show(() -> eras.entry(index, epoch, round));
         }
     }
 
@@ -311,11 +366,26 @@ public final class Applier {
         ByteBuffer payload = block.payload(position, payloads).order(ByteOrder.BIG_ENDIAN);
         if (block.isOfSession(position)) {
             applyOfSession(payload, sequence);
-            return;
+        } else if (executions.isRefused(origin, 0)) {
+            refuse(sequence);
+        } else {
+            answer(sequence, execute(command(payload)));
         }
-        Object result = execute(command(payload));
+    }
+
+    private void refuse(long sequence) {
+        except(Optional.empty());
         if (isOwn()) {
-            open.applied(sequence, context.index, result);
+            withheld.show(() -> open.refused(sequence));
+        }
+    }
+
+    private void answer(long sequence, Object result) {
+        long index = context.index;
+        if (withheld.isOn() && isOwn()) {
+            withheld.show(() -> open.applied(sequence, index, result));
+        } else if (isOwn()) {
+            open.applied(sequence, index, result);
         }
     }
 
@@ -331,7 +401,9 @@ public final class Applier {
         if (entry instanceof SystemEntry.Stamp stamp) {
             TimeStamp time = stamped(stamp.time());
             context.stamp(time);
-            eras.stamp(context.index, log.round(context.index), time);
+            long index = context.index;
+            EpochRound round = log.round(index);
+            withheld.show(() -> eras.stamp(index, round, time));
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
                 except(Optional.of(command));
@@ -341,12 +413,18 @@ public final class Applier {
             executions.switchTo(next.version());
         } else if (entry instanceof SystemEntry.Verdict verdict) {
             executions.pass(verdict);
+        } else if (entry instanceof SystemEntry.Marker) {
+            executions.mark();
         }
     }
 
     /** Only the leader may write other entries of the runtime than a check, so they have no effect here. */
     private void applyOfSession(ByteBuffer payload, long sequence) {
-        if (asked.read(payload)) {
+        long session = SessionEntry.sessionOf(payload);
+        if (session != 0 && executions.isRefused(origin, session)) {
+            refuse(sequence);
+            return;
+        } else if (asked.read(payload)) {
             applyAsked(payload, sequence);
             return;
         }
@@ -356,9 +434,7 @@ public final class Applier {
             report(sequence, sessions.open(context.index, bounds(payload)));
         } else if (ofRuntime.get() instanceof SystemEntry.Check && !executions.isReplaying()) {
             atCheck.run();
-            if (isOwn()) {
-                open.applied(sequence, context.index, null);
-            }
+            answer(sequence, null);
         }
     }
 
@@ -460,13 +536,16 @@ public final class Applier {
         Optional<byte[]> encoded = executions.encoded(command, result);
         sessions.keep(asked, context.index, encoded);
         if (isOwn()) {
-            open.judged(sequence, context.index, new SessionVerdict.Answered(context.index, encoded));
+            report(sequence, new SessionVerdict.Answered(context.index, encoded));
         }
     }
 
     private void report(long sequence, SessionVerdict verdict) {
-        if (isOwn()) {
-            open.judged(sequence, context.index, verdict);
+        long index = context.index;
+        if (withheld.isOn() && isOwn()) {
+            withheld.show(() -> open.judged(sequence, index, verdict));
+        } else if (isOwn()) {
+            open.judged(sequence, index, verdict);
         }
     }
 
@@ -671,7 +750,7 @@ public final class Applier {
      * @return empty if the digest of this index is no longer in memory
      */
     public OptionalLong logDigest(long index) {
-        return log.at(index);
+        return withheld.isOn() ? OptionalLong.empty() : log.at(index); // A failure in a trial leaves undecided entries.
     }
 
     /**

@@ -19,6 +19,7 @@ public final class ApplyFailure extends RuntimeException {
     private final boolean isOfEntry;
 
     private final String values;
+    private long needed;
 
     private ApplyFailure(long index, String message, Throwable cause) {
         this(index, message, cause, false, "");
@@ -27,6 +28,7 @@ public final class ApplyFailure extends RuntimeException {
     private ApplyFailure(long index, String message, Throwable cause, boolean isOfEntry, String values) {
         super(message, cause);
         this.index = index;
+        this.needed = index;
         this.isOfEntry = isOfEntry;
         this.values = values;
     }
@@ -54,11 +56,13 @@ public final class ApplyFailure extends RuntimeException {
     }
 
     /** Creates the failure of a replica that has applied an entry which the others have skipped. */
-    static ApplyFailure contradicted(long index, Verdict verdict) {
+    public static ApplyFailure contradicted(long index, Verdict verdict) {
         String message = "this replica has applied an entry up to index " + verdict.index() + " that has failed on the"
                 + " others, perhaps because it has a corrected release. Start it again. If that does not help, replace it"
                 + " by a node with empty directories";
-        return new ApplyFailure(index, message, new IllegalStateException(message)).ofEntry("");
+        ApplyFailure failure = new ApplyFailure(index, message, new IllegalStateException(message)).ofEntry("");
+        failure.needed = verdict.index();
+        return failure;
     }
 
     /** Creates the failure of a state machine that has thrown. */
@@ -153,6 +157,11 @@ public final class ApplyFailure extends RuntimeException {
      */
     public long index() {
         return index;
+    }
+
+    /** Returns the entry that a better leader has passed. */
+    public long needed() {
+        return needed;
     }
 
     /** True if the state before the entry at the {@link #index} is good, and the replica can return to it. */

@@ -2,13 +2,15 @@ package io.quorate.internal.state;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.internal.data.Caller;
 import io.quorate.internal.data.CommandFailure;
+import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.Application;
 import io.quorate.spi.MalformedException;
+import io.quorate.spi.Origin;
 import io.quorate.spi.logging.ForeignText;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,8 +23,10 @@ final class Executions {
     private final PositionChanges changes;
     private final Optional<AppliedResults> results;
 
-    /** The verdicts on the present entries. */
-    private Map<Long, Verdict> verdicts = Map.of();
+    private final Withheld withheld;
+
+    /** What the log says about the present entries. */
+    private Rulings rulings = Rulings.NONE;
 
     private Failures failures = Failures.NONE;
 
@@ -35,15 +39,27 @@ final class Executions {
             Application<?> application,
             ApplyContext context,
             PositionChanges changes,
-            Optional<AppliedResults> results) {
+            Optional<AppliedResults> results,
+            Withheld withheld) {
+        this.withheld = withheld;
         this.application = application;
         this.context = context;
         this.changes = changes;
         this.results = results;
     }
 
-    void judge(Map<Long, Verdict> next) {
-        verdicts = next;
+    void judge(Rulings next) {
+        rulings = next;
+    }
+
+    /** True if the leader has refused the present command, which has a session or else 0. */
+    boolean isRefused(Origin origin, long session) {
+        return !rulings.refusals().isEmpty()
+                && rulings.refuses(context.index, session == 0 ? Caller.of(origin) : Caller.ofSession(session));
+    }
+
+    void mark() {
+        failures = failures.withMarker(context.index);
     }
 
     void replay(boolean begins) {
@@ -75,7 +91,9 @@ final class Executions {
             Object result = application.apply(command, context);
             application.checkStore();
             if (results.isPresent() && !isReplaying) {
-                results.get().add(context.index, application.commands().encodeResult(command, result));
+                long index = context.index;
+                byte[] encoded = application.commands().encodeResult(command, result);
+                withheld.show(() -> results.get().add(index, encoded));
             }
             return result;
         } catch (Throwable e) {
@@ -109,18 +127,19 @@ final class Executions {
 
     /** Returns the failure of the present entry, if a verdict says that it has failed. */
     private Optional<CommandFailure> skipped() {
-        Verdict verdict = verdicts.isEmpty() ? null : verdicts.get(context.index);
+        Verdict verdict =
+                rulings.verdicts().isEmpty() ? null : rulings.verdicts().get(context.index);
         if (verdict == null || verdict.failure().isEmpty()) {
             return Optional.empty();
-        } else if (verdict.ordinal() != failures.count() + 1) {
+        } else if (!failures.isMarked(context.index) && verdict.ordinal() != failures.count() + 1) {
             throw ApplyFailure.contradicted(context.index, verdict);
         }
         return verdict.failure();
     }
 
-    /** Handles a verdict at its own place in the log. A replica that has skipped too few entries has applied its subject. */
+    /** Meets a verdict in the log. Before the marker, a replica that has skipped too few entries has applied its subject. */
     void pass(Verdict verdict) {
-        if (failures.count() < verdict.ordinal()) {
+        if (!failures.isMarked(verdict.index()) && failures.count() < verdict.ordinal()) {
             throw ApplyFailure.contradicted(context.index, verdict);
         }
     }
@@ -146,7 +165,9 @@ final class Executions {
         }
         boolean needsVerdict = mayFailAlone
                 && !isReplaying
-                && !verdicts.containsKey(context.index)
+                && (failures.isMarked(context.index)
+                        ? withheld.isOn()
+                        : !rulings.verdicts().containsKey(context.index))
                 && !CommandFailure.isOfFullHeap(cause);
         return needsVerdict
                 ? new Thrown(failures.count() + 1, CommandFailure.of(context.index, subject, cause), values, cause)
@@ -194,13 +215,30 @@ final class Executions {
             try {
                 checkKnown(next);
             } catch (MalformedException e) {
-                throw ApplyFailure.outdated(context.index, e);
+                throw withheld.isOn() ? unknown(next) : ApplyFailure.outdated(context.index, e);
             }
             if (migratesTo(next)) {
                 migrate(next);
             }
             adopt(Math.max(context.version, next));
         }
+    }
+
+    /** The leader runs an earlier release again, so the switch fails. */
+    static final class UnknownVersionException extends RuntimeException {
+        UnknownVersionException(int known) {
+            super("the leader has returned to a release with version " + known);
+        }
+    }
+
+    private Thrown unknown(int next) {
+        String subject = "the migration of version " + next;
+        UnknownVersionException cause = new UnknownVersionException(application.version());
+        return new Thrown(
+                failures.count() + 1,
+                new CommandFailure(context.index, subject, cause.getMessage(), ""),
+                subject,
+                cause);
     }
 
     private void migrate(int next) {

@@ -12,16 +12,27 @@ import java.util.Optional;
  * @param command the last command that has failed
  * @param version the version of the last switch that has failed; 0 if there is none. Further switches up to it are ignored
  * @param migration the failure of that switch
+ * @param marker the index of the first {@code SystemEntry.Marker}; 0 if there is none
  */
-public record Failures(long count, Optional<CommandFailure> command, int version, Optional<CommandFailure> migration) {
-    public static final Failures NONE = new Failures(0, Optional.empty(), 0, Optional.empty());
+public record Failures(
+        long count, Optional<CommandFailure> command, int version, Optional<CommandFailure> migration, long marker) {
+    public static final Failures NONE = new Failures(0, Optional.empty(), 0, Optional.empty(), 0);
 
     Failures withCommand(CommandFailure failure) {
-        return new Failures(count + 1, Optional.of(failure), version, migration);
+        return new Failures(count + 1, Optional.of(failure), version, migration, marker);
     }
 
     Failures withSwitch(int failedVersion, CommandFailure failure) {
-        return new Failures(count + 1, command, failedVersion, Optional.of(failure));
+        return new Failures(count + 1, command, failedVersion, Optional.of(failure), marker);
+    }
+
+    Failures withMarker(long index) {
+        return marker > 0 ? this : new Failures(count, command, version, migration, index);
+    }
+
+    /** True if an entry follows the marker. */
+    boolean isMarked(long index) {
+        return marker > 0 && index > marker;
     }
 
     void write(WireOutput out) {
@@ -29,13 +40,17 @@ public record Failures(long count, Optional<CommandFailure> command, int version
                 .optional(command, CommandFailure::write)
                 .number(version)
                 .optional(migration, CommandFailure::write);
+        if (marker > 0) {
+            out.number(marker);
+        }
     }
 
-    static Failures read(WireInput in) {
+    static Failures read(WireInput in, boolean hasMarker) {
         return new Failures(
                 in.number(),
                 in.optional(CommandFailure::read),
                 in.number(Integer.MAX_VALUE),
-                in.optional(CommandFailure::read));
+                in.optional(CommandFailure::read),
+                hasMarker ? in.number() : 0);
     }
 }

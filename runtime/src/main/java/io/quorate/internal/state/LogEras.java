@@ -28,9 +28,14 @@ public final class LogEras {
     private long round;
     private LeaderRound stamps = LeaderRound.NONE;
 
+    /** False if {@link #entry} would change nothing. */
+    boolean mayBegin(long ofEpoch, long ofRound) {
+        return ofEpoch != epoch || ofRound != round;
+    }
+
     /** Notes an entry other than a stamp, with the round that its protocol has given it. */
     void entry(long index, long ofEpoch, long ofRound) {
-        if ((ofEpoch != epoch || ofRound != round) && index > newest.first()) {
+        if (mayBegin(ofEpoch, ofRound) && index > newest.first()) {
             epoch = ofEpoch;
             round = ofRound;
             begin(index, 0);

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 
 /**
  * The framework's part at the beginning of every snapshot. The client sessions and the bytes of the state machine
- * follow. A released format never changes. Format 7 adds the failures, and is written only if there are any, so that earlier
- * releases read all other snapshots.
+ * follow. A released format never changes. Format 7 adds the failures, and format 8 the marker. Each is written only if it is
+ * needed, so that earlier releases read all other snapshots.
  *
  * @param mark the end of the snapshot
  * @param log the digest of all entries that the snapshot replaces
@@ -40,6 +40,7 @@ public record SnapshotHead(
         Failures failures) {
     private static final int VERSION = 6;
     private static final int WITH_FAILURES = 7;
+    private static final int WITH_MARKER = 8;
     private static final int MAX_BYTES = 64 << 20;
     private static final int MAX_ROWS = 1 << 20;
 
@@ -68,8 +69,9 @@ public record SnapshotHead(
      * @throws IOException if {@code to} fails
      */
     public void write(OutputStream to) throws IOException {
+        int format = failures.marker() > 0 ? WITH_MARKER : failures.count() > 0 ? WITH_FAILURES : VERSION;
         WireOutput begin = new WireOutput(MAX_BYTES)
-                .number(failures.count() == 0 ? VERSION : WITH_FAILURES)
+                .number(format)
                 .number(mark.index())
                 .number(mark.round())
                 .bits(log);
@@ -80,7 +82,7 @@ public record SnapshotHead(
                 .list(
                         departed,
                         (one, out) -> write(one.row(), out.node(one.node()).uuid(one.incarnation())));
-        if (failures.count() > 0) {
+        if (format > VERSION) {
             failures.write(begin);
         }
         begin.writeTo(to);
@@ -101,9 +103,9 @@ public record SnapshotHead(
     public static SnapshotHead read(InputStream from) throws IOException {
         WireInput all = WireInput.readFrom(from, MAX_BYTES);
         long format = all.number();
-        if (format != VERSION && format != WITH_FAILURES) {
+        if (format < VERSION || format > WITH_MARKER) {
             throw new MalformedException("data of format " + format + ", but this release reads format " + VERSION
-                    + " or " + WITH_FAILURES + " only: use the release that wrote it");
+                    + " to " + WITH_MARKER + " only: use the release that wrote it");
         }
         return all.whole(in -> new SnapshotHead(
                 new Mark(in.number(), in.number()),
@@ -113,7 +115,7 @@ public record SnapshotHead(
                 in.configuration(),
                 rows(in),
                 in.list(Origins.MOST_DEPARTED, one -> new DepartedOrigin(one.node(), one.uuid(), row(one))),
-                format == VERSION ? Failures.NONE : Failures.read(in)));
+                format == VERSION ? Failures.NONE : Failures.read(in, format == WITH_MARKER)));
     }
 
     /**

@@ -1,14 +1,17 @@
 package io.quorate.internal.verdict;
 
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.internal.apply.AppliedChunk;
+import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.component.Component;
-import io.quorate.internal.data.SystemEntry.Verdict;
+import io.quorate.internal.data.Rulings;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Thrown;
 import io.quorate.spi.Status;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 /** All that a replica knows of the agreement on entries that throw. Owned by the loop. */
@@ -16,12 +19,35 @@ public interface FailingAlone extends Component {
     /** For an application in which no entry can fail alone. */
     FailingAlone NONE = new FailingAlone() {};
 
+    /** Lets a leader append what must precede the commands of a turn. */
+    default void beforeCommands(EpochRun epoch, Status status) {}
+
     /** Call this after the work of the core, so that the log has all its entries, and before the applier is fed. */
     default void turn(EpochRun epoch, Status status) {}
 
-    /** Returns the verdicts that count, on the entries from one index to another. Any thread may use the result. */
-    default Map<Long, Verdict> verdicts(long first, long last) {
-        return Map.of();
+    /** True if this replica leads, and is about to append a verdict. */
+    default boolean awaitsOwnVerdict() {
+        return false;
+    }
+
+    /** True if this replica has waited for a verdict for long. */
+    default boolean lacksVerdict() {
+        return false;
+    }
+
+    /** False while the leader must not remove some members yet. It asks again in each tick. */
+    default boolean mayRemove(Set<NodeId> nodes) {
+        return true;
+    }
+
+    /** Takes a chunk from the feeder, if it needs a trial. Otherwise, the caller applies it. */
+    default boolean tries(Feeder.Chunk chunk) {
+        return false;
+    }
+
+    /** Returns what the log says about the entries from one index to another. */
+    default Rulings rulings(long first, long last) {
+        return Rulings.NONE;
     }
 
     /** Notes the end of a task of the applier. */
@@ -30,8 +56,21 @@ public interface FailingAlone extends Component {
     /** Undoes an entry that has thrown on this replica, and lets the cluster judge it. */
     default void threw(Thrown thrown) {}
 
-    /** Describes a long wait for a verdict, for the health. */
-    default Optional<String> longWait() {
+    /**
+     * Ranks the successors of a closing leader, the lowest first. If the oldest process leads, a rolling upgrade reaches the leader
+     * last, and so no command works there that still throws on its followers.
+     */
+    default long runningSince(Member voter) {
+        return 0;
+    }
+
+    /** Returns why this replica applies nothing, for the health. {@code busy} describes a state machine that does not return. */
+    default Optional<String> explain(Optional<String> busy) {
+        return busy;
+    }
+
+    /** Describes a long wait for a verdict, for the status. */
+    default Optional<String> statusNote() {
         return Optional.empty();
     }
 
@@ -40,7 +79,7 @@ public interface FailingAlone extends Component {
         throw Skips.notAwaited(index, Optional.empty());
     }
 
-    /** Carries out {@code admin skip}. The result completes when this replica has passed the entry. */
+    /** Carries out {@code admin skip}. The result completes when the entry has failed. */
     default void skip(long index, CompletableFuture<Long> result) {
         result.completeExceptionally(Skips.notAwaited(index, Optional.empty()));
     }

@@ -1,6 +1,5 @@
 package io.quorate.internal.verdict;
 
-import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
@@ -13,7 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -102,12 +103,20 @@ final class Jury {
         waived.keySet().removeAll(processes);
     }
 
-    /** True if the verdict <em>failed</em> is safe. {@code origins} are those from this entry to the end of the log. */
-    boolean hasFailed(long index, Set<Origin> origins, Configuration configuration) {
-        long threw = configuration.voters().stream()
-                .filter(voter -> hasThrown(voter, index))
+    /**
+     * True if the verdict <em>failed</em> is safe. Voters that have stopped cannot try the entry, so the majority is one of the
+     * others.
+     *
+     * @param origins those from this entry to the end of the log
+     * @param present returns the process of a voter, if one is heard
+     */
+    boolean hasFailed(
+            long index, Set<Origin> origins, List<Member> voters, Function<Member, Optional<Origin>> present) {
+        long threw = voters.stream().filter(voter -> hasThrown(voter, index)).count();
+        long mayTry = voters.stream()
+                .filter(voter -> !hasThrown(voter, index) && !hasStopped(voter, present.apply(voter)))
                 .count();
-        return 2 * threw > configuration.voters().size()
+        return threw > mayTry
                 && missing(index, origins).stream().allMatch(origin -> index <= waived.getOrDefault(origin, 0L));
     }
 
@@ -134,6 +143,13 @@ final class Jury {
 
     private boolean hasStopped(Origin origin) {
         return reports.getOrDefault(origin, Report.NONE).answered < Long.MAX_VALUE;
+    }
+
+    /** If no process of the member is heard, its last report counts. */
+    private boolean hasStopped(Member member, Optional<Origin> present) {
+        return present.map(this::hasStopped)
+                .orElseGet(() ->
+                        reportsOf(member).reduce(Report.NONE, (earlier, later) -> later).answered < Long.MAX_VALUE);
     }
 
     private Stream<Report> reportsOf(Member member) {

@@ -2,10 +2,14 @@ package io.quorate.internal.verdict;
 
 import io.quorate.api.EntryKind;
 import io.quorate.api.StartException;
+import io.quorate.internal.data.Caller;
+import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
+import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.log.LogListener;
+import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.setup.RecoveredState;
 import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.spi.EntryBlock;
@@ -15,17 +19,20 @@ import io.quorate.spi.ProposalId;
 import io.quorate.spi.disk.FileErrors;
 import java.io.IOException;
 import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The verdicts in the log, and the origins of the entries that are not applied yet. Both include undecided entries. Owned by
- * the loop.
+ * The verdicts and refusals in the log, and the callers of the entries that are not applied yet. All include undecided entries.
+ * Owned by the loop.
  */
 public final class LoggedVerdicts implements LogListener {
     private static final int READ_BYTES = 1 << 20;
@@ -34,23 +41,43 @@ public final class LoggedVerdicts implements LogListener {
     private final TreeMap<Long, Logged> bySubject = new TreeMap<>();
 
     private final TreeMap<Long, Logged> byPosition = new TreeMap<>();
-    private final Deque<Run> runs = new ArrayDeque<>();
 
-    /** The end of the log that is decided and durable. A verdict counts only within it. */
+    /** The successes that count. Unlike failures, they are not needed in a replay. */
+    private final Queue<Logged> successes = new ArrayDeque<>();
+
+    private final TreeMap<Long, Refusal> refusals = new TreeMap<>();
+
+    /** The commands, timers and switches, by the first index of each run. */
+    private final TreeMap<Long, Run> runs = new TreeMap<>();
+
+    /** The first bytes of the entries that must be a chunk of their own: markers, switches and checks. */
+    private final TreeMap<Long, Byte> solitary = new TreeMap<>();
+
+    private Optional<Run> newest = Optional.empty();
+
+    /** The end of the log within which verdicts count: it is decided, and before the marker also durable. */
     private long held;
+
+    private long judged;
+    private long changedFrom = Long.MAX_VALUE;
 
     private record Logged(long position, Verdict verdict) {}
 
-    /** Consecutive commands, timers or switches of one origin. */
+    /** Consecutive entries of one origin, and of one session, of none (0), or of the leader itself. */
     private static final class Run {
+        static final long OF_LEADER = -1;
+
         final Origin origin;
-        final long first;
+        final long session;
         long last;
 
-        Run(Origin origin, long first) {
+        Run(Origin origin, long session) {
             this.origin = origin;
-            this.first = first;
-            this.last = first;
+            this.session = session;
+        }
+
+        Caller caller() {
+            return session == OF_LEADER ? Caller.LEADER : session == 0 ? Caller.of(origin) : Caller.ofSession(session);
         }
     }
 
@@ -80,84 +107,176 @@ public final class LoggedVerdicts implements LogListener {
     @Override
     public void append(long first, EntryBlock block) {
         for (int i = 0; i < block.count(); i++) {
-            if (SystemEntry.is(SystemEntry.VERDICT, block, i)) {
-                note(first + i, SystemEntry.find(block.payload(i)).orElse(null));
-            } else if (block.kind(i) == EntryKind.COMMAND && !SystemEntry.is(SystemEntry.STAMP, block, i)) {
-                noteOrigin(first + i, block, i);
+            if (block.kind(i) == EntryKind.COMMAND) {
+                note(first + i, block, i);
             }
         }
     }
 
-    private void note(long position, SystemEntry entry) {
-        if (entry instanceof Verdict verdict && !has(verdict.index())) {
-            Logged logged = new Logged(position, verdict);
-            bySubject.put(verdict.index(), logged);
-            byPosition.put(position, logged);
+    private void note(long index, EntryBlock block, int position) {
+        if (block.sequence(position) == SystemEntry.OF_LEADER) {
+            noteOfLeader(index, block, position);
+        } else if (!block.isOfSession(position)) {
+            noteCommand(index, block, position, 0);
+        } else if (SystemEntry.kindOf(block.payload(position)) == SystemEntry.CHECK) {
+            solitary.put(index, SystemEntry.CHECK);
+        } else {
+            noteCommand(index, block, position, SessionEntry.sessionOf(block.payload(position)));
         }
     }
 
-    private void noteOrigin(long index, EntryBlock block, int position) {
-        Run newest = runs.peekLast();
-        boolean isSame = newest != null && block.isOf(position, newest.origin);
-        if (isSame && newest.last == index - 1) {
-            newest.last = index;
-        } else if (isSame) {
-            runs.add(new Run(newest.origin, index));
-        } else {
-            ProposalId id = block.proposal(position).orElseThrow();
-            runs.add(new Run(new Origin(id.origin(), id.start()), index));
+    private void noteOfLeader(long index, EntryBlock block, int position) {
+        SystemEntry entry = SystemEntry.find(block.payload(position)).orElse(null);
+        if (entry instanceof Verdict verdict && !has(verdict.index())) {
+            Logged logged = new Logged(index, verdict);
+            bySubject.put(verdict.index(), logged);
+            byPosition.put(index, logged);
+            changes(verdict);
+        } else if (entry instanceof Refusal refusal) {
+            refusals.put(index, refusal);
+            changedFrom = Math.min(changedFrom, refusal.first());
+        } else if (entry instanceof SystemEntry.Marker) {
+            solitary.put(index, SystemEntry.MARKER);
+        } else if (entry instanceof SystemEntry.Switch) {
+            solitary.put(index, SystemEntry.SWITCH);
+            noteCommand(index, block, position, Run.OF_LEADER);
+        } else if (entry instanceof SystemEntry.Due) {
+            noteCommand(index, block, position, Run.OF_LEADER);
         }
+    }
+
+    private void changes(Verdict verdict) {
+        changedFrom = verdict.failure().isPresent() ? Math.min(changedFrom, verdict.index()) : changedFrom;
+    }
+
+    private void noteCommand(long index, EntryBlock block, int position, long session) {
+        Run run = newest.orElse(null);
+        boolean hasOrigin = run != null && block.isOf(position, run.origin);
+        if (!hasOrigin || run.session != session || run.last != index - 1 || runs.isEmpty()) {
+            run = new Run(hasOrigin ? run.origin : originOf(block, position), session);
+            runs.put(index, run);
+            newest = Optional.of(run);
+        }
+        run.last = index;
+    }
+
+    private static Origin originOf(EntryBlock block, int position) {
+        ProposalId id = block.proposal(position).orElseThrow();
+        return new Origin(id.origin(), id.start());
     }
 
     @Override
     public void truncate(long from) {
-        forget(byPosition.tailMap(from, true));
-        while (!runs.isEmpty() && runs.peekLast().first >= from) {
-            runs.removeLast();
-        }
+        changedFrom = Math.min(changedFrom, from);
+        byPosition.tailMap(from).values().forEach(logged -> changes(logged.verdict));
+        refusals.tailMap(from).values().forEach(refusal -> changedFrom = Math.min(changedFrom, refusal.first()));
+        forget(byPosition.tailMap(from));
+        refusals.tailMap(from).clear();
+        solitary.tailMap(from).clear();
+        runs.tailMap(from).clear();
+        newest = Optional.empty();
         if (!runs.isEmpty()) {
-            runs.peekLast().last = Math.min(runs.peekLast().last, from - 1);
+            Run last = runs.lastEntry().getValue();
+            last.last = Math.min(last.last, from - 1);
         }
     }
 
     private void forget(Map<Long, Logged> some) {
-        some.values().forEach(logged -> bySubject.remove(logged.verdict.index()));
+        some.values().forEach(logged -> bySubject.remove(logged.verdict.index(), logged));
         some.clear();
     }
 
-    /** Notes the entry before the log, the last applied one, and the last one that is decided and durable. */
+    /** Notes the entry before the log, the last applied one, and the last one in which a verdict counts. */
     void progress(long base, long applied, long newHeld) {
+        for (Long next = byPosition.higherKey(held);
+                next != null && next <= newHeld;
+                next = byPosition.higherKey(next)) {
+            Logged logged = byPosition.get(next);
+            judged = Math.max(judged, logged.verdict.index());
+            if (logged.verdict.failure().isEmpty()) {
+                successes.add(logged);
+            }
+        }
         held = Math.max(held, newHeld);
+        while (!successes.isEmpty() && successes.peek().verdict.index() <= applied) {
+            Logged passed = successes.remove();
+            byPosition.remove(passed.position, passed);
+            bySubject.remove(passed.verdict.index(), passed);
+        }
         if (!byPosition.isEmpty() && byPosition.firstKey() <= base) {
             forget(byPosition.headMap(base, true));
         }
-        while (!runs.isEmpty() && runs.peekFirst().last <= applied) {
-            runs.removeFirst();
+        forgetUpTo(refusals, base);
+        forgetUpTo(solitary, applied);
+        while (!runs.isEmpty() && runs.get(runs.firstKey()).last <= applied) {
+            runs.pollFirstEntry();
         }
     }
 
-    /** True if the log has a verdict on an entry, decided or not. */
+    private static void forgetUpTo(NavigableMap<Long, ?> entries, long index) {
+        while (!entries.isEmpty() && entries.firstKey() <= index) {
+            entries.pollFirstEntry();
+        }
+    }
+
+    // Verdicts
+
+    /** True if the log has a verdict on an entry, decided or not. A success is forgotten once the entry is applied. */
     boolean has(long index) {
         return bySubject.containsKey(index);
     }
 
-    /** Returns the verdicts that count, on the entries from one index to another. Any thread may use the result. */
-    Map<Long, Verdict> decided(long first, long last) {
-        if (bySubject.isEmpty()) {
-            return Map.of();
+    /** True if a verdict that counts says that an entry has failed. */
+    boolean hasFailed(long index) {
+        Logged logged = bySubject.get(index);
+        return logged != null
+                && logged.position <= held
+                && logged.verdict.failure().isPresent();
+    }
+
+    /** Returns the last failure that counts, among the entries up to an index. */
+    Optional<Verdict> lastFailureUpTo(long index) {
+        Long subject = bySubject.isEmpty() ? null : bySubject.floorKey(index);
+        while (subject != null && !hasFailed(subject)) {
+            subject = bySubject.lowerKey(subject);
         }
+        return subject == null ? Optional.empty() : Optional.of(bySubject.get(subject).verdict);
+    }
+
+    /** Returns the verdicts that count, and all refusals. A refusal precedes the verdict on its entries, so it counts no later. */
+    Rulings rulings(long first, long last) {
         Map<Long, Verdict> found = new HashMap<>();
         bySubject.subMap(first, true, last, true).forEach((index, logged) -> {
             if (logged.position <= held) {
                 found.put(index, logged.verdict);
             }
         });
-        return found;
+        return new Rulings(
+                found,
+                refusals.isEmpty()
+                        ? List.of()
+                        : refusals.tailMap(first).values().stream()
+                                .filter(one -> one.first() <= last)
+                                .toList());
+    }
+
+    /** Returns the last entry with a verdict that counts. */
+    long judged() {
+        return judged;
+    }
+
+    /** Returns the last entry with any verdict. */
+    long lastSubject() {
+        return bySubject.isEmpty() ? judged : Math.max(judged, bySubject.lastKey());
+    }
+
+    boolean hasUndecided() {
+        return !byPosition.isEmpty() && byPosition.lastKey() > held;
     }
 
     /** Returns the first entry after an index whose verdict does not count yet; the highest number if there is none. */
     long firstUndecided(long after) {
-        if (byPosition.isEmpty()) {
+        if (!hasUndecided()) {
             return Long.MAX_VALUE;
         }
         return byPosition.tailMap(held, false).values().stream()
@@ -167,10 +286,70 @@ public final class LoggedVerdicts implements LogListener {
                 .orElse(Long.MAX_VALUE);
     }
 
-    /** Returns the origins of the entries from an index that is not applied yet to the end of the log. */
+    /** Returns the first entry that has been truncated since {@link #watch}, or has got or lost a failure or a refusal. */
+    long changedFrom() {
+        return changedFrom;
+    }
+
+    void watch() {
+        changedFrom = Long.MAX_VALUE;
+    }
+
+    // The entries that are not applied yet. A search without a result returns the highest number.
+
+    /** Returns the next command, timer or switch. */
+    long firstCommandAfter(long index) {
+        Long around = runs.floorKey(index);
+        Long next = runs.higherKey(index);
+        return around != null && runs.get(around).last > index ? index + 1 : next == null ? Long.MAX_VALUE : next;
+    }
+
+    /** Returns the last command, timer or switch; 0 if there is none. */
+    long lastCommand() {
+        return runs.isEmpty() ? 0 : runs.get(runs.lastKey()).last;
+    }
+
+    long firstSwitchAfter(long index) {
+        return first(SystemEntry.SWITCH, index);
+    }
+
+    long firstMarker() {
+        return first(SystemEntry.MARKER, 0);
+    }
+
+    private long first(byte kind, long after) {
+        Long next = solitary.higherKey(after);
+        while (next != null && solitary.get(next) != kind) {
+            next = solitary.higherKey(next);
+        }
+        return next == null ? Long.MAX_VALUE : next;
+    }
+
+    boolean isSwitch(long index) {
+        return solitary.getOrDefault(index, SystemEntry.CHECK) == SystemEntry.SWITCH;
+    }
+
+    /** Returns the last entry that may be in one chunk with the entry after an index. */
+    long endOfChunk(long after) {
+        Long next = solitary.higherKey(after);
+        return next == null ? Long.MAX_VALUE : Math.max(after + 1, next - 1);
+    }
+
+    /** Returns the origins of the entries from an index to the end of the log. */
     Set<Origin> originsFrom(long index) {
         Set<Origin> origins = new LinkedHashSet<>();
-        runs.stream().filter(run -> run.last >= index).forEach(run -> origins.add(run.origin));
+        runs.values().stream().filter(run -> run.last >= index).forEach(run -> origins.add(run.origin));
         return origins;
+    }
+
+    /** Counts the entries of each caller from one index to another. */
+    Map<Caller, Long> callers(long first, long last) {
+        Map<Caller, Long> counts = new LinkedHashMap<>();
+        runs.headMap(last, true).forEach((begin, run) -> {
+            if (run.last >= first) {
+                counts.merge(run.caller(), Math.min(last, run.last) + 1 - Math.max(first, begin), Long::sum);
+            }
+        });
+        return counts;
     }
 }

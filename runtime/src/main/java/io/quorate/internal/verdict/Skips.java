@@ -56,8 +56,12 @@ final class Skips {
                         "the report of a further process is missing now; read the status, and run the command again")));
     }
 
-    /** Describes a long wait for a verdict, for the health. */
+    /** Describes a long wait for a verdict, or for a restart, for the health. */
     Optional<String> longWait() {
+        if (verdicts.hasLeft()) {
+            return Optional.of("takes no commands, because this process was removed from the cluster before all members"
+                    + " ran Quorate 0.4.0. If the node is a member now, start it again");
+        }
         return verdicts.waiting().isEmpty() || verdicts.waitedTicks() < LONG_TICKS
                 ? Optional.empty()
                 : verdicts.waiting().map(this::longWait);

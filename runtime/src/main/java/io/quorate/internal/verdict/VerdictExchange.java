@@ -5,21 +5,18 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.apply.Feeder;
-import io.quorate.internal.apply.Rewind;
 import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.SystemEntry.Verdict;
-import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerReports;
-import io.quorate.internal.request.ClientRequests;
+import io.quorate.internal.state.ApplyFailure;
 import io.quorate.internal.state.Thrown;
 import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.Stopped;
 import io.quorate.internal.wire.RuntimeMessage.Threw;
 import io.quorate.internal.wire.RuntimeMessage.Waived;
-import io.quorate.spi.Hello;
 import io.quorate.spi.Origin;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
@@ -29,14 +26,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 
 /**
- * Reports the entries that throw on this replica, and keeps the applier before those that await a verdict. While this replica
+ * The rule of release 0.3.0, for the entries before the marker. Reports those that throw on this replica, and keeps the applier before those that await a verdict. While this replica
  * leads, it appends the verdicts. Owned by the loop.
  */
-public final class VerdictExchange implements FailingAlone {
+final class VerdictExchange {
     private static final GuardedLogger LOG = new GuardedLogger(VerdictExchange.class);
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
     private static final int RETIRING_TICKS = Ticks.ofMillis(50);
@@ -48,8 +43,8 @@ public final class VerdictExchange implements FailingAlone {
     private final LoggedVerdicts log;
     private final Feeder feeder;
     private final PeerReports peers;
-    private final Replica replica;
-    private final Skips skips;
+    private final Surroundings replica;
+    final Skips skips;
     private final Jury jury = new Jury();
     private final LookAhead lookAhead = new LookAhead();
 
@@ -61,83 +56,95 @@ public final class VerdictExchange implements FailingAlone {
     private boolean isStopped;
     private boolean isAlone;
 
+    /** The last entry before the marker that the state has passed, and the number of entries that it has skipped. */
+    private long passed;
+
+    private long skipped;
+
+    /** A failure of an entry that this replica has applied. */
+    private Optional<Verdict> contradiction = Optional.empty();
+
+    private boolean isDegraded;
+    private boolean wasMember;
+
+    /** True once this process has stopped because of its removal. Its report stays in force if it is added again. */
+    private boolean hasLeft;
+
     /** True if the leader has a reason to look for verdicts at the end of the turn. */
     private boolean hasNews;
 
     private long now;
 
-    /** The components of the replica that the agreement steers. */
-    public record Replica(
-            Hello me,
-            CurrentEpoch epoch,
-            Feeder feeder,
-            Rewind rewind,
-            PeerReports peers,
-            ClientRequests<?> requests,
-            Executor loop) {}
+    /** The most entries of the next chunk. It starts again after an entry has thrown, because the next one may throw, too. */
+    private long window = Integer.MAX_VALUE;
 
-    public VerdictExchange(LoggedVerdicts log, Replica replica) {
-        this.self = new Origin(replica.me.node(), OriginNumber.of(replica.me));
+    VerdictExchange(LoggedVerdicts log, Surroundings replica) {
+        this.self = new Origin(replica.me().node(), OriginNumber.of(replica.me()));
         this.log = log;
         this.replica = replica;
-        this.feeder = replica.feeder;
-        this.peers = replica.peers;
-        this.skips = new Skips(this, replica.epoch, replica.me.address());
+        this.feeder = replica.feeder();
+        this.peers = replica.peers();
+        this.skips = new Skips(this, replica.epoch(), replica.me().address());
     }
 
-    @Override
-    public void register(Routes routes) {
+    void register(Routes routes) {
         // A removed node may still be the origin of a command.
         routes.fromAnyNode.on(
                 OfVerdict.class,
-                (from, report) -> replica.epoch
+                (from, report) -> replica.epoch()
                         .active()
                         .ifPresent(now -> heard(new Origin(from.node(), OriginNumber.of(from)), report)));
     }
 
-    @Override
-    public Map<Long, Verdict> verdicts(long first, long last) {
-        return log.decided(first, last);
+    void handed() {
+        window = Math.min(2 * window, Integer.MAX_VALUE);
     }
 
-    @Override
-    public void applied(long index, AppliedChunk chunk) {
+    void applied(long index, AppliedChunk chunk) {
+        long marker = chunk.failures().marker();
+        passed = marker > 0 ? marker : index;
+        skipped = chunk.failures().count();
         skips.applied(index, chunk);
     }
 
-    @Override
-    public void threw(Thrown thrown) {
+    /** Logs the stack trace. Configurations of logging name this class for it. */
+    static void log(Surroundings replica, Thrown thrown) {
         LOG.warn(
                 "{}: {} has thrown at index {}, and is undone",
-                self.node(),
+                replica.me().node(),
                 thrown.values(),
                 thrown.index(),
                 thrown.getCause());
+    }
+
+    void threw(Thrown thrown) {
+        log(replica, thrown);
         waiting = Optional.of(thrown);
+        passed = thrown.index() - 1;
+        skipped = thrown.verdict().ordinal() - 1;
         since = now;
-        report(replica.epoch.get());
-        replica.rewind.to(thrown.index() - 1);
+        window = 2;
+        report(replica.epoch().get());
+        replica.rewind().to(thrown.index() - 1);
     }
 
     /** Tells the others that this replica gives no more results. All its commands have ended by now. */
-    @Override
-    public void degraded(String reason) {
+    void degraded(String reason) {
         skips.end(reason);
         isStopped = true;
-        replica.epoch.running().ifPresent(this::report);
+        replica.epoch().running().ifPresent(this::report);
     }
 
-    @Override
-    public int leave() {
-        replica.requests.degraded("the replica was closed");
+    int leave() {
+        replica.requests().degraded("the replica was closed");
         isStopped = true;
-        report(replica.epoch.get());
+        report(replica.epoch().get());
         return RETIRING_TICKS;
     }
 
     private void report(EpochRun epoch) {
         Optional<OfVerdict> own = isStopped
-                ? Optional.of(new Stopped(replica.requests.proposals().open().lastAnswered()))
+                ? Optional.of(new Stopped(replica.requests().proposals().open().lastAnswered()))
                 : waiting.map(thrown -> new Threw(thrown.index()));
         own.ifPresent(message -> {
             tellAll(message, epoch);
@@ -157,10 +164,14 @@ public final class VerdictExchange implements FailingAlone {
         hasNews = true;
     }
 
-    @Override
-    public void tick() {
-        EpochRun epoch = replica.epoch.get();
+    void tick(EpochRun epoch, boolean isMarked) {
         jury.tick();
+        if (isMarked) {
+            waiting = Optional.empty();
+            replica.requests().proposals().holdBack(false);
+            return;
+        }
+        stopIfRemoved(epoch);
         if (++now % REPEAT_TICKS == 0) {
             report(epoch);
         }
@@ -169,10 +180,27 @@ public final class VerdictExchange implements FailingAlone {
                 .toList();
         lookAhead.tick(standings, epoch.held(), feeder.applied() < feeder.decided());
         isAlone = epoch.otherMembers().isEmpty();
-        replica.requests
+        replica.requests()
                 .proposals()
-                .holdBack(standings.stream().anyMatch(other -> other.applied() > feeder.applied() + FAR_BEHIND));
+                .holdBack(hasLeft
+                        || standings.stream().anyMatch(other -> other.applied() > feeder.applied() + FAR_BEHIND));
         skips.tick();
+    }
+
+    /** A removed replica gets no later entries, so it may never try one of its commands, or learn of a verdict. */
+    private void stopIfRemoved(EpochRun epoch) {
+        boolean isRemoved = !epoch.isMember() || epoch.leftOut().isPresent();
+        wasMember |= !isRemoved;
+        if (hasLeft || !isRemoved || !wasMember) {
+            return;
+        }
+        hasLeft = (waiting.isPresent() && waitedTicks() > Jury.FRESH_TICKS)
+                || (replica.application().failsAlone(replica.versions().inForce())
+                        && epoch.noMoreResultsReason(feeder.decided()).isPresent());
+        if (hasLeft) {
+            replica.requests().proposals().open().settleAll("this node was removed from the cluster");
+            isStopped = true;
+        }
     }
 
     /** Returns the other members that have reported recently. */
@@ -186,41 +214,62 @@ public final class VerdictExchange implements FailingAlone {
         return peers.standing(member).map(Standing::applied).orElse(0L);
     }
 
-    @Override
-    public void turn(EpochRun epoch, Status status) {
-        log.progress(epoch.compactedTo(), feeder.applied(), EpochRun.held(status));
+    /** Returns the last entry that this replica may apply. */
+    long limit() {
         if (waiting.isPresent() && isOver(waiting.get().index())) {
             waiting = Optional.empty();
         }
         long next = Math.min(
                 log.firstUndecided(feeder.applied()), waiting.map(Thrown::index).orElse(Long.MAX_VALUE));
-        feeder.bar(Math.min(next - 1, isAlone ? Long.MAX_VALUE : lookAhead.limit()));
-        if (hasNews && status.role() == Role.LEADER) {
+        return Math.min(Math.min(next - 1, feeder.applied() + window), isAlone ? Long.MAX_VALUE : lookAhead.limit());
+    }
+
+    /** Appends the verdicts for which replicas wait, if this one leads. */
+    void judge(EpochRun epoch, Status status) {
+        // An undecided verdict may contradict this state.
+        if (isContradicted() || !hasNews || log.hasUndecided()) {
+            return;
+        }
+        if (status.role() == Role.LEADER) {
             jury.awaited().stream().filter(index -> !log.has(index)).forEach(index -> judge(index, epoch));
         }
         hasNews = false;
     }
 
+    /** Degrades this replica if it has applied an entry that has failed. It may wait at a later entry, and never reach the verdict. */
+    private boolean isContradicted() {
+        Verdict last = log.lastFailureUpTo(passed).orElse(null);
+        if (contradiction.isEmpty() && last != null && last.ordinal() > skipped) {
+            contradiction = Optional.of(last);
+        }
+        if (contradiction.isPresent() && !isDegraded && feeder.rests()) {
+            isDegraded = true;
+            replica.pipeline().degrade(ApplyFailure.contradicted(feeder.applied() + 1, contradiction.get()));
+        }
+        return contradiction.isPresent();
+    }
+
     private boolean isOver(long index) {
-        return feeder.applied() >= index || !log.decided(index, index).isEmpty();
+        return feeder.applied() >= index
+                || !log.rulings(index, index).verdicts().isEmpty();
     }
 
     private void judge(long index, EpochRun epoch) {
         boolean isApplied = feeder.applied() >= index
+                || log.judged() > index
                 || epoch.configuration().members().stream().anyMatch(member -> applied(member) >= index);
         Optional<Verdict> verdict = isApplied
                 ? Optional.of(Verdict.applied(index))
                 : waiting.filter(own -> own.index() == index && hasFailed(index, epoch))
                         .map(Thrown::verdict);
-        if (verdict.isPresent() && epoch.requests().append(verdict.get())) {
-            replica.loop.execute(() -> {}); // Only begins the turn that carries it out.
-        }
+        verdict.ifPresent(found -> replica.append(found.encode()));
     }
 
     private boolean hasFailed(long index, EpochRun epoch) {
         Map<Origin, Long> processes = processes(epoch);
         jury.running(processes.keySet());
-        return jury.hasFailed(index, log.originsFrom(index), epoch.configuration())
+        return jury.hasFailed(
+                        index, log.originsFrom(index), epoch.configuration().voters(), peers::origin)
                 && !jury.awaits(index, processes, now - since);
     }
 
@@ -234,24 +283,13 @@ public final class VerdictExchange implements FailingAlone {
 
     // For operators
 
-    @Override
-    public Optional<String> longWait() {
-        return skips.longWait();
-    }
-
-    @Override
-    public List<String> plan(long index) {
-        return skips.plan(index);
-    }
-
-    @Override
-    public void skip(long index, CompletableFuture<Long> result) {
-        skips.skip(index, result);
-    }
-
     /** Returns the entry at which this replica waits for a verdict. */
     Optional<Thrown> waiting() {
         return waiting;
+    }
+
+    boolean hasLeft() {
+        return hasLeft;
     }
 
     long waitedTicks() {

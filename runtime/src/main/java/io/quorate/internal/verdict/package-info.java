@@ -1,31 +1,49 @@
 /**
- * Lets a command or a migration that throws fail alone. A replica returns to the entry before it, and skips it only when
- * the log says so. A success is answered without asking anybody, so a success wins, and only a failure needs agreement.
+ * Lets a command or a migration that throws fail alone. The leader tries it first, and the log records the outcome before anybody
+ * sees it. The rest of the replica knows only {@code FailingAlone}.
+ *
+ * <p>An entry is <em>open</em> while it needs a verdict and has none that is decided. Each switch of the version needs
+ * one, and each command and timer while {@code failingAlone()} is in force. <em>Applied</em> says that all open entries up to an index
+ * have worked. <em>Failed</em> says so for those before an index, and that the entry there has failed.
  *
  * <ol>
- *   <li>The applier throws a {@code Thrown}. The replica reports it to all members, and {@code Rewind} undoes the entry.
- *   <li>The leader asks its {@code Jury}, and appends a verdict. It is <em>applied</em> if any member has applied the entry.
- *       It is <em>failed</em> if the leader and a majority of the voters have thrown, and so has the origin of every entry from
- *       this one to the end of the log. Only an origin answers its commands, so these are all who could have acknowledged the
- *       entry, or anything that builds on it. An origin whose command follows the verdict meets the verdict first.
- *   <li>Once the verdict is decided and durable, the replica skips the entry, or applies it again. A second exception
- *       degrades it.
- *   <li>A replica that lags or starts applies an entry only when it would know a verdict on it ({@code LookAhead}). So a
- *       corrected release skips what the others have skipped.
- *   <li>The state counts the skipped entries, and each verdict has its ordinal. A replica whose count is too low at the
- *       verdict has applied the entry, and is degraded.
+ *   <li>A replica applies an open entry only in a {@code Trial}, behind the closed {@code StateGate}. It withholds the answers, and
+ *       neither commits nor takes a snapshot.
+ *   <li>The leader tries one chunk at a time, and only if its log has no undecided verdict ({@code Trials}). The entries need not be
+ *       decided: the verdict follows them in the log, so it cannot be decided without them. It shares their write ({@code Pacing}).
+ *   <li>When decided verdicts cover a trial, it is confirmed. If an entry throws, if the log says something else, or if no verdict
+ *       comes, {@code Rewind} undoes the whole trial.
+ *   <li>All other entries are applied as the verdicts say. A failure is skipped without a call. An exception at a success degrades
+ *       the replica.
+ *   <li>A leader that is late asks the followers to try the entry, too, and hands over to one that has ({@code LateVerdicts}).
+ *   <li>Nobody has seen an open entry, so the leader may also let it fail for an operator ({@code OpenEntrySkips}), or refuse it because
+ *       its caller's failures take too much time ({@code FailureShares}).
  * </ol>
- *
- * <p>An origin is one start of a node. One that closes or is degraded says which results it has given. One that has crashed
- * cannot, and the cluster waits until an operator waives its report ({@code admin skip}).
  *
  * <p>These invariants hold:
  *
  * <ol>
- *   <li>No replica skips an entry without a decided verdict, and none passes a verdict that contradicts its state.
- *   <li>Without {@code admin skip}, no answer to a command is ever contradicted.
- *   <li>No read, commit, snapshot or subscriber sees a part of the effects of a command.
+ *   <li>No answer, read, commit, snapshot or subscriber sees an open entry, or a part of the effects of a command.
+ *   <li>No answer is ever contradicted, whatever throws where.
+ *   <li>No rule names the origin of a command, so no fault of a minority needs an operator.
  *   <li>If no entry can fail alone, none of this runs, and no entry or snapshot has another format.
+ * </ol>
+ *
+ * <h2>Before the marker</h2>
+ *
+ * <p>Nodes of release 0.3.0 answer a success without a verdict. So the rules above hold only after the <em>marker</em>, which the leader
+ * appends when it has heard that every member runs a later release, and only if the application needs it. Earlier entries keep the rule
+ * of 0.3.0, in {@code VerdictExchange}, {@code Jury}, {@code LookAhead} and {@code Skips}:
+ *
+ * <ol>
+ *   <li>Every replica applies each decided entry. If that throws, it reports the entry to all members, and undoes it.
+ *   <li>The verdict is <em>applied</em> if any member has applied the entry. It is <em>failed</em> if the leader and a majority of the
+ *       voters have thrown, and so has the origin of every entry from this one to the end of the log. These are all who could have
+ *       acknowledged the entry, or anything that builds on it.
+ *   <li>An origin that closes or is degraded says which results it has given. One that has crashed cannot, and the cluster waits until an
+ *       operator waives its report.
+ *   <li>A replica that lags applies an entry only when it would know a verdict on it. The state counts the skipped entries, and each
+ *       verdict has its ordinal. A replica whose count is too low has applied a failed entry, and is degraded.
  * </ol>
  */
 package io.quorate.internal.verdict;

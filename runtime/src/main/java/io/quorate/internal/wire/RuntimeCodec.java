@@ -232,6 +232,7 @@ public final class RuntimeCodec {
                             in.number(Integer.MAX_VALUE),
                             in.flag(),
                             in.list(in.remaining(), WireInput::node)))
+            .add(111, RuntimeMessage.Facts.class, Fact::write, Fact::read)
             .build();
 
     private RuntimeCodec() {}

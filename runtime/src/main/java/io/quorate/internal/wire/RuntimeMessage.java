@@ -12,6 +12,7 @@ import io.quorate.spi.Origin;
 import io.quorate.spi.Snapshot;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -168,6 +169,13 @@ public sealed interface RuntimeMessage extends Message {
      * @param answered no command after this index has got its result from the sender
      */
     record Stopped(long answered) implements OfVerdict {}
+
+    /**
+     * Tells all facts of the sender that are not 0. Any new periodic report belongs here.
+     *
+     * @param values the value of each fact
+     */
+    record Facts(Map<Fact, Long> values) implements RuntimeMessage {}
 
     /**
      * Names the library of the sender's store. Sent twice a second.

@@ -17,12 +17,12 @@ class ApplierWatchTest {
     void aCommandThatDoesNotEndIsNamed() {
         watch.asked();
         ticks(201, 4711);
-        assertThat(watch.problem()).isEmpty();
+        assertThat(watch.problem(false)).isEmpty();
         ticks(100, 4711);
-        assertThat(watch.problem().orElseThrow()).contains("busy for 3 s with the command at log index 4711");
+        assertThat(watch.problem(false).orElseThrow()).contains("busy for 3 s with the command at log index 4711");
         watch.answered();
         ticks(1, 4711);
-        assertThat(watch.problem()).isEmpty();
+        assertThat(watch.problem(false)).isEmpty();
     }
 
     @Test
@@ -31,13 +31,13 @@ class ApplierWatchTest {
         for (int entry = 1; entry < 10; entry++) {
             ticks(200, entry);
         }
-        assertThat(watch.problem()).isEmpty();
+        assertThat(watch.problem(false)).isEmpty();
     }
 
     @Test
     void aQueryThatDoesNotEndIsNamed() {
         watch.asked();
         ticks(300, 0);
-        assertThat(watch.problem().orElseThrow()).contains("busy for 3 s with a read or a snapshot");
+        assertThat(watch.problem(false).orElseThrow()).contains("busy for 3 s with a read or a snapshot");
     }
 }

@@ -25,29 +25,55 @@ final class BankFiles {
             """;
 
     private final Path directory;
+    private final String protocol;
+    private final String settings;
     private final Map<String, String> addresses = new TreeMap<>();
 
     /** Writes the files of a cluster that has the name of its directory. */
     BankFiles(Path directory, String protocol, int members) throws IOException {
+        this(directory, protocol, members, LIMITS);
+    }
+
+    /** Writes the files for another application, with its own rights and limits. */
+    BankFiles(Path directory, String protocol, int members, String settings) throws IOException {
         this.directory = Files.createDirectories(directory);
+        this.protocol = protocol;
+        this.settings = settings;
         for (int i = 1; i <= members; i++) {
             addresses.put("n" + i, FreePorts.address());
         }
-        String all = nodes().stream()
-                .map(node -> node + " = \"" + address(node) + "\"")
-                .collect(Collectors.joining(", "));
         for (String node : nodes()) {
-            List<String> lines = List.of(
-                    "quorate {",
-                    "cluster = " + directory.getFileName() + ", node = " + node + ", protocol = " + protocol,
-                    "members { " + all + " }",
-                    "storage-file.directory = "
-                            + ConfigUtil.quoteString(log(node).toString()),
-                    "state.directory = " + ConfigUtil.quoteString(state(node).toString()),
-                    LIMITS,
-                    "}");
-            Files.write(file(node), lines);
+            write(node, members());
         }
+    }
+
+    /** Writes the file of a node that waits to join. */
+    void add(String node) throws IOException {
+        String address = FreePorts.address();
+        write(node, members() + ", address = \"" + address + "\"");
+        addresses.put(node, address);
+    }
+
+    void remove(String node) {
+        addresses.remove(node);
+    }
+
+    private String members() {
+        return nodes().stream()
+                .map(node -> node + " = \"" + address(node) + "\"")
+                .collect(Collectors.joining(", ", "members { ", " }"));
+    }
+
+    private void write(String node, String members) throws IOException {
+        List<String> lines = List.of(
+                "quorate {",
+                "cluster = " + directory.getFileName() + ", node = " + node + ", protocol = " + protocol,
+                members,
+                "storage-file.directory = " + ConfigUtil.quoteString(log(node).toString()),
+                "state.directory = " + ConfigUtil.quoteString(state(node).toString()),
+                settings,
+                "}");
+        Files.write(file(node), lines);
     }
 
     List<String> nodes() {

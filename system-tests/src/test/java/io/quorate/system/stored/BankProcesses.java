@@ -21,18 +21,33 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Runs each member of a bank as a {@link BankNode}. */
+/** Runs each member of a bank as a {@link BankNode}, or as another program. */
 final class BankProcesses implements AutoCloseable {
     private static final int LOG_LINES = 40;
 
     private final Map<String, Child> running = new TreeMap<>();
     private final Database database;
     private final BankFiles files;
+    private final Function<String, List<String>> program;
 
     BankProcesses(Database database, BankFiles files) {
+        this(
+                database,
+                files,
+                node -> List.of(
+                        BankNode.class.getName(),
+                        database.name(),
+                        files.file(node).toString(),
+                        node));
+    }
+
+    /** {@code program} returns the main class and the arguments for the next start of a node. */
+    BankProcesses(Database database, BankFiles files, Function<String, List<String>> program) {
+        this.program = program;
         this.database = database;
         this.files = files;
     }
@@ -52,7 +67,7 @@ final class BankProcesses implements AutoCloseable {
         Directories.delete(temporary);
         return KvJvm.command()
                 .add("-Djava.io.tmpdir=" + Files.createDirectory(temporary), "-Dquorate.log=INFO")
-                .add(BankNode.class.getName(), database.name(), files.file(node).toString(), node)
+                .add(program.apply(node))
                 .start(output(node));
     }
 
@@ -61,6 +76,14 @@ final class BankProcesses implements AutoCloseable {
         List<Child> victims = nodes.stream().map(running::remove).toList();
         victims.forEach(victim -> victim.process().destroyForcibly());
         victims.forEach(Child::kill);
+    }
+
+    /** Ends the input of a process, and waits for its end. */
+    void stop(String node) throws IOException {
+        try (Child stopping = running.remove(node)) {
+            stopping.process().getOutputStream().close();
+            await(node + " ends", () -> !stopping.isAlive());
+        }
     }
 
     long pid(String node) {
@@ -104,13 +127,18 @@ final class BankProcesses implements AutoCloseable {
         return running.values().stream().allMatch(Child::isAlive);
     }
 
-    /** Compares the states as {@code admin check} does. Then kills all nodes, and reads each database by itself. */
-    void assertAllDatabasesHave(List<Long> balances) throws IOException {
+    /** Compares the states as {@code admin check} does. Then kills all nodes. */
+    void compareAndKill() throws IOException {
         awaitServing();
-        StateCheck check = files.admin("n1").check();
+        StateCheck check = files.admin(files.nodes().get(0)).check();
         assertThat(check.isComplete() && check.isEqual()).as("%s", check).isTrue();
         assertThat(check.digests()).hasSameSizeAs(files.nodes());
         kill(files.nodes());
+    }
+
+    /** Compares the states, kills all nodes, and reads each database by itself. */
+    void assertAllDatabasesHave(List<Long> balances) throws IOException {
+        compareAndKill();
         for (String node : files.nodes()) {
             try (TableStore store = new TableStore(database, files.state(node))) {
                 assertThat(new Bank.Balances().ask(store.readOnlyState()))
@@ -124,10 +152,18 @@ final class BankProcesses implements AutoCloseable {
         StringBuilder text = new StringBuilder();
         for (String node : files.nodes()) {
             List<String> lines = Files.readAllLines(output(node), ISO_8859_1);
-            text.append("\n--- ").append(node).append('\n');
+            text.append("\n--- ").append(node).append(": ").append(health(node)).append('\n');
             text.append(String.join("\n", lines.subList(Math.max(0, lines.size() - LOG_LINES), lines.size())));
         }
         return text.toString();
+    }
+
+    private String health(String node) {
+        try {
+            return status(node).health().toString();
+        } catch (IOException e) {
+            return e.getMessage();
+        }
     }
 
     private Path output(String node) {

@@ -21,6 +21,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -48,6 +49,17 @@ class SeatsTest {
                 throw new IllegalArgumentException("a new bug");
             }
             return null;
+        }
+    }
+
+    /** Deletes all seats, and then counts without end. */
+    record Count() implements Command<Sql, Long> {
+        @Override
+        public Long apply(Sql db, Context context) {
+            db.update("delete from seat");
+            return db.one(
+                    Long.class,
+                    "with recursive n(i) as (select 1 union all select i + 1 from n) select count(*) from n");
         }
     }
 
@@ -111,18 +123,58 @@ class SeatsTest {
     }
 
     @Test
-    void skipShowsTheEntryFirst() {
+    void skipEndsACommandThatRunsForEver() {
+        try (Replica<Sql> node = start(Seats.FIRST.command(9, Count.class))) {
+            node.propose(new Reserve(1, "ann")).join().orThrow();
+            var unused = node.propose(new Count());
+            skip(node, "the command");
+            assertThat(owners(node)).containsExactly("ann");
+        }
+    }
+
+    @Test
+    void skipEndsAMigrationThatRunsForEverAndTheEarlierVersionServesOn() {
+        try (Replica<Sql> node = start(Seats.FIRST)) {
+            node.propose(new Reserve(1, "ann")).join().orThrow();
+        }
+        try (Replica<Sql> node = start(Seats.FIRST.version(2).migration(new Count()::apply))) {
+            skip(node, "the migration");
+            node.propose(new Reserve(2, "bob")).join().orThrow();
+            assertThat(owners(node)).containsExactly("ann", "bob");
+            assertThat(node.status().version()).isOne();
+        }
+    }
+
+    /** Follows the advice in the health of a node. */
+    private void skip(Replica<Sql> node, String subject) {
+        await().atMost(Duration.ofMinutes(1)).until(() -> node.health().detail().contains(" skip "));
+        assertThat(node.health().detail()).contains("busy", subject + " at log index");
+        String index = node.health().detail().replaceAll(".* skip ", "");
+        assertThat(admin("skip", index)).isNotZero();
+        assertThat(printed.toString()).contains(subject, "--yes");
+        assertThat(admin("skip", index, "--yes")).as(printed::toString).isZero();
+        await().atMost(Duration.ofMinutes(1)).until(() -> node.status().canServe());
+    }
+
+    private static List<String> owners(Replica<Sql> node) {
+        return node.read(db -> db.list(String.class, "select owner from seat order by id"))
+                .join()
+                .orThrow();
+    }
+
+    @Test
+    void aNodeThatThrowsAtAnAcknowledgedCommandNeedsTheRightRelease() {
         try (Replica<Release> node = start(release(false))) {
             node.propose(new Touch()).join().orThrow();
         }
         try (Replica<Release> node = start(release(true))) {
             await().atMost(Duration.ofMinutes(1))
-                    .until(() -> node.health().detail().contains(" skip "));
-            String index = node.health().detail().replaceAll(".* skip ", "");
-            assertThat(admin("skip", index)).isNotZero();
-            assertThat(printed.toString()).contains("Touch[]", "a new bug", "a process of n1", "--yes");
-            assertThat(admin("skip", index, "--yes")).as(printed::toString).isZero();
-            node.read(state -> true).join().orThrow();
+                    .until(() -> node.health().detail().contains("a new bug"));
+            String index = node.health().detail().replaceAll(".*at index ([0-9]+):.*", "$1");
+            assertThat(admin("skip", index, "--yes")).isNotZero();
+        }
+        try (Replica<Release> node = start(release(false))) {
+            node.propose(new Touch()).join().orThrow();
         }
     }
 

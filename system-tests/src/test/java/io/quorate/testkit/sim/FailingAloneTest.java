@@ -2,7 +2,6 @@ package io.quorate.testkit.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
@@ -10,7 +9,6 @@ import io.quorate.api.Command;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Consistency;
 import io.quorate.api.Metric;
-import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
@@ -28,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -196,18 +193,6 @@ class FailingAloneTest {
     }
 
     @Test
-    void aSuccessWinsEvenAgainstTheMajorityAndTheOrigin() {
-        cluster.upgrade(third, machine(Release.FIXED));
-        cluster.untilAllServe();
-        cluster.sim.runFor(600); // The leader hears of the new process.
-        CompletableFuture<Outcome<Integer>> outcome = cluster.done(propose(follower, "bug"));
-        assertThat(outcome.join()).isInstanceOf(Outcome.Unknown.class);
-        cluster.until("the failures", () -> cluster.is(leader, State.DEGRADED) && cluster.is(follower, State.DEGRADED));
-        cluster.untilServing(third);
-        assertViews(List.of(third), "created", "first", "bug");
-    }
-
-    @Test
     void theNextLeaderFindsTheVerdict() {
         cluster.sim.node(leader).hang(lanes -> List.of(lanes.applier()), 1_000_000);
         CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
@@ -216,122 +201,6 @@ class FailingAloneTest {
         cluster.sim.crash(leader);
         failure(wrong);
         assertViews(List.of(follower, third), "created", "first");
-    }
-
-    /** Lets a command of the third node be decided, before that node has tried it. */
-    private void decideUntried(String name) {
-        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 60_000_000);
-        var unused = propose(third, name);
-        cluster.sim.runFor(100);
-    }
-
-    @Test
-    void anOriginThatClosesDelaysNoVerdict() {
-        decideUntried("bug");
-        cluster.sim.node(third).close();
-        put(follower, "after");
-        assertViews(List.of(leader, follower), "created", "first", "after");
-    }
-
-    @Test
-    void theAdviceWarnsOfAnOriginThatMayOnlyBeCutOff() {
-        decideUntried("bug");
-        cluster.sim.isolate(third);
-        cluster.sim.runFor(10_000);
-        assertThat(cluster.health(leader).detail()).contains(third + " may only be cut off");
-        cluster.sim.heal();
-        cluster.sim.runFor(5_000);
-        assertThat(cluster.health(leader).detail()).doesNotContain("cut off", "skip");
-    }
-
-    /** The members answer a node that has missed a change on its own connections, so it hears them, and gets no entries. */
-    private void moveAfterAMissedChange() {
-        cluster.sim.node(third).close();
-        cluster.sim.runFor(500);
-        Replica<Shop> asked = cluster.replica(leader);
-        cluster.done(
-                asked.reconfigure(asked.status().configuration().orElseThrow().withMetadata(Map.of("a", "b")))
-                        .result()
-                        .toCompletableFuture());
-        cluster.sim.directories().move(third, "elsewhere");
-    }
-
-    @Test
-    void aMovedNodeThatNobodyDialsAsksForItsAddressAndDelaysNoVerdict() {
-        moveAfterAMissedChange();
-        cluster.sim.runFor(10_000);
-        assertThat(cluster.health(third).detail()).endsWith("update-address " + third + " elsewhere:7400");
-
-        var unused = propose(third, "bug");
-        cluster.sim.runFor(100);
-        put(follower, "after");
-        assertViews(List.of(leader, follower), "created", "first", "after");
-    }
-
-    @Test
-    void aMovedOriginThatDelaysAVerdictIsNamedAndItsAddressEndsTheWait() {
-        assumeTrue(protocol.equals("omnipaxos"), "a node of Raft forwards nothing until its leader has reached it");
-        moveAfterAMissedChange();
-        cluster.until("a leader", () -> cluster.replica(third).status().leader().isPresent());
-        var unused = propose(third, "bug");
-        cluster.until("the wait", () -> cluster.is(leader, State.STATE_MACHINE_BUSY));
-        cluster.sim.runFor(5_000);
-
-        assertThat(cluster.health(leader).detail()).endsWith("have not tried it: [" + third + "]");
-        var unusedChange = cluster.replica(leader).updateAddress(NodeId.of(third), "elsewhere:7400");
-        cluster.untilAllServe();
-        assertViews(cluster.sim.names(), "created", "first");
-    }
-
-    @Test
-    void anOriginThatHasCrashedNeedsAnOperator() throws IOException {
-        decideUntried("bug");
-        cluster.sim.crash(third);
-        cluster.sim.restart(third);
-        cluster.sim.runFor(10_000);
-        assertThat(cluster.is(follower, State.STATE_MACHINE_BUSY)).isTrue();
-        String advice = cluster.health(follower).detail();
-        assertThat(advice)
-                .contains("a process of " + third, "cannot handle bug")
-                .doesNotContain("cut off");
-        long index = Long.parseLong(advice.substring(advice.lastIndexOf(" skip ") + " skip ".length()));
-        assertThatThrownBy(() -> cluster.admin(follower).skip(index + 1)).hasMessageContaining("but on index " + index);
-        assertThat(cluster.admin(follower).planSkip(index).steps().toString()).contains("Put[name=bug]", third);
-        cluster.admin(follower).skip(index);
-        cluster.untilAllServe();
-        assertViews(cluster.sim.names(), "created", "first");
-    }
-
-    @Test
-    void aLaterOriginThatHasCrashedMayHaveAcknowledgedWhatFollows() {
-        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 60_000_000);
-        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
-        cluster.sim.runFor(100);
-        decideUntried("later");
-        cluster.sim.crash(third);
-        cluster.until("the advice", () -> cluster.health(leader).detail().contains(" skip "));
-        assertThat(wrong).isNotCompletedExceptionally();
-    }
-
-    @Test
-    void aSkipNeverWaivesAnOriginThatRuns() throws IOException {
-        cluster.upgrade(follower, machine(Release.FIXED));
-        cluster.untilAllServe();
-        cluster.sim.node(follower).hang(lanes -> List.of(lanes.applier()), 8_000_000);
-        decideUntried("bug");
-        CompletableFuture<Outcome<Integer>> later = propose(follower, "later");
-        cluster.sim.runFor(100);
-        cluster.sim.crash(third);
-        cluster.sim.restart(third);
-        cluster.until("the advice", () -> cluster.health(leader).detail().contains(" skip "));
-        long index = Long.parseLong(cluster.health(leader).detail().replaceAll(".* skip ", ""));
-        assertThat(cluster.admin(leader).planSkip(index).steps().get(1))
-                .contains(third)
-                .doesNotContain(follower);
-        assertThatThrownBy(() -> cluster.admin(leader).skip(index)).hasMessageContaining("the state machine failed");
-        assertThat(later).isDone();
-        cluster.untilServing(follower);
-        assertViews(List.of(follower), "created", "first", "bug", "later");
     }
 
     @Test
@@ -347,41 +216,6 @@ class FailingAloneTest {
         assertThatThrownBy(() -> cluster.admin("n1")
                         .backup(new AdminRequest.Backup(true), directory.resolve("file"), false, (done, all) -> {}))
                 .hasMessageContaining("must create a new state");
-    }
-
-    @Test
-    void anAcknowledgedCommandIsNeverSkippedForANewBug() {
-        start(machine(Release.FIXED));
-        cluster.sim.runFor(1_200); // A store commits, so that the next command stays in its open transaction.
-        put(follower, "bug");
-        cluster.sim.names().forEach(cluster.sim::crash);
-        cluster.sim.names().forEach(node -> cluster.sim.restart(node, machine(Release.BUGGY)));
-        cluster.sim.runFor(15_000);
-        cluster.sim
-                .names()
-                .forEach(node ->
-                        assertThat(cluster.is(node, State.STATE_MACHINE_BUSY)).isTrue());
-        cluster.sim.names().forEach(cluster.sim::crash);
-        cluster.sim.names().forEach(node -> cluster.sim.restart(node, machine(Release.FIXED)));
-        cluster.untilAllServe();
-        assertViews(cluster.sim.names(), "created", "first", "bug");
-    }
-
-    @Test
-    void aCorrectedNodeThatIsCutOffAtTheWrongMomentStopsAtTheVerdict(@TempDir Path directory) throws IOException {
-        cluster.upgrade(third, machine(Release.FIXED));
-        cluster.untilAllServe();
-        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 300_000);
-        CompletableFuture<Outcome<Integer>> wrong = propose(follower, "bug");
-        cluster.sim.runFor(100);
-        cluster.sim.isolate(third);
-        failure(wrong);
-        cluster.sim.heal();
-        cluster.until("the contradiction", () -> cluster.is(third, State.DEGRADED));
-        assertThat(cluster.health(third).detail()).contains("has failed on the others");
-        Path backup = directory.resolve("backup");
-        cluster.admin(third).backup(new AdminRequest.Backup(true), backup, false, (done, all) -> {});
-        assertThat(backup).content(StandardCharsets.ISO_8859_1).contains("first");
     }
 
     @Test

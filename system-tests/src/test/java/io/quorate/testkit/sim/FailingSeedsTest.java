@@ -8,7 +8,6 @@ import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.FailingCommands.Report;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches {@link FailingCommands}. Repeat one seed with {@code ./quorate test FailingSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
@@ -28,13 +27,5 @@ class FailingSeedsTest {
                 .orElseThrow();
         System.out.println(protocol + ": " + SEEDS + " runs, " + all);
         assertThat(all.failed()).isGreaterThanOrEqualTo(SEEDS / 2);
-    }
-
-    /** An origin that is only cut off, a leader that lacks an old report, and an origin that enters the log after a skip. */
-    @ParameterizedTest
-    @CsvSource({"omnipaxos, 2669", "omnipaxos, 1322", "raft, 4491"})
-    void theAdviceToSkipWorksInRareCases(String protocol, long seed) {
-        SimSetup setup = SimSetup.swarm(Quorate.with().protocol(protocol), seed);
-        assertThat(new FailingCommands(setup).run().failed()).isPositive();
     }
 }

@@ -19,7 +19,7 @@ final class Shop {
     /** Stands in the state while a command is half done. */
     static final String HALF = "half";
 
-    /** The releases. A name that begins with one of their prefixes throws. */
+    /** The releases. A name that begins with one of their prefixes throws, and one that begins with "bad" throws in all. */
     enum Release {
         FIXED(),
         BUGGY("bug"),
@@ -33,7 +33,7 @@ final class Shop {
         }
 
         void check(String name) {
-            if (name.length() >= 3 && prefixes.contains(name.substring(0, 3))) {
+            if (name.startsWith("bad") || (name.length() >= 3 && prefixes.contains(name.substring(0, 3)))) {
                 throw new ArithmeticException("cannot handle " + name);
             }
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** A simulated cluster that runs a {@link Shop}. Its replicas may be degraded. */
 final class ShopCluster {
@@ -18,7 +19,14 @@ final class ShopCluster {
     final SimCluster sim;
 
     ShopCluster(SimSetup setup, StateMachine<Shop> machine) {
-        sim = new SimCluster(setup, Optional.of(machine));
+        this(setup, machine, node -> {});
+    }
+
+    /** Lets {@code atSetUp} change each node before its first start. */
+    ShopCluster(SimSetup setup, StateMachine<Shop> machine, Consumer<SimNode> atSetUp) {
+        SimWorld world = new SimWorld(setup, Optional.of(machine), false, false);
+        world.atSetUp = atSetUp;
+        sim = new SimCluster(world);
         sim.world.expectsDegraded = true;
     }
 

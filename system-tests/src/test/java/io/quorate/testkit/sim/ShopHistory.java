@@ -1,11 +1,14 @@
 package io.quorate.testkit.sim;
 
+import io.quorate.api.Command;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Outcome;
 import io.quorate.api.Session;
+import io.quorate.api.Subscriber;
 import io.quorate.spi.support.Invariant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,21 +16,39 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.LongConsumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Records what the clients of a {@link Shop} are told, and compares it with the state at the end. */
 final class ShopHistory {
+    private static final Pattern THROWN = Pattern.compile("cannot handle (bug in the migration|[a-z0-9+]+)");
+    private static final int MOST_FINDINGS = 5;
+
     /** The position that each acknowledged command has returned. */
     private final Map<String, Integer> acknowledged = new TreeMap<>();
 
     final Set<String> failed = new TreeSet<>();
     private final Set<String> dropped = new TreeSet<>();
     private final List<Read> reads = new ArrayList<>();
-    private final List<String> findings = new ArrayList<>();
+    private final List<Feed> feeds = new ArrayList<>();
+
+    /** The lines at which replicas were degraded, each with one of these replicas. */
+    private final Map<String, String> degradedAt = new TreeMap<>();
+
+    private final Set<String> findings = new LinkedHashSet<>();
 
     /** The length that the state has at least, by all answers to commands so far. */
     private int length;
 
-    private record Read(String node, List<String> view) {}
+    /** Runs whenever a client is told that its command has failed. */
+    Runnable atFailure = () -> {};
+
+    private record Read(String reader, List<String> view) {}
+
+    /** The commands that one subscription has delivered. */
+    private record Feed(String reader, List<String> names) {}
 
     void proposed(String name, CompletableFuture<Outcome<Integer>> future) {
         int before = length;
@@ -66,6 +87,7 @@ final class ShopHistory {
                             && failure.reason().endsWith("cannot handle " + name),
                     name + " has ended with " + cause);
             failed.add(name);
+            atFailure.run();
         }
     }
 
@@ -79,9 +101,40 @@ final class ShopHistory {
                 expect(!view.contains(Shop.HALF), node + " shows half a command: " + view);
                 expect(view.size() >= before, node + " shows an outdated state: " + view);
                 expect(view.indexOf("created") == 0, node + " shows a state before its first migration: " + view);
-                reads.add(new Read(node, view));
+                reads.add(new Read((isLinearizable ? "a linearizable read on " : "a read on ") + node, view));
             }
         });
+    }
+
+    /** Notes what a subscriber gets. {@code behind} receives the index after which it can subscribe again. */
+    Subscriber subscriber(String client, LongConsumer behind) {
+        Feed feed = new Feed("a subscriber of " + client, new ArrayList<>());
+        feeds.add(feed);
+        return new Subscriber() {
+            @Override
+            public void applied(long index, Command<?, ?> command) {
+                feed.names.add(((Shop.Put) command).name());
+            }
+
+            @Override
+            public void behind(long index) {
+                behind.accept(index);
+            }
+        };
+    }
+
+    /** Notes a degraded replica. Its own release must have thrown at a command or migration that is in the last state. */
+    void degraded(String node, String detail) {
+        Matcher thrown = THROWN.matcher(detail);
+        if (thrown.find()) {
+            degradedAt.put(thrown.group(1).contains("migration") ? "migrated" : thrown.group(1), node);
+        } else {
+            findings.add(node + " is degraded, although its release has not thrown: " + detail);
+        }
+    }
+
+    int degradations() {
+        return degradedAt.size();
     }
 
     private void expect(boolean holds, String finding) {
@@ -90,12 +143,20 @@ final class ShopHistory {
         }
     }
 
-    /**
-     * Compares all answers with the last state.
-     *
-     * @param late the nodes that have reported that they have applied a failed command. Their readers may have seen it
-     */
-    void check(List<String> last, Set<String> late) {
+    /** Describes the contradictions so far, one in each line. It needs no last state, so it also explains a run that is stuck. */
+    String findings() {
+        Set<String> all = new LinkedHashSet<>();
+        for (Read read : reads) {
+            read.view.stream()
+                    .filter(failed::contains)
+                    .forEach(name -> all.add(name + " has failed, but " + read.reader + " has shown it"));
+        }
+        all.addAll(findings);
+        return all.stream().limit(MOST_FINDINGS).map(line -> "\n  " + line).collect(Collectors.joining());
+    }
+
+    /** Compares all answers with the last state. */
+    void check(List<String> last) {
         acknowledged.forEach((name, position) ->
                 expect(last.indexOf(name) == position, name + " was acknowledged at position " + position));
         for (String name : failed) {
@@ -104,13 +165,19 @@ final class ShopHistory {
                     !last.contains(name.substring(name.indexOf('+') + 1)),
                     name + " has failed, but its timer has fired");
         }
-        expect(Collections.disjoint(dropped, last), "one of the dropped commands is applied: " + dropped);
+        dropped.forEach(name -> expect(!last.contains(name), name + " was dropped, but is applied"));
         expect(Set.copyOf(last).size() == last.size() && !last.contains(Shop.HALF), "the state is not whole");
         for (Read read : reads) {
-            boolean fits = read.view.size() <= last.size()
-                    && last.subList(0, read.view.size()).equals(read.view);
-            expect(fits || late.contains(read.node), read.node + " has shown " + read.view);
+            if (Collections.indexOfSubList(last, read.view) != 0) {
+                findings.add(read.reader + " has shown " + read.view);
+            }
         }
-        Invariant.check(findings.isEmpty(), () -> findings.get(0) + "; the last state is " + last);
+        List<String> commands = new ArrayList<>(last);
+        commands.removeAll(List.of("created", "migrated"));
+        feeds.forEach(feed ->
+                expect(Collections.indexOfSubList(commands, feed.names) >= 0, feed.reader + " got " + feed.names));
+        degradedAt.forEach((line, node) ->
+                expect(last.contains(line), node + " was degraded at " + line + ", which has no effect"));
+        Invariant.check(findings.isEmpty(), () -> "the last state contradicts the history: " + last);
     }
 }

@@ -78,23 +78,6 @@ final class LifeChanges {
         }
     }
 
-    /** Asks a member for the new address of each node that wants it, unless that member has a change. */
-    void followAdviceOfMovedNodes(SimNode member) {
-        for (SimNode moved : life.machines.present()) {
-            boolean wantsIt = moved.replicaStatus()
-                    .filter(status -> status.health().detail().contains(" update-address "))
-                    .isPresent();
-            if (wantsIt && life.members().contains(member) && open().isEmpty()) {
-                life.tell("asks " + member.place + " for the address of " + moved.place + ", as that node advises");
-                life.reach.count("advice to update an address");
-                follow(
-                        member,
-                        replica -> replica.updateAddress(
-                                moved.id, SimMachines.member(moved).address()));
-            }
-        }
-    }
-
     /** Starts a new node, which must become a member. */
     void addALearner() {
         Wish wish = wishes.newLearner(life.latest(), life.choices);

@@ -3,18 +3,14 @@ package io.quorate.testkit.sim;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** The roll-outs of a {@link Life}, as docs/upgrades.md and docs/databases.md describe them, and the advice of the nodes. */
 final class LifeReleases {
-    private static final Pattern SKIP = Pattern.compile(" skip ([0-9]+)$");
     private static final long CLOSE_MILLIS = 2_000;
     private static final long PATIENCE_MILLIS = 5_000;
 
@@ -189,7 +185,7 @@ final class LifeReleases {
 
     // Advice
 
-    /** Does what the health of each node asks for: it upgrades the node, or ends the wait for a verdict. */
+    /** Does what the health of each node asks for: it upgrades the node. */
     void followAdvice() {
         for (SimNode machine : life.machines.all()) {
             Optional<Health> health = machine.replicaStatus().map(ReplicaStatus::health);
@@ -206,15 +202,6 @@ final class LifeReleases {
                 life.reach.count("advice to upgrade");
                 life.disasters.backUpDegraded(machine);
                 restartAtOnce(machine, this::install);
-            } else if (health.filter(own -> own.state() == Health.State.STATE_MACHINE_BUSY)
-                            .isPresent()
-                    && life.machines.isPresent(machine)) {
-                Matcher advice = SKIP.matcher(health.get().detail());
-                if (advice.find()) {
-                    skip(machine, Long.parseLong(advice.group(1)));
-                } else if (health.get().detail().contains("have not tried it")) {
-                    life.changes.followAdviceOfMovedNodes(machine);
-                }
             }
         }
     }
@@ -228,18 +215,6 @@ final class LifeReleases {
 
     private static boolean asksForUpgrade(Health health) {
         return health.state() == Health.State.DEGRADED && health.detail().contains("upgrade this node");
-    }
-
-    /** The advice may be outdated when the request arrives. If it never works, the cluster does not serve in time. */
-    private void skip(SimNode machine, long index) {
-        try {
-            SimOperator.at(life.cluster, machine.place.text(), Duration.ofMillis(PATIENCE_MILLIS))
-                    .skip(index);
-            life.tell(machine.place + " skips entry " + index);
-            life.reach.count("advice to skip");
-        } catch (IOException e) {
-            life.cluster.runFor(200);
-        }
     }
 
     /** True if the operator has killed a process since a time, so that a call may never end. */

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** A machine with a permanent disk. Its process can be killed and restarted. */
 final class SimNode {
@@ -69,6 +70,8 @@ final class SimNode {
 
     private boolean otherwise;
     private SimRelease release = SimRelease.PRESENT;
+    /** Wraps the transport of the next start. */
+    UnaryOperator<Transport> around = UnaryOperator.identity();
     /** True if the next start keeps the {@link Ledger} in a {@link MemoryStore}. */
     private boolean isStored;
     /** The application of a user. If it is empty, the node runs the {@link Ledger}. */
@@ -103,7 +106,7 @@ final class SimNode {
         Life(Randomness random) {
             this.random = random;
             lanes = SimLanes.of(world.scheduler, random, disk, lane -> world.speeds.slowness(id, lane));
-            transport = release.around(world.network.transport(place));
+            transport = around.apply(release.around(world.network.transport(place)));
             ledger = new Ledger(id, release, world);
             clocks = new ProcessClocks(world.scheduler, world.clocks.of(place), micros -> {
                 pause(micros);

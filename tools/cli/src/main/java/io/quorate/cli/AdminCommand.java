@@ -167,10 +167,10 @@ final class AdminCommand extends CommandGroup {
     @Command(
             name = "skip",
             description = {
-                "Lets a command that has thrown fail, although a node that may have acknowledged it has crashed.",
+                "Lets a command or a migration fail that never ends, or that ends the process.",
                 "",
-                "The health of a node names the index when the cluster waits for this. Without --yes, the command only shows"
-                        + " the entry and the missing nodes.",
+                "The health or the status of a node names the index. Without --yes, the command only shows what it would do."
+                        + " Beside nodes of 0.3.0, it also lets a command fail for which the cluster misses the report of a crashed node.",
                 ""
             })
     int skip(

@@ -231,22 +231,22 @@ class TestkitMigrationsTest {
     @ValueSource(booleans = {false, true})
     void theOriginOfAFailingCommandIsStoppedAtAnyTimeBeforeItsAnswer(boolean leads) {
         TestCluster<Sql> cluster = TestCluster.of(3, FIRST);
-        int millis = 0;
-        for (boolean isAnswered = false; !isAnswered; millis++) {
+        int steps = 0;
+        for (boolean isAnswered = false; !isAnswered; steps++) {
             int leader = NODES.indexOf(cluster.leader());
             String origin = NODES.get(leads ? leader : (leader + 1) % 3);
-            isAnswered = endsWithin(cluster.replica(origin).propose(WRONG), millis);
+            isAnswered = endsWithin(cluster.replica(origin).propose(WRONG), 400 * steps);
             cluster.stop(origin);
             cluster.advance(Duration.ZERO);
             cluster.replica(cluster.leader()).propose(run()).join().orThrow();
             cluster.restart(origin);
         }
-        assertThat(millis).as("the number of stops").isGreaterThan(2);
+        assertThat(steps).as("the number of stops").isGreaterThan(2);
         assertOwners(cluster);
     }
 
-    private static boolean endsWithin(Future<?> future, int millis) {
-        return !(catchThrowable(() -> future.get(millis, TimeUnit.MILLISECONDS)) instanceof TimeoutException);
+    private static boolean endsWithin(Future<?> future, int micros) {
+        return !(catchThrowable(() -> future.get(micros, TimeUnit.MICROSECONDS)) instanceof TimeoutException);
     }
 
     @Test

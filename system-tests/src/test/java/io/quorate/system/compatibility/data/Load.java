@@ -1,5 +1,7 @@
 package io.quorate.system.compatibility.data;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -24,6 +26,8 @@ final class Load implements AutoCloseable {
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Node, Queue<String>> acknowledged = new ConcurrentHashMap<>();
 
+    private final Map<Node, Queue<String>> ofThrowing = new ConcurrentHashMap<>();
+
     Load(Cluster cluster) {
         this.cluster = cluster;
     }
@@ -32,17 +36,35 @@ final class Load implements AutoCloseable {
         for (Node node : cluster.nodes()) {
             Semaphore slots = new Semaphore(OPEN_PER_NODE);
             acknowledged.put(node, new ConcurrentLinkedQueue<>());
-            clock.scheduleWithFixedDelay(() -> append(node, slots), 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+            clock.scheduleWithFixedDelay(
+                    () -> send(node, "append", "", slots, acknowledged.get(node)),
+                    0,
+                    INTERVAL_MILLIS,
+                    TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /** Also proposes commands that always throw, through every node. */
+    void startWithFailures() {
+        start();
+        for (Node node : cluster.nodes()) {
+            Semaphore slot = new Semaphore(1);
+            ofThrowing.put(node, new ConcurrentLinkedQueue<>());
+            clock.scheduleWithFixedDelay(
+                    () -> send(node, "note", ".always", slot, ofThrowing.get(node)),
+                    0,
+                    2 * INTERVAL_MILLIS,
+                    TimeUnit.MILLISECONDS);
         }
     }
 
     /** A write fails while its node is down. It is not repeated, and may or may not be applied. */
-    private void append(Node node, Semaphore slots) {
+    private void send(Node node, String operation, String suffix, Semaphore slots, Queue<String> answers) {
         if (slots.tryAcquire()) {
-            String name = node.name() + "." + numbers.incrementAndGet();
-            node.send("append", name).whenComplete((result, failure) -> {
+            String name = node.name() + "." + numbers.incrementAndGet() + suffix;
+            node.send(operation, name).whenComplete((result, failure) -> {
                 if (failure == null) {
-                    acknowledged.get(node).add(result);
+                    answers.add(result);
                 }
                 slots.release();
             });
@@ -58,6 +80,15 @@ final class Load implements AutoCloseable {
             int goal = before.get(i) + OPEN_PER_NODE + WRITES_PER_STEP;
             nodes.get(i).await("acknowledges writes").until(results::size, count -> count >= goal);
         }
+    }
+
+    /** Waits until each node has answered a throwing command that was sent after this call. All must have failed. */
+    void awaitFailures() {
+        ofThrowing.forEach((node, answers) -> {
+            int goal = answers.size() + 2;
+            node.await("answers commands that throw").until(answers::size, count -> count >= goal);
+            assertThat(List.copyOf(answers)).allMatch(answer -> answer.startsWith("failed at "));
+        });
     }
 
     List<Line> acknowledged() {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The real code of a release writes directories and a backup of each application, and the present build opens them. A
- * release also opens those of the present build, as after a rollback.
+ * release also opens those of the present build, as after a rollback, unless they have the marker.
  */
 @Tag(Baseline.TAG)
 @Order(3)
@@ -71,7 +71,28 @@ class ReleasedDataTest {
     void aReleaseOpensTheDirectoriesAndTheBackupOfThePresentBuild(Baseline baseline, String protocol)
             throws IOException {
         Build release = Build.of(baseline);
-        writeAndOpen(release.upgraded(), release, applications(baseline, Level.isDeep()), protocol);
+        List<Application> kept = new ArrayList<>(applications(baseline, Level.isDeep()));
+        if (baseline.name().equals("0.3.0")) {
+            kept.removeIf(Application::failsAlone);
+            writeAndBeRefused(release, protocol);
+        }
+        writeAndOpen(release.upgraded(), release, kept, protocol);
+    }
+
+    /** Below the deep level, {@link MarkerUpgradeTest} has the refusal of a database. */
+    private void writeAndBeRefused(Build release, String protocol) throws IOException {
+        List<Application> applications = Stream.of(Application.values())
+                .filter(application -> application.failsAlone() && (Level.isDeep() || !application.isStored()))
+                .toList();
+        try (HostProcess writer = new HostProcess(release.upgraded(), directory.resolve("marking.log"));
+                HostProcess reader = new HostProcess(release, directory.resolve("refusing.log"))) {
+            reader.assertRuns(release);
+            Parallel.forEach(applications, application -> {
+                Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, "");
+                FailedEntries.begin(cluster, writer);
+                new MarkedCluster(cluster, writer, directory).assertWayBackHasEnded(reader);
+            });
+        }
     }
 
     /** The applications share the two processes, because starting a JVM takes most of the time. */

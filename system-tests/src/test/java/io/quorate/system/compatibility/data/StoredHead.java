@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 record StoredHead(long format, long index) {
     static final int WITH_FAILURES = 7;
+    static final int WITH_MARKER = 8;
 
     private static final int HEADER_OF_SNAPSHOT_FILE = 64;
 

@@ -2,8 +2,11 @@ package io.quorate.system.compatibility.data.formats;
 
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.data.Caller;
 import io.quorate.internal.data.CommandFailure;
+import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
+import io.quorate.internal.data.SystemEntry.Refusal;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.messages.FailedAnswers;
@@ -18,12 +21,14 @@ import io.quorate.system.compatibility.data.formats.StoreSamples.Add;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** What commands that fail alone leave behind: verdicts, a snapshot with failures, the remembered rules, and the answer. */
+/** What commands that fail alone leave behind: verdicts, refusals, the marker, snapshots, the remembered rules, and the answer. */
 final class FailureSamples {
     private static final Mark END = new Mark(3, 9);
+    private static final Mark AFTER_MARKER = new Mark(7, 9);
     private static final StateMachine<StoreSamples.Total> MACHINE =
             StoreSamples.PART.failingAlone().version(2).migration((total, context) -> total.sum++);
 
@@ -41,8 +46,19 @@ final class FailureSamples {
                         "snapshot/with-failures",
                         skipped(),
                         applier -> LogSamples.snapshot(applier, END),
-                        FailureSamples::load,
+                        bytes -> load(bytes, END),
                         Format.SNAPSHOT_HEAD_WITH_FAILURES,
+                        Format.CONFIGURATION),
+                Sample.of("log/marker", new SystemEntry.Marker(), marker -> new byte[] {SystemEntry.MARKER}, bytes ->
+                        (SystemEntry.Marker) find(bytes)),
+                refusal("log/refusal-of-origin", Caller.of(LogSamples.ORIGIN)),
+                refusal("log/refusal-of-session", Caller.ofSession(300)),
+                Sample.of(
+                        "snapshot/with-marker",
+                        marked(),
+                        applier -> LogSamples.snapshot(applier, AFTER_MARKER),
+                        bytes -> load(bytes, AFTER_MARKER),
+                        Format.SNAPSHOT_HEAD_WITH_MARKER,
                         Format.CONFIGURATION),
                 ApplicationSamples.shape("application/shape-with-rules", MACHINE),
                 Sample.of(
@@ -54,8 +70,32 @@ final class FailureSamples {
     }
 
     private static Sample<Verdict> verdict(String name, Verdict verdict) {
-        return Sample.of(name, verdict, Verdict::encode, bytes ->
-                (Verdict) SystemEntry.find(ByteBuffer.wrap(bytes)).orElseThrow());
+        return Sample.of(name, verdict, Verdict::encode, bytes -> (Verdict) find(bytes));
+    }
+
+    private static Sample<Refusal> refusal(String name, Caller caller) {
+        return Sample.of(name, new Refusal(299, 400, caller), Refusal::encode, bytes -> (Refusal) find(bytes));
+    }
+
+    private static SystemEntry find(byte[] bytes) {
+        return SystemEntry.find(ByteBuffer.wrap(bytes)).orElseThrow();
+    }
+
+    /** The marker follows the two failures. Then one command is refused, and another one works. */
+    private static Applier marked() {
+        byte[] add = new Application<>(MACHINE).commands().encode(new Add(7));
+        Refusal refusal = new Refusal(5, 5, Caller.of(LogSamples.ORIGIN));
+        EntryBlock block = new EntryBlock.Builder()
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, new byte[] {SystemEntry.MARKER})
+                .add(LogSamples.ORIGIN, 3, add)
+                .add(LogSamples.ORIGIN, 4, add)
+                .addOfSession(LogSamples.ORIGIN, SystemEntry.OF_LEADER, refusal.encode())
+                .build();
+        block.stamp(AFTER_MARKER.round());
+        Applier applier = skipped();
+        applier.judge(new Rulings(Map.of(6L, Verdict.applied(6)), List.of(refusal)));
+        applier.apply(block);
+        return applier;
     }
 
     private static Applier skipped() {
@@ -70,14 +110,14 @@ final class FailureSamples {
                 .build();
         block.stamp(END.round());
         Applier applier = LogSamples.applier(application);
-        applier.judge(Map.of(2L, OF_COMMAND, 3L, OF_SWITCH));
+        applier.judge(new Rulings(Map.of(2L, OF_COMMAND, 3L, OF_SWITCH), List.of()));
         applier.apply(block);
         return applier;
     }
 
-    private static Applier load(byte[] bytes) {
+    private static Applier load(byte[] bytes, Mark end) {
         Applier applier = LogSamples.applier(new Application<>(MACHINE));
-        applier.load(END, new ByteArrayInputStream(bytes));
+        applier.load(end, new ByteArrayInputStream(bytes));
         return applier;
     }
 }

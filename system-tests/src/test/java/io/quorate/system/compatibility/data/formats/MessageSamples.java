@@ -14,6 +14,7 @@ import io.quorate.api.NodeId;
 import io.quorate.ble.HeartbeatReply;
 import io.quorate.ble.HeartbeatRequest;
 import io.quorate.internal.data.EpochRound;
+import io.quorate.internal.wire.Fact;
 import io.quorate.internal.wire.RuntimeCodec;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.omnipaxos.PaxosMessage;
@@ -25,6 +26,7 @@ import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,10 +43,32 @@ final class MessageSamples {
     static Stream<Sample<?>> all() {
         return Stream.of(
                         samples("runtime", RuntimeCodec.CODEC, runtime(), withConfigurations()),
+                        List.<Sample<?>>of(factsOfALaterRelease()),
                         samples("raft", codec("io.quorate.raft.RaftCodec"), raft(), List.of()),
                         samples("omnipaxos", codec("io.quorate.omnipaxos.PaxosCodec"), omniPaxos(), List.of()),
                         samples("ble", codec("io.quorate.ble.BleCodec"), election(), List.of()))
                 .flatMap(List::stream);
+    }
+
+    /** A reader ignores the fact with the unknown tag 1000, and keeps the one after it. */
+    private static Sample<Long> factsOfALaterRelease() {
+        return Sample.of(
+                "runtime/111-with-unknown-tag",
+                300L,
+                tried -> new WireOutput(1 << 16)
+                        .number(111)
+                        .list(
+                                List.of(Map.entry(1000L, 7L), Map.entry(2L, tried)),
+                                (fact, out) -> out.number(fact.getKey()).number(fact.getValue()))
+                        .toBytes(),
+                bytes -> {
+                    Message read =
+                            RuntimeCodec.CODEC.read(new WireInput(bytes), new RuntimeMessage.Entering().entries());
+                    Map<Fact, Long> values = ((RuntimeMessage.Facts) read).values();
+                    assertThat(values).containsOnlyKeys(Fact.TRIED);
+                    return values.get(Fact.TRIED);
+                },
+                Format.FRAME);
     }
 
     private static MessageCodec codec(String owner) {
@@ -105,6 +129,8 @@ final class MessageSamples {
                 new RuntimeMessage.Threw(300),
                 new RuntimeMessage.Waived(LogSamples.ORIGIN, 400),
                 new RuntimeMessage.Stopped(299),
+                new RuntimeMessage.Facts(
+                        new EnumMap<>(Map.of(Fact.VERDICT_LATE, 298L, Fact.TRIED, 299L, Fact.SKIP, 300L))),
                 new RuntimeMessage.Library("SQLite 3.50.3"),
                 new RuntimeMessage.Profile("east", 2, true, List.of(NodeId.of("n1"))),
                 new RuntimeMessage.Moved(Values.CONFIGURATION),

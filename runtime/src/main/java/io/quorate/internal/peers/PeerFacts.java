@@ -1,0 +1,78 @@
+package io.quorate.internal.peers;
+
+import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Routes;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.wire.Fact;
+import io.quorate.internal.wire.RuntimeMessage.Facts;
+import io.quorate.spi.support.Ticks;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Tells the other members the present values of some {@link Fact}s, and keeps theirs. A change leaves with the next tick. Values
+ * other than 0 are repeated, and expire when their sender falls silent. Releases before 0.4.0 would count the message as
+ * unknown, so tell nothing while a member may run one. Owned by the loop.
+ */
+public final class PeerFacts implements Component {
+    private static final int REPEAT_TICKS = Ticks.ofMillis(100);
+    private static final int FRESH_TICKS = Ticks.ofMillis(1_000);
+
+    private record Heard(Map<Fact, Long> values, long at) {}
+
+    private final CurrentEpoch epoch;
+    private final Map<Fact, Long> own = new EnumMap<>(Fact.class);
+    private final Map<NodeId, Heard> heard = new TreeMap<>();
+    private boolean hasChanged;
+    private long now;
+
+    public PeerFacts(CurrentEpoch epoch) {
+        this.epoch = epoch;
+    }
+
+    @Override
+    public void register(Routes routes) {
+        routes.fromPeers.on(Facts.class, (from, facts) -> heard.put(from.node(), new Heard(facts.values(), now)));
+    }
+
+    /** Sets a value of this node. */
+    public void tell(Fact fact, long value) {
+        Long before = value == 0 ? own.remove(fact) : own.put(fact, value);
+        hasChanged |= value != (before == null ? 0 : before);
+    }
+
+    /** Returns the value of another member; 0 if it has none. */
+    public long of(NodeId member, Fact fact) {
+        return heard.containsKey(member) ? heard.get(member).values.getOrDefault(fact, 0L) : 0;
+    }
+
+    /** Returns the least value above 0 among all members, including this one; the highest number if there is none. */
+    public long least(Fact fact) {
+        long least = own.getOrDefault(fact, Long.MAX_VALUE);
+        if (!heard.isEmpty()) {
+            for (Heard one : heard.values()) {
+                least = Math.min(least, one.values.getOrDefault(fact, Long.MAX_VALUE));
+            }
+        }
+        return least;
+    }
+
+    @Override
+    public void tick() {
+        now++;
+        if (!heard.isEmpty()) {
+            heard.values().removeIf(one -> now - one.at > FRESH_TICKS);
+        }
+        if (hasChanged || (!own.isEmpty() && now % REPEAT_TICKS == 0)) {
+            hasChanged = false;
+            epoch.get().tellOthersSinceFormatTwo(new Facts(new EnumMap<>(own)));
+        }
+    }
+
+    @Override
+    public boolean isIdle() {
+        return own.isEmpty() && !hasChanged;
+    }
+}

@@ -1,0 +1,115 @@
+package io.quorate.internal.verdict;
+
+import io.quorate.internal.data.AdminHint;
+import io.quorate.internal.wire.Fact;
+import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.support.Ticks;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+
+/** Tells operators which open entry holds up this replica, and carries out {@code admin skip} for it. Owned by the loop. */
+final class OpenEntrySkips {
+    private static final GuardedLogger LOG = new GuardedLogger(OpenEntrySkips.class);
+
+    /** A verdict comes sooner, even if another leader has to give it. */
+    private static final int LONG_TICKS = Ticks.ofMillis(3_000);
+
+    private final Surroundings replica;
+    private final LoggedVerdicts log;
+    private final Trials trials;
+
+    /** The operators who wait for the verdict on each entry. */
+    private final TreeMap<Long, CompletableFuture<Long>> orders = new TreeMap<>();
+
+    OpenEntrySkips(Surroundings replica, LoggedVerdicts log, Trials trials) {
+        this.replica = replica;
+        this.log = log;
+        this.trials = trials;
+    }
+
+    /** Adds the way out to the description of a busy state machine, or describes a long wait for a leader's verdict. */
+    Optional<String> explain(Optional<String> busy) {
+        long current = trials.current();
+        if (busy.isPresent() && current > 0) {
+            return Optional.of(
+                    log.hasFailed(current)
+                            ? "the cluster has skipped " + name(current)
+                                    + ", but it still runs here, and cannot be interrupted. Start this node again"
+                            : busy.get()
+                                    + (trials.isOpen(current)
+                                            ? ". Nobody has seen its effects, so you can also let it fail: "
+                                                    + hint(current)
+                                            : ""));
+        }
+        // A finished trial keeps the gate closed, which looks like a busy state machine.
+        boolean waits = replica.applier().current() == 0 && (busy.isPresent() ? trials.isWaiting() : hasLeader());
+        return waits ? note().or(() -> busy) : busy;
+    }
+
+    private boolean hasLeader() {
+        return trials.waitedTicks() >= LONG_TICKS
+                && replica.epoch().get().requests().leadership().leader().isPresent();
+    }
+
+    /** Describes a long wait for a verdict. */
+    Optional<String> note() {
+        long open = trials.firstOpen();
+        return open == Long.MAX_VALUE || trials.waitedTicks() < LONG_TICKS
+                ? Optional.empty()
+                : Optional.of("waits for the leader's verdict on " + name(open)
+                        + "; the status of the leader names the reason."
+                        + " If that entry ends the process of each leader, let it fail: " + hint(open));
+    }
+
+    private String name(long index) {
+        return (log.isSwitch(index) ? "the migration" : "the command") + " at log index " + index;
+    }
+
+    private String hint(long index) {
+        return AdminHint.at(replica.me().address(), "skip " + index);
+    }
+
+    List<String> plan(long index) {
+        long held = trials.isOpen(trials.current()) ? trials.current() : trials.firstOpen();
+        if (index != held && index != trials.firstOpen()) {
+            throw Skips.notAwaited(index, Optional.of(held).filter(one -> one < Long.MAX_VALUE));
+        }
+        return List.of(
+                "let " + name(index) + " fail, unless the leader gives its verdict first. Nobody has seen its effects",
+                "interrupt it on the nodes that run it in a database. Any other node that hangs in it needs a restart");
+    }
+
+    void skip(long index, CompletableFuture<Long> result) {
+        LOG.warn("an operator has decided to {}", String.join(", and to ", plan(index)));
+        var unused = orders.computeIfAbsent(index, one -> new CompletableFuture<>())
+                .whenComplete((done, failure) -> {
+                    if (failure == null) {
+                        result.complete(done);
+                    } else {
+                        result.completeExceptionally(failure);
+                    }
+                });
+    }
+
+    void tick() {
+        while (!orders.isEmpty() && !trials.isOpen(orders.firstKey())) {
+            Map.Entry<Long, CompletableFuture<Long>> order = orders.pollFirstEntry();
+            if (log.hasFailed(order.getKey())) {
+                order.getValue().complete(order.getKey());
+            } else {
+                order.getValue()
+                        .completeExceptionally(new IllegalStateException("the entry at index " + order.getKey()
+                                + " was not skipped: it no longer waits for a verdict"));
+            }
+        }
+        replica.facts().tell(Fact.SKIP, orders.isEmpty() ? 0 : orders.firstKey());
+    }
+
+    void end(String reason) {
+        orders.values().forEach(order -> order.completeExceptionally(new IllegalStateException(reason)));
+        orders.clear();
+    }
+}

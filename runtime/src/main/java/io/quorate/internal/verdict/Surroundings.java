@@ -1,0 +1,43 @@
+package io.quorate.internal.verdict;
+
+import io.quorate.internal.apply.ApplyPipeline;
+import io.quorate.internal.apply.Feeder;
+import io.quorate.internal.apply.Rewind;
+import io.quorate.internal.apply.VersionSwitch;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.format.Application;
+import io.quorate.internal.peers.PeerFacts;
+import io.quorate.internal.peers.PeerReleases;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.request.ClientRequests;
+import io.quorate.internal.state.Applier;
+import io.quorate.spi.Hello;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+
+/** The components of the replica that the agreement on failures uses. */
+public record Surroundings(
+        Hello me,
+        Application<?> application,
+        CurrentEpoch epoch,
+        Applier applier,
+        Feeder feeder,
+        ApplyPipeline pipeline,
+        Rewind rewind,
+        VersionSwitch versions,
+        PeerReports peers,
+        PeerReleases releases,
+        PeerFacts facts,
+        ClientRequests<?> requests,
+        Executor loop,
+        LongSupplier nanos) {
+    /** Adds an entry of the leader to the log. Returns false if this replica cannot do so now. */
+    boolean append(byte[] entry) {
+        boolean isAppended =
+                epoch.active().filter(now -> now.requests().append(entry)).isPresent();
+        if (isAppended) {
+            loop.execute(() -> {}); // Only begins the turn that carries it out.
+        }
+        return isAppended;
+    }
+}

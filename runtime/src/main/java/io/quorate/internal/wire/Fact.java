@@ -1,0 +1,47 @@
+package io.quorate.internal.wire;
+
+import io.quorate.spi.wire.WireInput;
+import io.quorate.spi.wire.WireOutput;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+
+/**
+ * A number that members tell each other in {@link RuntimeMessage.Facts}. A new fact needs a constant here, and no new message. A
+ * released tag never changes its meaning, and a reader ignores the tags that it does not know.
+ */
+public enum Fact {
+    /** The entry for which the sender, as the leader, is late with its verdict. */
+    VERDICT_LATE(1),
+
+    /** The last entry on which the sender could give a verdict at once, because its trial has ended. */
+    TRIED(2),
+
+    /** The entry that an operator wants to skip. */
+    SKIP(3),
+
+    /** The entry that has thrown in the trial of the sender, perhaps only because of its installation. */
+    DOUBTED(4);
+
+    private final int tag;
+
+    Fact(int tag) {
+        this.tag = tag;
+    }
+
+    static void write(RuntimeMessage.Facts facts, WireOutput out) {
+        out.list(
+                facts.values().entrySet(),
+                (one, to) -> to.number(one.getKey().tag).number(one.getValue()));
+    }
+
+    static RuntimeMessage.Facts read(WireInput in) {
+        Map<Fact, Long> values = new EnumMap<>(Fact.class);
+        for (Map.Entry<Long, Long> one : in.list(in.remaining(), from -> Map.entry(from.number(), from.number()))) {
+            Arrays.stream(values())
+                    .filter(fact -> fact.tag == one.getKey())
+                    .forEach(fact -> values.put(fact, one.getValue()));
+        }
+        return new RuntimeMessage.Facts(values);
+    }
+}

@@ -1,0 +1,121 @@
+package io.quorate.system.stored;
+
+import static io.quorate.system.stored.BankFiles.PATIENCE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.api.Client;
+import io.quorate.api.CommandFailedException;
+import io.quorate.api.Outcome;
+import io.quorate.client.Clients;
+import io.quorate.store.sqlite.Sql;
+import io.quorate.system.stored.OrdersNode.Order;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Sends 1,000 {@link Order}s a second through several remote clients, and remembers the answers. */
+final class Buyers implements AutoCloseable {
+    /** The orders pause while this many have no answer. */
+    private static final int MOST_OPEN = 5_000;
+
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+    private final List<Client<Sql>> clients = new ArrayList<>();
+    private final NavigableSet<Long> acknowledged = new ConcurrentSkipListSet<>();
+    private final Set<Long> unknown = new ConcurrentSkipListSet<>();
+    private final Queue<String> wrongAnswers = new ConcurrentLinkedQueue<>();
+    private final AtomicLong sent = new AtomicLong();
+    private final AtomicLong failed = new AtomicLong();
+    private final AtomicInteger open = new AtomicInteger();
+    private final Future<?> work;
+
+    /** Connects one client to each node. */
+    Buyers(BankFiles files) {
+        for (String node : files.nodes()) {
+            clients.add(Clients.to(files.address(node)).deadline(PATIENCE).connect(OrdersNode.MACHINE));
+        }
+        work = thread.scheduleAtFixedRate(this::send, 0, 1, TimeUnit.MILLISECONDS);
+    }
+
+    private void send() {
+        if (open.get() < MOST_OPEN) {
+            open.incrementAndGet();
+            Order order = new Order(sent.incrementAndGet());
+            var unused = clients.get((int) (order.id() % clients.size()))
+                    .propose(order)
+                    .whenComplete((outcome, thrown) -> answered(order, outcome, thrown));
+        }
+    }
+
+    private void answered(Order order, Outcome<Void> outcome, Throwable thrown) {
+        Throwable cause = thrown instanceof CompletionException ? thrown.getCause() : thrown;
+        if (outcome instanceof Outcome.Decided && !order.isInvalid()) {
+            acknowledged.add(order.id());
+        } else if (cause instanceof CommandFailedException && order.mayFail()) {
+            failed.incrementAndGet();
+        } else if (outcome instanceof Outcome.Unknown) {
+            unknown.add(order.id());
+        } else if (outcome == null || !outcome.isRetryable()) {
+            wrongAnswers.add(order + " has ended with " + (outcome == null ? cause : outcome));
+        }
+        open.decrementAndGet();
+    }
+
+    /** Returns the id of the last order that was sent. */
+    long sent() {
+        return sent.get();
+    }
+
+    /** Returns the acknowledged orders after an id. Throws if the load has ended with an exception. */
+    Set<Long> acknowledgedAfter(long id) throws Exception {
+        if (work.isDone() && !work.isCancelled()) {
+            work.get();
+        }
+        return acknowledged.tailSet(id, false);
+    }
+
+    /** Sends no further order. */
+    void stop() throws Exception {
+        // The last order is sent on the same thread, and so before this task.
+        thread.submit(() -> work.cancel(false)).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    boolean hasAllAnswers() {
+        return open.get() == 0;
+    }
+
+    /** Checks the answers, and that the rows are the acknowledged orders. Only an order with an unknown outcome may differ. */
+    void assertFits(String node, List<Long> rows) {
+        assertThat(wrongAnswers).isEmpty();
+        assertThat(failed).hasPositiveValue();
+        Set<Long> present = Set.copyOf(rows);
+        assertThat(acknowledged.stream().filter(id -> !present.contains(id)))
+                .as("acknowledged orders that %s lacks", node)
+                .isEmpty();
+        assertThat(rows.stream().filter(id -> !acknowledged.contains(id) && !unknown.contains(id)))
+                .as("failed or dropped orders that %s has", node)
+                .isEmpty();
+    }
+
+    @Override
+    public String toString() {
+        return sent + " orders: " + acknowledged.size() + " acknowledged, " + failed + " failed, " + unknown.size()
+                + " unknown";
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        clients.forEach(Client::close);
+    }
+}
