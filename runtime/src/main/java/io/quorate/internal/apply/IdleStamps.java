@@ -41,7 +41,8 @@ public final class IdleStamps {
         boolean isDue = clock.hasWritten()
                 ? timersWait && clock.unwritten() >= PERIOD_MILLIS
                 : clock.unwritten() >= FIRST_MILLIS;
-        if (isDue && clock.continuesTime()) {
+        // A timer of the first migration waits before any stamp.
+        if (isDue && (clock.continuesTime() || (timersWait && clock.now().isPresent()))) {
             write();
         }
         if (!kept.isDone() && (--ticksLeft <= 0 || isHeld())) {
