@@ -2,22 +2,17 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.Client;
 import io.quorate.api.NodeId;
-import io.quorate.api.StateMachine;
-import io.quorate.internal.lanes.VirtualProcess;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Runs the users of a {@link LifeSearch.Part} in virtual time: one in each remote client, and one in each process of a member. */
 final class PartUsers {
-    private static final long PERIOD_MILLIS = 40;
     /** The users of a lost history get this time to notice it. */
     private static final long GRACE_MILLIS = 3_000;
 
@@ -44,28 +39,19 @@ final class PartUsers {
                 .anyMatch(life.plan::has)) {
             IntStream.rangeClosed(1, 6).forEach(number -> world.clocks.set(NodeId.of("n" + number), 0));
         }
-        repeat(() -> {
-            if (life.cluster.nowMillis() >= graceEnds) {
+        UserProcess.repeat(life.cluster, () -> {
+            if (!isStopped && life.cluster.nowMillis() >= graceEnds) {
                 world.checked(part::check);
             }
-            return true;
+            return !isStopped;
         });
     }
 
     /** Starts a user with a client. A library can ask that client for the threads and the clock of its process. */
     void add(Client<?> client, BooleanSupplier isAlive) {
-        VirtualProcess.Source source = new VirtualProcess.Source() {
-            @Override
-            public <S> VirtualProcess<S> startProcess(StateMachine<S> machine) {
-                return new UserProcess<>(client.part(machine), ++identities, isAlive);
-            }
-        };
-        Object both = Proxy.newProxyInstance(
-                Client.class.getClassLoader(),
-                new Class<?>[] {Client.class, VirtualProcess.Source.class},
-                (proxy, method, arguments) ->
-                        method.invoke(method.getDeclaringClass().isInstance(source) ? source : client, arguments));
-        users.add(new User(part.start((Client<?>) both), isAlive));
+        Client<?> both = UserProcess.offeredBy(
+                client, life.cluster, () -> ++identities, () -> !isStopped && isAlive.getAsBoolean());
+        users.add(new User(part.start(both), isAlive));
     }
 
     void work() {
@@ -93,75 +79,5 @@ final class PartUsers {
 
     void stop() {
         isStopped = true;
-    }
-
-    private void repeat(BooleanSupplier task) {
-        life.cluster.at(life.cluster.nowMillis() + PERIOD_MILLIS, () -> {
-            if (!isStopped && task.getAsBoolean()) {
-                repeat(task);
-            }
-        });
-    }
-
-    /** A process in which nothing waits. */
-    private final class UserProcess<S> implements VirtualProcess<S> {
-        private final Client<S> client;
-        private final long identity;
-        private final BooleanSupplier isAlive;
-
-        UserProcess(Client<S> client, long identity, BooleanSupplier isAlive) {
-            this.client = client;
-            this.identity = identity;
-            this.isAlive = isAlive;
-        }
-
-        @Override
-        public Client<S> client() {
-            return client;
-        }
-
-        @Override
-        public long identity() {
-            return identity;
-        }
-
-        @Override
-        public long millis() {
-            return life.cluster.nowMillis();
-        }
-
-        @Override
-        public void limitLeaps(long mostMillis) {
-            // The clock never leaps.
-        }
-
-        @Override
-        public void repeat(BooleanSupplier task) {
-            PartUsers.this.repeat(() -> isAlive.getAsBoolean() && task.getAsBoolean());
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            world.scheduler.after(1, () -> {
-                if (isAlive.getAsBoolean() && !isStopped) {
-                    world.checked(task);
-                }
-            });
-        }
-
-        @Override
-        public Thread newThread(Runnable task, String name) {
-            throw new UnsupportedOperationException("the users of a part in a search have no threads; use callbacks");
-        }
-
-        @Override
-        public void await(BooleanSupplier done, long mostMillis) {
-            // The caller goes on, as after a timeout.
-        }
-
-        @Override
-        public <T> CompletableFuture<T> newFuture(String advice) {
-            return new CompletableFuture<>();
-        }
     }
 }

@@ -56,6 +56,11 @@ public final class SimClient<S> {
      * @throws IllegalArgumentException if there is no seed, or if the cluster has no application
      */
     public SimClient(SimCluster cluster, StateMachine<S> machine, List<String> seeds) {
+        this(cluster, machine, seeds, cluster.world.setup.limits().deadlineTicks());
+    }
+
+    /** Starts a client with a deadline of its own. */
+    SimClient(SimCluster cluster, StateMachine<S> machine, List<String> seeds, int deadlineTicks) {
         if (seeds.isEmpty() || !cluster.world.admitsClients()) {
             throw new IllegalArgumentException(
                     "a client needs at least one seed, and a cluster from new SimCluster(setup, Optional.of(machine))");
@@ -69,7 +74,7 @@ public final class SimClient<S> {
         this.application = new SimLane(world.scheduler, () -> random.below(TASK_MICROS));
         ClientCore.Setup setup = new ClientCore.Setup(
                 seeds.stream().map(seed -> cluster.node(seed).place + ":7400").toList(),
-                world.setup.limits().deadlineTicks(),
+                deadlineTicks,
                 random,
                 this::callBack,
                 application);

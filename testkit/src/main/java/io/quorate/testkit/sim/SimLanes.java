@@ -14,13 +14,21 @@ import java.util.function.ToIntFunction;
 record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots, SimLane subscribers)
         implements Lanes {
     private static final long APPLY_MICROS = 500;
+    /** The longest time for a task of the applier, without the time that its commands spend themselves. */
+    private static final long BARE_TASK_MICROS = 20;
+
     private static final long SLOW_SUBSCRIBER_MICROS = 2_000_000;
 
-    static SimLanes of(SimScheduler scheduler, Randomness random, MemoryStorage disk, ToIntFunction<Lane> slowness) {
+    static SimLanes of(SimWorld world, Randomness random, MemoryStorage disk, ToIntFunction<Lane> slowness) {
+        SimScheduler scheduler = world.scheduler;
+        long taskMicros = world.hasSlowTasks ? BARE_TASK_MICROS : APPLY_MICROS;
         return new SimLanes(
                 new SimLoop(scheduler, random),
                 new SimLane(scheduler, () -> disk.latency(random, slowness.applyAsInt(Lane.LOG))),
-                new SimLane(scheduler, () -> slowness.applyAsInt(Lane.APPLIER) * random.below(APPLY_MICROS)),
+                new SimLane(
+                        scheduler,
+                        () -> slowness.applyAsInt(Lane.APPLIER) * random.below(taskMicros),
+                        world.hasSlowTasks),
                 new SimLane(scheduler, () -> disk.latency(random, slowness.applyAsInt(Lane.SNAPSHOTS))),
                 new SimLane(
                         scheduler, () -> random.below(random.chance(0.01) ? SLOW_SUBSCRIBER_MICROS : APPLY_MICROS)));

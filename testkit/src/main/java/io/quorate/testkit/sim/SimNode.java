@@ -105,7 +105,7 @@ final class SimNode {
 
         Life(Randomness random) {
             this.random = random;
-            lanes = SimLanes.of(world.scheduler, random, disk, lane -> world.speeds.slowness(id, lane));
+            lanes = SimLanes.of(world, random, disk, lane -> world.speeds.slowness(id, lane));
             transport = around.apply(release.around(world.network.transport(place)));
             ledger = new Ledger(id, release, world);
             clocks = new ProcessClocks(world.scheduler, world.clocks.of(place), micros -> {

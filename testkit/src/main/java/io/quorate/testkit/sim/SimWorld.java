@@ -33,6 +33,12 @@ final class SimWorld {
 
     boolean hasFailedMigration;
 
+    /**
+     * True if the commands, timers and queries of the application take time with {@code SlowTask.spend}. Set it before the
+     * nodes start, and crash them in the end.
+     */
+    boolean hasSlowTasks;
+
     /** True if the {@link Ledger} is in a {@link MemoryStore}. */
     final boolean hasStoredLedger;
 

@@ -3,6 +3,7 @@
  * any release.
  *
  * <p>Begin with {@link io.quorate.testkit.internal.engine.SimScheduler}, which runs all events in one real thread, in an
- * order that depends only on the seed. This package uses no other package of the testkit.
+ * order that depends only on the seed. Within a {@link io.quorate.testkit.internal.engine.SlowTask}, virtual time
+ * passes. This package uses no other package of the testkit.
  */
 package io.quorate.testkit.internal.engine;

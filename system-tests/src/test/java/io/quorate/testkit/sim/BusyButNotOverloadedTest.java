@@ -1,0 +1,113 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.testkit.sim.BusyCluster.Shape;
+import io.quorate.testkit.sim.BusyCluster.Work;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Work that the cluster can decide within its deadline is neither refused nor slowed down. */
+@Tag("slow")
+class BusyButNotOverloadedTest {
+    private static BusyCluster start(String protocol, Shape shape) {
+        return new BusyCluster(SimSetup.of(Quorate.with().protocol(protocol), 1), shape);
+    }
+
+    private static void assertAllDecided(Calls calls) {
+        assertThat(calls.finish().losses()).isEmpty();
+        assertThat(calls.ended()).isPositive();
+    }
+
+    /** The second burst comes when the cluster knows how long these commands take. */
+    @ParameterizedTest
+    @CsvSource({
+        "omnipaxos, false, false, 400, 10000",
+        "raft, true, false, 400, 10000",
+        "raft, false, true, 100, 40000",
+        "omnipaxos, true, true, 100, 40000",
+        "raft, false, false, 2000, 2000",
+        "omnipaxos, true, false, 2000, 2000"
+    })
+    void burstsOfFourSecondsAreDecided(String protocol, boolean isRemote, boolean failsAlone, int count, int micros) {
+        try (BusyCluster cluster = start(protocol, new Shape(failsAlone, failsAlone, 0))) {
+            Client<Shop> client = cluster.client(failsAlone ? cluster.leader() : cluster.follower(), isRemote);
+            for (int burst = 0; burst < 2; burst++) {
+                assertAllDecided(new Calls(cluster.sim).burst(count, () -> client.propose(new Work(micros))));
+                cluster.sim.runFor(200);
+            }
+        }
+    }
+
+    @Test
+    void aLongerDeadlineAllowsALongerBurst() {
+        try (BusyCluster cluster = start("raft", Shape.PLAIN)) {
+            Client<Shop> client = cluster.remote(cluster.leader(), 30_000);
+            assertAllDecided(new Calls(cluster.sim).burst(2_000, () -> client.propose(new Work(10_000))));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false", "raft, true"})
+    void workDuringAnElectionIsDecided(String protocol, boolean isRemote) {
+        try (BusyCluster cluster = start(protocol, Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.follower(), isRemote);
+            Calls calls = new Calls(cluster.sim).every(10_000, () -> client.propose(new Work(5_000)));
+            cluster.sim.runFor(1_000);
+            String before = cluster.leader();
+            cluster.sim.isolate(before);
+            cluster.sim.runFor(5_000);
+            assertThat(cluster.leader()).isNotEqualTo(before);
+            assertAllDecided(calls);
+        }
+    }
+
+    /** The slow command has the class of the fast ones. */
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false", "raft, true"})
+    void workDuringAndAfterOneSlowCommandIsDecided(String protocol, boolean isRemote) {
+        try (BusyCluster cluster = start(protocol, Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.leader(), isRemote);
+            Calls slow = new Calls(cluster.sim).burst(1, () -> client.propose(new Work(2_000_000)));
+            cluster.sim.runFor(100);
+            Calls meanwhile = new Calls(cluster.sim).every(10_000, () -> client.propose(new Work(1_000)));
+            assertAllDecided(slow);
+            assertAllDecided(meanwhile);
+
+            assertAllDecided(new Calls(cluster.sim).burst(1, () -> client.propose(new Work(2_000_000))));
+            assertAllDecided(new Calls(cluster.sim).burst(500, () -> client.propose(new Work(1_000))));
+        }
+    }
+
+    /** The columns: protocol, remote, failing alone, open commands, microseconds for each, and the least number decided. */
+    @ParameterizedTest
+    @CsvSource({
+        "omnipaxos, false, false, 2000, 0, 45000",
+        "raft, true, false, 2000, 0, 19000",
+        "raft, false, true, 2000, 0, 20000",
+        "omnipaxos, true, true, 2000, 0, 8800",
+        "raft, true, false, 100, 10000, 970",
+        "omnipaxos, false, false, 100, 10000, 970",
+        "raft, true, true, 100, 10000, 390",
+        "omnipaxos, false, true, 100, 10000, 510"
+    })
+    void openCommandsKeepTheirThroughputOver40Millis(ArgumentsAccessor row) {
+        try (BusyCluster cluster = start(row.getString(0), new Shape(false, row.getBoolean(2), 40))) {
+            Client<Shop> client = cluster.client(cluster.leader(), row.getBoolean(1));
+            Work work = new Work(row.getInteger(4));
+            Calls calls = new Calls(cluster.sim).keepOpen(row.getInteger(3), () -> client.propose(work));
+            cluster.sim.runFor(1_000);
+            assertThat(calls.losses()).isEmpty();
+            calls.forgetOutcomes();
+            cluster.sim.runFor(work.micros() == 0 ? 1_000 : 10_000);
+            assertThat(calls.losses()).isEmpty();
+            assertThat(calls.count(Outcome.Decided.class)).isGreaterThanOrEqualTo(row.getInteger(5));
+        }
+    }
+}

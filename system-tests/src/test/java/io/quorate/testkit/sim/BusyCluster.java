@@ -1,0 +1,146 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.Client;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.NodeId;
+import io.quorate.api.Query;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.StateMachine;
+import io.quorate.coordination.Coordination;
+import io.quorate.coordination.Lease;
+import io.quorate.spi.support.Ticks;
+import io.quorate.testkit.internal.engine.SlowTask;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** A serving cluster whose commands, timers and queries take virtual time on the applier of each node. */
+final class BusyCluster implements AutoCloseable {
+    static final int USUAL_DEADLINE_MILLIS = 5_000;
+
+    /** The kind of cluster. The round trip is that between the nodes, and that of each remote client. */
+    record Shape(boolean isStored, boolean failsAlone, int roundTripMillis) {
+        static final Shape PLAIN = new Shape(false, false, 0);
+    }
+
+    /** Takes some time. */
+    record Work(int micros) implements Command<Shop, Integer> {
+        @Override
+        public Integer apply(Shop shop, Context context) {
+            SlowTask.spend(micros);
+            return micros;
+        }
+    }
+
+    /** A fast command of another class. */
+    record Touch() implements Command<Shop, Integer> {
+        @Override
+        public Integer apply(Shop shop, Context context) {
+            SlowTask.spend(100);
+            return 0;
+        }
+    }
+
+    /** Sets timers that are all due after a second. */
+    record Plan(int timers, int micros) implements Command<Shop, Integer> {
+        @Override
+        public Integer apply(Shop shop, Context context) {
+            for (int i = 0; i < timers; i++) {
+                context.after(Duration.ofSeconds(1), new Bill(micros));
+            }
+            return timers;
+        }
+    }
+
+    record Bill(int micros) implements Command<Shop, Integer> {
+        @Override
+        public Integer apply(Shop shop, Context context) {
+            SlowTask.spend(micros);
+            shop.lines.add("bill");
+            return 0;
+        }
+    }
+
+    /** Counts the timers that have fired. */
+    record Bills(int micros) implements Query<Shop, Integer> {
+        @Override
+        public Integer ask(Shop shop) {
+            SlowTask.spend(micros);
+            return (int) shop.lines.stream().filter("bill"::equals).count();
+        }
+    }
+
+    final SimCluster sim;
+    private final Shape shape;
+    private final StateMachine<Shop> machine;
+    private long processes;
+
+    BusyCluster(SimSetup setup, Shape shape) {
+        this.shape = shape;
+        StateMachine<Shop> plain = Shop.plain(Shop.Release.FIXED, shape.isStored)
+                .command(10, Work.class)
+                .command(11, Touch.class)
+                .command(12, Plan.class)
+                .command(13, Bill.class)
+                .query(14, Bills.class)
+                .with(200, Coordination.MACHINE);
+        machine = shape.failsAlone ? plain.failingAlone() : plain;
+        SimWorld world = new SimWorld(setup, Optional.of(machine), false, false);
+        world.hasSlowTasks = true;
+        sim = new SimCluster(world);
+        sim.names().forEach(node -> world.network.roundTrip(NodeId.of(node), shape.roundTripMillis));
+        sim.await(() -> "all nodes serve", () -> unready().isEmpty(), 30_000);
+    }
+
+    /** Returns the nodes that are not ready, each with its state. */
+    List<String> unready() {
+        return sim.names().stream()
+                .flatMap(node -> sim.replicaStatus(node).stream()
+                        .filter(status -> !status.canServe())
+                        .map(ReplicaStatus::health)
+                        .map(health -> node + " is " + health.state()))
+                .toList();
+    }
+
+    String leader() {
+        return sim.leader().orElseThrow();
+    }
+
+    String follower() {
+        return sim.others(leader()).get(0);
+    }
+
+    /** Returns the replica of a node, or a new remote client that is connected to it. */
+    Client<Shop> client(String node, boolean isRemote) {
+        return isRemote
+                ? remote(node, USUAL_DEADLINE_MILLIS)
+                : sim.replica(node).orElseThrow().part(machine);
+    }
+
+    Client<Shop> remote(String node, int deadlineMillis) {
+        SimClient<Shop> process = new SimClient<>(sim, machine, List.of(node), Ticks.ofMillis(deadlineMillis));
+        process.moveAway(shape.roundTripMillis / 2);
+        sim.await(() -> "the client connects", () -> process.node().isPresent(), 5_000);
+        return process.client();
+    }
+
+    /** Takes a lock, whose lease the client renews from now on. */
+    Lease lease(Client<Shop> client, Duration duration) {
+        return await(Coordination.of(UserProcess.offeredBy(client, sim, () -> ++processes, () -> true))
+                .lock("billing")
+                .request(duration));
+    }
+
+    <T> T await(CompletableFuture<T> future) {
+        sim.await(() -> "an answer", future::isDone, 60_000);
+        return future.join();
+    }
+
+    /** Releases the threads of the tasks that are under way. */
+    @Override
+    public void close() {
+        sim.names().forEach(sim::crash);
+    }
+}
