@@ -78,7 +78,7 @@ final class OpenEntrySkips {
             throw Skips.notAwaited(index, Optional.of(held).filter(one -> one < Long.MAX_VALUE));
         }
         return List.of(
-                "let " + name(index) + " fail, unless the leader gives its verdict first. Nobody has seen its effects",
+                "let " + name(index) + " fail (nobody has seen its effects), unless the leader gives its verdict first",
                 "interrupt it on the nodes that run it in a database. Any other node that hangs in it needs a restart");
     }
 

@@ -132,8 +132,8 @@ final class Skips {
 
     static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
         return new IllegalStateException("this node does not wait for a verdict on index " + index
-                + awaited.map(other -> ", but on index " + other).orElse("")
-                + "; its status names the entry at which it waits");
+                + awaited.map(other -> ", but on index " + other + "; its status names the entry at which it waits")
+                        .orElse(", nor on any other. If its status still shows a problem, follow the advice there"));
     }
 
     /** Waives the reports that are missing for an entry. The result completes when this replica has passed the entry. */

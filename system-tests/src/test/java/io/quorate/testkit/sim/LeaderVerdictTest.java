@@ -232,6 +232,9 @@ class LeaderVerdictTest {
         String note = String.join("", cluster.admin(follower).status().notes());
         long index = Long.parseLong(note.replaceAll(".* skip ([0-9]+).*", "$1"));
         assertThatThrownBy(() -> cluster.admin(follower).skip(index + 1)).hasMessageContaining("but on index " + index);
+        assertThat(cluster.admin(follower).planSkip(index).steps().get(0))
+                .as("the log continues this sentence with the second step")
+                .doesNotContain(". ");
 
         sim.at(sim.nowMillis() + 500, () -> List.of(leader, third).forEach(sim::restart));
         cluster.admin(follower).skip(index);
@@ -239,7 +242,10 @@ class LeaderVerdictTest {
         cluster.untilAllServe();
         assertThat(cluster.admin(third).status().notes()).anyMatch(text -> text.contains("an operator has skipped it"));
         assertViews(sim.names(), "created", "first");
-        assertThatThrownBy(() -> cluster.admin(follower).skip(index)).hasMessageContaining("does not wait");
+        assertThatThrownBy(() -> cluster.admin(follower).skip(index))
+                .hasMessageContaining("does not wait")
+                .hasMessageContaining("nor on any other")
+                .hasMessageNotContaining("names the entry");
     }
 
     @Test
