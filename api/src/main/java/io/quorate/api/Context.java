@@ -45,6 +45,9 @@ public interface Context {
      * Returns the calendar time: the median of the voters' clocks. Use it for records and schedules. It is exact to 50 ms,
      * if the clocks are right. It never goes back and may leap forward.
      *
+     * <p>The {@linkplain StateMachine#migration migration} of version 1 runs before the cluster has a time, and always gets
+     * 1970-01-01. Let it start work that needs the date with {@link #after}.
+     *
      * @return the time, in milliseconds since 1970
      */
     Instant date();

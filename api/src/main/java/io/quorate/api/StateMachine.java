@@ -378,7 +378,8 @@ public final class StateMachine<S> {
     /**
      * Adds a migration to the present version: code that prepares the state for its commands and queries, for instance by
      * creating or changing tables. That of version 1 runs on each empty state, before any read. A later one runs once on
-     * every replica, at the index at which the cluster switches to its version. Commands and reads wait meanwhile.
+     * every replica, at the index at which the cluster switches to its version. Commands and reads wait meanwhile. Only
+     * the later ones know the {@linkplain Context#date date}.
      *
      * <p>A migration must be deterministic, like a command. If it throws, it has no effect, and the cluster serves on with
      * the earlier version. Correct it in place, and append the next {@link #version(int)}. If that of version 1 throws, the

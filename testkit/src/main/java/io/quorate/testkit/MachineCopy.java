@@ -49,6 +49,7 @@ final class MachineCopy<S> implements Context, AutoCloseable {
     private Entry now = Entry.BEGINNING;
     private int version = 1;
     private Object result;
+    private boolean wasAskedForDate;
 
     MachineCopy(StateMachine<S> machine) {
         application = new Application<>(machine);
@@ -59,10 +60,14 @@ final class MachineCopy<S> implements Context, AutoCloseable {
     Effect begin(int first) {
         application.enter(1);
         if (!application.migrations(0, 1).isEmpty()) {
+            wasAskedForDate = false;
             try {
                 application.migrate(1, this);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
+            }
+            if (wasAskedForDate) {
+                throw new AssertionError(Application.NO_DATE_YET);
             }
         }
         switchTo(first);
@@ -213,6 +218,7 @@ final class MachineCopy<S> implements Context, AutoCloseable {
 
     @Override
     public Instant date() {
+        wasAskedForDate = true;
         return BEGIN.plusMillis(now.time);
     }
 

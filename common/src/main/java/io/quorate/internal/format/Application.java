@@ -31,6 +31,13 @@ import java.util.stream.Stream;
  * @param <S> the type of the state
  */
 public final class Application<S> {
+    /** The advice for a first migration that asks for the date. */
+    public static final String NO_DATE_YET =
+            "The migration of version 1 calls context.date(), which is 1970-01-01 there,"
+                    + " because it runs before the cluster has a time. Move that work into a command, and start it with"
+                    + " context.after(Duration.ZERO, command). If a cluster already uses this migration, keep its effect: write"
+                    + " Instant.EPOCH instead of the call, and correct the data in a later version.";
+
     private final CommandFormat commands;
     private final QueryFormat queries;
 

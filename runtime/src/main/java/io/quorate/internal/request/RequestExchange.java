@@ -135,13 +135,13 @@ public final class RequestExchange {
     }
 
     /**
-     * Adds the switch to a newer version of the application to the log.
+     * Adds the switch to a newer version of the application to the log. A stamp precedes it, so that its migrations see the present time.
      *
      * @param version a version that all members have
      * @return false if this replica does not lead with a quorum
      */
     public boolean switchTo(int version) {
-        return requests.clock().now().isPresent() && intake.switchTo(version);
+        return requests.clock().now().isPresent() && fire(List.of()).isPresent() && intake.switchTo(version);
     }
 
     /** Adds an entry of the leader to the log. Returns false if this replica cannot do so now. */

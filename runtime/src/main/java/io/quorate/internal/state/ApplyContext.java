@@ -24,6 +24,9 @@ final class ApplyContext implements Context {
     /** The index from which fencing numbers contain the date. */
     long datedFrom = Long.MAX_VALUE;
 
+    /** True once a migration has asked for the date before the first entry. */
+    boolean wasAskedTooEarly;
+
     private final CommandFormat commands;
 
     ApplyContext(CommandFormat commands) {
@@ -70,6 +73,7 @@ final class ApplyContext implements Context {
 
     @Override
     public Instant date() {
+        wasAskedTooEarly |= index == 0;
         return Instant.ofEpochMilli(time.time().calendar());
     }
 

@@ -1,15 +1,18 @@
 package io.quorate.system.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.StateMachine;
+import io.quorate.testkit.StateMachineCheck;
 import io.quorate.testkit.TestCluster;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,5 +62,39 @@ class MigrationTimeTest {
         cluster.stop(cluster.leader());
         cluster.advance(Duration.ofSeconds(7));
         assertThat(dates(cluster)).hasSize(1);
+    }
+
+    private static final StateMachine<Diary> SECOND =
+            PLAIN.version(2).migration((diary, context) -> diary.dates.add(context.date()));
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aLaterMigrationOfANewClusterSeesToday(String protocol) {
+        var cluster = TestCluster.of(3, SECOND, protocol, 1);
+        assertThat(dates(cluster)).containsExactly(cluster.date());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aMigrationAfterIdleTimeSeesToday(String protocol) {
+        var cluster = TestCluster.of(3, PLAIN, protocol, 1);
+        cluster.advance(Duration.ofMinutes(1));
+
+        List.of("n1", "n2", "n3").forEach(node -> cluster.restart(node, SECOND));
+        cluster.advance(Duration.ZERO);
+
+        assertThat(dates(cluster)).containsExactly(cluster.date());
+    }
+
+    /** The logs of all releases build on this date, so the check refuses it instead. */
+    @Test
+    void theFirstMigrationStillSees1970AndTheCheckSaysWhatToDo() {
+        StateMachine<Diary> early = PLAIN.migration((diary, context) -> diary.dates.add(context.date()));
+
+        assertThat(dates(TestCluster.of(1, early))).containsExactly(Instant.EPOCH);
+        assertThatThrownBy(() -> StateMachineCheck.run(early, List.of()))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContainingAll("1970", "context.after(Duration.ZERO", "Instant.EPOCH");
+        assertThat(StateMachineCheck.run(SECOND, List.of(new Note()))).hasSize(8);
     }
 }
