@@ -12,8 +12,10 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,6 +33,8 @@ final class SimulatedCalls {
     private final List<SimulatedProcess<?>> processes = new CopyOnWriteArrayList<>();
     /** The time for the timeouts of tasks. It follows the events of the cluster or its clocks, whichever are faster. */
     private final AtomicLong taskMillis = new AtomicLong();
+    /** The futures without a result, and the time of the events at which each one began. */
+    private final Map<Object, Long> open = new ConcurrentHashMap<>();
     /** True while the cluster runs and calls code of the application. */
     private boolean runs;
 
@@ -89,11 +93,22 @@ final class SimulatedCalls {
                 .min()
                 .orElse(mostMillis);
         long millis = Math.min(mostMillis, Math.max(allowed, turnMillis));
-        cluster.time().move(millis);
-        processes.forEach(process -> process.move(millis));
+        move(millis);
         taskMillis.addAndGet(Math.max(0, millis - turnMillis));
         run(turnMillis);
         return millis;
+    }
+
+    /** Moves the clocks of all nodes and processes forward. */
+    void move(long millis) {
+        cluster.time().move(millis);
+        processes.forEach(process -> process.move(millis));
+    }
+
+    /** True if no process has work, and no request may still reach its deadline. */
+    boolean areIdle() {
+        open.values().removeIf(began -> cluster.nowMillis() - began >= PATIENCE);
+        return open.isEmpty() && processes.stream().allMatch(SimulatedProcess::isIdle);
     }
 
     /** Returns a condition for the wait of a task that also becomes true after a timeout. */
@@ -215,7 +230,9 @@ final class SimulatedCalls {
 
     private CompletableFuture<Object> following(CompletionStage<?> stage) {
         RunningFuture<Object> future = new RunningFuture<>(this);
+        open.put(future, cluster.nowMillis());
         stage.whenComplete((value, failure) -> {
+            open.remove(future);
             if (failure == null) {
                 future.complete(running(value));
             } else {

@@ -28,11 +28,13 @@ import java.util.function.Supplier;
  * would never be due otherwise. A clock that is ahead is safe for a lease.
  */
 final class SimulatedProcess<S> implements VirtualProcess<S> {
+    private record Repeated(BooleanSupplier task, BooleanSupplier isIdle) {}
+
     private final SimulatedCalls calls;
     private final long identity;
     private final Client<S> client;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
-    private final Queue<BooleanSupplier> repeated = new ConcurrentLinkedQueue<>();
+    private final Queue<Repeated> repeated = new ConcurrentLinkedQueue<>();
     private final List<TaskThread> threads = new CopyOnWriteArrayList<>();
     private final AtomicLong now = new AtomicLong();
     private final AtomicLong mostLeap = new AtomicLong(Long.MAX_VALUE);
@@ -102,6 +104,11 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
         return waits ? 0 : mostLeap.get();
     }
 
+    /** True if the process has no lease, request, timeout or thread that needs its clock. */
+    boolean isIdle() {
+        return tasks.isEmpty() && threads.isEmpty() && repeated.stream().allMatch(one -> one.isIdle.getAsBoolean());
+    }
+
     void move(long millis) {
         now.addAndGet(millis);
     }
@@ -111,7 +118,7 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
         move(isAwaited ? 1 : 0);
         if (millis() != lastRepetition || calls.isTick()) {
             lastRepetition = millis();
-            repeated.removeIf(task -> !task.getAsBoolean());
+            repeated.removeIf(one -> !one.task.getAsBoolean());
         }
         for (Runnable task = tasks.poll(); task != null; task = tasks.poll()) {
             task.run();
@@ -146,7 +153,12 @@ final class SimulatedProcess<S> implements VirtualProcess<S> {
 
     @Override
     public void repeat(BooleanSupplier task) {
-        repeated.add(task);
+        repeat(task, () -> false);
+    }
+
+    @Override
+    public void repeat(BooleanSupplier task, BooleanSupplier isIdle) {
+        repeated.add(new Repeated(task, isIdle));
     }
 
     @Override

@@ -58,12 +58,14 @@ public final class TestCluster<S> {
 
     private final SimCluster cluster;
     private final SimulatedCalls calls;
+    private final IdleTime idle;
     private final StateMachine<S> machine;
 
     TestCluster(SimSetup setup, StateMachine<S> machine) {
         this.machine = machine;
         cluster = new SimCluster(setup, Optional.of(machine));
         calls = new SimulatedCalls(cluster);
+        idle = new IdleTime(cluster, calls);
         cluster.time().move(0);
         cluster.names().forEach(node -> cluster.time().setCalendar(node, 0));
         cluster.names().forEach(this::awaitService);
@@ -73,6 +75,7 @@ public final class TestCluster<S> {
         this.machine = machine;
         cluster = same.cluster;
         calls = same.calls;
+        idle = same.idle;
     }
 
     /**
@@ -152,8 +155,10 @@ public final class TestCluster<S> {
 
     /**
      * Waits for a leader, and moves the time forward. Timers that are due by then have fired when this method returns.
-     * {@code Context.time} stands still while the cluster has no leader, and may lose a second when the leader changes. An
-     * hour takes about a second.
+     * {@code Context.time} stands still while the cluster has no leader, and may lose a second when the leader changes.
+     *
+     * <p>Idle time between timers is skipped, so a month takes about a second. While a lease is held or requested, each hour
+     * takes that long.
      *
      * @param duration the duration, in milliseconds or more
      */
@@ -167,7 +172,9 @@ public final class TestCluster<S> {
         long left = duration.toMillis();
         long most = left > LONG_MILLIS ? LONG_STEP_MILLIS : SHORT_STEP_MILLIS;
         while (left > 0) {
-            left -= calls.leap(Math.min(left, most), TURN_MILLIS);
+            idle.wakeLeader();
+            long skipped = most == LONG_STEP_MILLIS ? idle.skip(left, most) : 0;
+            left -= skipped > 0 ? skipped : calls.leap(Math.min(left, most), TURN_MILLIS);
         }
         calls.run(SETTLED_MILLIS);
     }
@@ -201,6 +208,7 @@ public final class TestCluster<S> {
         for (String node : cluster.others(old)) {
             Change change = replica(old).transferLeadership(NodeId.of(node));
             if (change.result().toCompletableFuture().join() instanceof Change.Result.Done) {
+                idle.disturb();
                 return node;
             }
         }
@@ -215,6 +223,7 @@ public final class TestCluster<S> {
     public void stop(String node) {
         cluster.replica(node).ifPresent(Replica::close);
         cluster.crash(node);
+        idle.disturb();
     }
 
     /**
@@ -278,6 +287,7 @@ public final class TestCluster<S> {
      */
     public void isolate(String node) {
         cluster.isolate(node);
+        idle.disturb();
         calls.runUntil(() -> !cluster.leader().equals(Optional.of(node)), SimulatedCalls.PATIENCE);
     }
 
@@ -294,6 +304,7 @@ public final class TestCluster<S> {
                                 .filter(ReplicaStatus::canServe)
                                 .isPresent(),
                 SimulatedCalls.PATIENCE);
+        idle.disturb();
         if (!cluster.isUp(node)) { // Every other halt fails the test by itself.
             throw new StartException(
                     StartException.Subject.TYPES,

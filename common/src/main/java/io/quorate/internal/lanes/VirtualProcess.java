@@ -34,6 +34,11 @@ public interface VirtualProcess<S> {
     /** Runs a task after each step of the clock, until the task returns false. */
     void repeat(BooleanSupplier task);
 
+    /** Repeats a task in the same way. While it is idle, the clock may leap by any time. */
+    default void repeat(BooleanSupplier task, BooleanSupplier isIdle) {
+        repeat(task);
+    }
+
     /** Runs a task when the cluster runs next. The task may wait for the cluster. */
     void execute(Runnable task);
 

@@ -24,7 +24,12 @@ final class Chores {
 
     void start() {
         BackgroundLog.prepare();
-        thread.repeat(SWEEP_MILLIS, this::sweep);
+        thread.repeat(SWEEP_MILLIS, this::sweep, this::isIdle);
+    }
+
+    /** The grants always stay, but have work only for the requests among the other chores. */
+    private boolean isIdle() {
+        return all.stream().allMatch(Grants.class::isInstance);
     }
 
     /** Adds a chore. It may be present already. */

@@ -14,6 +14,11 @@ interface ClientThread {
     /** Starts the thread. It repeats a task, also after a failure, and ends when the task returns false. */
     void repeat(long pauseMillis, BooleanSupplier task);
 
+    /** Starts the thread in the same way. Virtual time may skip the repetitions while the task is idle. */
+    default void repeat(long pauseMillis, BooleanSupplier task, BooleanSupplier isIdle) {
+        repeat(pauseMillis, task);
+    }
+
     /** Runs a task on the thread. Any thread may call this. */
     void soon(Runnable task);
 

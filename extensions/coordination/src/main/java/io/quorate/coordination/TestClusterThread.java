@@ -33,6 +33,11 @@ final class TestClusterThread implements ClientThread {
     }
 
     @Override
+    public void repeat(long pauseMillis, BooleanSupplier task, BooleanSupplier isIdle) {
+        process.repeat(task, isIdle);
+    }
+
+    @Override
     public void soon(Runnable task) {
         process.execute(task);
     }

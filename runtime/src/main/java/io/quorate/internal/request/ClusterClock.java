@@ -142,6 +142,14 @@ public final class ClusterClock {
         seen = now;
     }
 
+    /** Counts a leap of the running clock in full, although it looks like a pause. Only a test cluster does this. */
+    public void skip(long millis) {
+        if (leads) {
+            passed += millis;
+            seen += millis;
+        }
+    }
+
     private long step(long now) {
         return Math.min(now - seen, MOST_STEP_MILLIS);
     }
