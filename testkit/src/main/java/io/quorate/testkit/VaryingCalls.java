@@ -2,10 +2,15 @@ package io.quorate.testkit;
 
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaAccess;
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.quorate.testkit.internal.platform.TemporaryDirectory;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -45,7 +50,7 @@ final class VaryingCalls {
     record Finding(Kind kind, String text) {}
 
     private final ClassFileImporter importer = new ClassFileImporter();
-    private final Map<String, JavaClass> imported = new HashMap<>();
+    private final Map<String, Set<JavaCodeUnit>> imported = new HashMap<>();
     private final Set<Optional<URL>> places = new HashSet<>();
 
     /** Adds a class of the application. */
@@ -91,7 +96,26 @@ final class VaryingCalls {
     }
 
     private Stream<JavaCodeUnit> code(Class<?> type) {
-        return imported.computeIfAbsent(type.getName(), name -> importer.importClass(type)).getCodeUnits().stream();
+        return imported.computeIfAbsent(type.getName(), name -> read(type)).stream();
+    }
+
+    /** ArchUnit reads only files and jars, but the classes of a single-file program are in memory. A generated class has no bytes. */
+    private Set<JavaCodeUnit> read(Class<?> type) {
+        URL url = type.getResource("/" + type.getName().replace('.', '/') + ".class");
+        if (url == null) {
+            return Set.of();
+        } else if (Set.of("file", "jar").contains(url.getProtocol())) {
+            return importer.importClass(type).getCodeUnits();
+        }
+        Path directory = TemporaryDirectory.create();
+        try (InputStream in = url.openStream()) {
+            Files.copy(in, directory.resolve("Copy.class"));
+            return importer.importPath(directory).get(type).getCodeUnits();
+        } catch (IOException e) {
+            throw new UncheckedIOException("the code of " + type.getName() + " cannot be copied to " + directory, e);
+        } finally {
+            TemporaryDirectory.remove(directory);
+        }
     }
 
     /** Returns the called code if it belongs to the application. A superclass may contain it. */

@@ -106,6 +106,7 @@ final class Life extends RandomScenario {
             });
         } finally {
             disasters.close();
+            cluster.world.atEnd.forEach(Runnable::run);
         }
     }
 

@@ -137,19 +137,18 @@ public final class LifeSearch {
      * Returns this search with your application. It gets all faults and operations, except the move to a database. The search
      * fails if a release is refused, its version does not come into force, a replica is degraded or does not serve, or the states differ.
      *
-     * @param releases the releases in their order, each with its state in memory
+     * @param releases the releases in their order. With a store, each node has a real database in a temporary directory
      * @param commands returns any command that a node with a release may propose, also an earlier one. The releases count
      *     from 1. Uses only the given random numbers
      * @param <S> the type of the state
      * @return a new search
-     * @throws IllegalArgumentException if there is no release, or one has a store
+     * @throws IllegalArgumentException if there is no release
      */
     public <S> LifeSearch running(List<StateMachine<S>> releases, BiFunction<Integer, Random, Command<S, ?>> commands) {
         checkNotBoth(maker.part());
         List<StateMachine<S>> all = List.copyOf(releases);
-        if (all.isEmpty() || all.stream().anyMatch(release -> release.store().isPresent())) {
-            throw new IllegalArgumentException("the search needs at least one release, and each must have its state in"
-                    + " memory, because it cannot move or copy a real database; test a store with TestCluster");
+        if (all.isEmpty()) {
+            throw new IllegalArgumentException("the search needs at least one release");
         }
         return new LifeSearch(
                 protocols,

@@ -47,6 +47,9 @@ final class MemoryStorage implements ObservedDisk {
     /** The last commit of a stored state. */
     Optional<MemoryStore.Commit> database = Optional.empty();
 
+    /** The real database, if the node runs the application of a user. */
+    final UserDatabase userDatabase = new UserDatabase();
+
     /** True if that database has damage which its exports do not show. */
     boolean hasDamagedIndex;
 
@@ -75,6 +78,7 @@ final class MemoryStorage implements ObservedDisk {
         image.snapshots.become(snapshots);
         image.base = base;
         image.database = database;
+        image.userDatabase.become(userDatabase);
         image.types = types;
         return image;
     }

@@ -77,7 +77,7 @@ final class SimNode {
     /** The application of a user. If it is empty, the node runs the {@link Ledger}. */
     private Optional<StateMachine<?>> application;
 
-    private final UserDatabase database = new UserDatabase();
+    private final UserDatabase database;
 
     private Runnable atPromise = () -> {};
     private int starts;
@@ -258,11 +258,13 @@ final class SimNode {
         this.plan = plan;
         this.place = place;
         this.disk = image.orElseGet(MemoryStorage::new);
+        this.database = disk.userDatabase;
         this.isImage = image.isPresent();
         this.application = world.application;
         this.isStored = world.hasStoredLedger;
         this.files = world.setup.files().map(real -> new SimFiles(real.maker(), disk));
         this.subscriber = new SimSubscriber(world, place, disk.snapshots::fetched);
+        world.atEnd.add(this::removeDatabase);
     }
 
     private ReplicaSettings replicaSettings(InitialCluster first, ClientSettings clients) {
@@ -471,6 +473,13 @@ final class SimNode {
         release = other.release;
         application = other.application;
         isStored = other.isStored;
+    }
+
+    private void removeDatabase() {
+        if (database.exists()) {
+            destroy();
+            database.remove();
+        }
     }
 
     /** Kills the process, and lets no other one start. */

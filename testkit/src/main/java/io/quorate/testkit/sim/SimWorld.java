@@ -13,6 +13,8 @@ import io.quorate.testkit.internal.oracle.SafetyOracle;
 import io.quorate.testkit.internal.oracle.TimeOracle;
 import io.quorate.testkit.model.CoreWatch;
 import io.quorate.testkit.model.WatchedFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -65,6 +67,9 @@ final class SimWorld {
 
     /** Gets each new machine before its first start. */
     Consumer<SimNode> atSetUp = node -> {};
+    /** Releases what the machines hold outside of the heap. */
+    final List<Runnable> atEnd = new ArrayList<>();
+
     /** The features of the {@link Ledger} in a {@link Life}; empty in other simulations. */
     Set<Ingredient> features = Set.of();
 
