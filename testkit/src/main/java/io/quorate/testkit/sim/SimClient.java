@@ -175,6 +175,11 @@ public final class SimClient<S> {
         route.otherCluster = Optional.of(other);
     }
 
+    /** Limits the bandwidth for the requests of the present connection. */
+    void limitUpload(long bytesPerSecond) {
+        visit.requests.limit(bytesPerSecond);
+    }
+
     void breakConnection() {
         visit.reset();
     }

@@ -18,6 +18,8 @@ final class SimPipe {
     private final BooleanSupplier works;
     private final Deque<Parcel> parcels = new ArrayDeque<>();
     private long bytes;
+    private long bytesPerSecond = Long.MAX_VALUE;
+    private long sentUntil;
     private long stalledUntil;
     private boolean isScheduled;
     private boolean isEnded;
@@ -37,7 +39,8 @@ final class SimPipe {
     /** Sends a frame of some size, unless the pipe has ended. */
     void send(int size, Runnable arrival) {
         if (!isEnded) {
-            parcels.add(new Parcel(scheduler.now() + delay.getAsLong(), size, arrival));
+            sentUntil = Math.max(sentUntil, scheduler.now()) + size * 1_000_000L / bytesPerSecond;
+            parcels.add(new Parcel(sentUntil + delay.getAsLong(), size, arrival));
             bytes += size;
             schedule(0);
         }
@@ -55,6 +58,11 @@ final class SimPipe {
             bytes -= parcels.removeLast().bytes;
         }
         end(arrival);
+    }
+
+    /** Limits the bandwidth for the next frames. */
+    void limit(long mostBytesPerSecond) {
+        bytesPerSecond = mostBytesPerSecond;
     }
 
     /** Lets nothing arrive for some time. */
