@@ -24,7 +24,10 @@ final class Reminders {
         }
     }
 
-    /** The command of the timer. It takes a limited number of rows, so that it does not delay the clients. */
+    /**
+     * The command of the timer. It takes a limited number of rows, so that it does not delay the clients. No row can make it
+     * throw, which would end the timer.
+     */
     record MoveDueRows() implements Command<Sql, Void> {
         @Override
         public Void apply(Sql db, Context context) {
@@ -70,11 +73,9 @@ final class Reminders {
 
     private Reminders() {}
 
-    // @start region=timer
     private static void setTimer(Sql db, Context context) {
         db.optional(Long.class, "delete from timer returning number").ifPresent(context::cancel);
         db.optional(Instant.class, "select min(due) from reminder")
                 .ifPresent(due -> db.update("insert into timer values(?)", context.at(due, new MoveDueRows())));
     }
-    // @end region=timer
 }
