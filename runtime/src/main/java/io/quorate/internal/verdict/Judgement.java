@@ -181,6 +181,10 @@ public final class Judgement implements FailingAlone {
 
     // For operators
 
+    private boolean skipsOpenEntries() {
+        return isMarked || skips.isAlone();
+    }
+
     @Override
     public Optional<String> explain(Optional<String> busy) {
         return isMarked ? skips.explain(busy) : busy.isPresent() ? busy : beforeMarker.skips.longWait();
@@ -188,17 +192,17 @@ public final class Judgement implements FailingAlone {
 
     @Override
     public Optional<String> statusNote() {
-        return isMarked && trials.current() == 0 ? skips.note() : Optional.empty();
+        return skipsOpenEntries() && trials.current() == 0 ? skips.note() : Optional.empty();
     }
 
     @Override
     public List<String> plan(long index) {
-        return isMarked ? skips.plan(index) : beforeMarker.skips.plan(index);
+        return skipsOpenEntries() ? skips.plan(index) : beforeMarker.skips.plan(index);
     }
 
     @Override
     public void skip(long index, CompletableFuture<Long> result) {
-        if (isMarked) {
+        if (skipsOpenEntries()) {
             skips.skip(index, result);
         } else {
             beforeMarker.skips.skip(index, result);

@@ -56,12 +56,26 @@ final class OpenEntrySkips {
 
     /** Describes a long wait for a verdict. */
     Optional<String> note() {
-        long open = trials.firstOpen();
-        return open == Long.MAX_VALUE || trials.waitedTicks() < LONG_TICKS
+        long open = firstOpen();
+        return open == Long.MAX_VALUE || (trials.waitedTicks() < LONG_TICKS && !isAlone())
                 ? Optional.empty()
-                : Optional.of("waits for the leader's verdict on " + name(open)
-                        + "; the status of the leader names the reason."
-                        + " If that entry ends the process of each leader, let it fail: " + hint(open));
+                : Optional.of("waits for a leader's verdict on " + name(open)
+                        + ". If that entry ends the process of each leader, let it fail: " + hint(open));
+    }
+
+    /** True if this replica does not take part yet. After an entry has ended all processes, the first one takes the order like this. */
+    boolean isAlone() {
+        return replica.epoch().running().isEmpty();
+    }
+
+    private long firstOpen() {
+        if (!isAlone()) {
+            return trials.firstOpen();
+        }
+        // No state is loaded, so only the log can tell. The order is dropped later if the entry turns out not to be open.
+        return replica.application().failsAlone(replica.application().version())
+                ? log.firstCommandAfter(log.lastSubject())
+                : log.firstSwitchAfter(log.lastSubject());
     }
 
     private String name(long index) {
@@ -73,8 +87,8 @@ final class OpenEntrySkips {
     }
 
     List<String> plan(long index) {
-        long held = trials.isOpen(trials.current()) ? trials.current() : trials.firstOpen();
-        if (index != held && index != trials.firstOpen()) {
+        long held = trials.isOpen(trials.current()) ? trials.current() : firstOpen();
+        if (index != held && index != firstOpen()) {
             throw Skips.notAwaited(index, Optional.of(held).filter(one -> one < Long.MAX_VALUE));
         }
         return List.of(

@@ -31,7 +31,7 @@ import java.util.Set;
  * The rule of release 0.3.0, for the entries before the marker. Reports those that throw on this replica, and keeps the applier before those that await a verdict. While this replica
  * leads, it appends the verdicts. Owned by the loop.
  */
-final class VerdictExchange {
+public final class VerdictExchange {
     private static final GuardedLogger LOG = new GuardedLogger(VerdictExchange.class);
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
     private static final int RETIRING_TICKS = Ticks.ofMillis(50);

@@ -249,6 +249,23 @@ class LeaderVerdictTest {
     }
 
     @Test
+    void aNodeThatStartsAloneTakesTheOrderAfterAnEntryHasEndedAll() throws IOException {
+        sim.names().forEach(node -> hang(node, FOR_EVER_MICROS));
+        var unused = propose(follower, "deadly");
+        sim.runFor(100);
+        sim.names().forEach(sim::crash);
+        sim.restart(follower);
+        sim.runFor(1_000);
+        String note = String.join("", cluster.admin(follower).status().notes());
+
+        sim.at(sim.nowMillis() + 500, () -> List.of(leader, third).forEach(sim::restart));
+        cluster.admin(follower).skip(Long.parseLong(note.replaceAll(".* skip ([0-9]+).*", "$1")));
+
+        cluster.untilAllServe();
+        assertViews(sim.names(), "created", "first");
+    }
+
+    @Test
     void theEarlierReleaseServesAgainAfterAMigrationThatHasNotEnded() {
         StateMachine<Shop> second = Shop.second(machine(Release.FIXED));
         for (String node : List.of(follower, leader)) {
