@@ -79,8 +79,7 @@ final class FailingCommands {
             }
             List<String> last = lastState();
             history.check(last);
-            StateCheck check = cluster.admin(members().get(0)).check();
-            Invariant.check(check.isEqual(), () -> "sessions, timers or failures differ in silence: " + check);
+            compareStates();
             return new Report(
                     history.failed.size(),
                     history.degradations(),
@@ -94,6 +93,23 @@ final class FailingCommands {
                             + history.findings() + "\nfaults: " + trouble + sim.statuses(),
                     e);
         }
+    }
+
+    /** A change that was refused for the moment is asked for again, so it may remove the node that compares. */
+    private void compareStates() throws IOException {
+        Configuration before = configuration();
+        StateCheck check;
+        try {
+            check = cluster.admin(members().get(0)).check();
+        } catch (IOException e) {
+            if (configuration().equals(before)) {
+                throw e;
+            }
+            history.check(lastState());
+            compareStates();
+            return;
+        }
+        Invariant.check(check.isEqual(), () -> "sessions, timers or failures differ in silence: " + check);
     }
 
     private void workDuringFaults() {
@@ -120,7 +136,7 @@ final class FailingCommands {
         for (int poll = 0; sent.stream().noneMatch(FailingCommands::isDecided); poll++) {
             List<String> able = configuration().voterIds().stream()
                     .map(NodeId::text)
-                    .filter(node -> !faulty.equals(Optional.of(node)) && !needsTheCorrection(node))
+                    .filter(node -> !faulty.equals(Optional.of(node)) && !needsTheCorrection(node, faulty))
                     .toList();
             if (able.isEmpty()) {
                 return;
@@ -142,11 +158,14 @@ final class FailingCommands {
         return sent.getNow(null) instanceof Outcome.Decided;
     }
 
-    /** True if a node is degraded, or lacks entries that a degraded one has dropped. A degraded replica exports no state. */
-    private boolean needsTheCorrection(String node) {
+    /**
+     * True if a node is degraded, or lacks entries that a degraded one has dropped, or a faulty one beside it. Neither exports its
+     * state.
+     */
+    private boolean needsTheCorrection(String node, Optional<String> faulty) {
         long last = sim.replicaStatus(node).map(ReplicaStatus::last).orElse(Long.MAX_VALUE);
-        return degraded().stream()
-                .anyMatch(one -> one.equals(node) || status(one).base() > last);
+        long droppedByFaulty = faulty.flatMap(sim::replicaStatus).map(ReplicaStatus::base).orElse(0L);
+        return degraded().stream().anyMatch(one -> one.equals(node) || Math.max(status(one).base(), droppedByFaulty) > last);
     }
 
     /** Corrects the degraded nodes, waits until nothing is decided any more, and returns the state of all members. */
