@@ -20,6 +20,7 @@ package io.quorate.api;
 public interface Query<S, A> {
     /**
      * Reads the state. It runs on the applier of one replica, and commands wait meanwhile, so it should be quick.
+     * Only a {@link Report} runs beside them.
      *
      * @param state the state, which this method must not change
      * @return the answer; may be null. It must not contain a part of the state that later commands change

@@ -71,6 +71,46 @@ public interface Store<S> extends AutoCloseable {
     }
 
     /**
+     * The content of one commit, which a {@link Report} reads on another thread while the store goes on.
+     *
+     * <pre>
+     * public Optional&lt;View&lt;Table&gt;&gt; view() {
+     *     Snapshot snapshot = database.snapshot();
+     *     Table table = new Table(snapshot);
+     *     return Optional.of(new View&lt;&gt;() {
+     *         public Table state() {
+     *             return table;
+     *         }
+     *
+     *         public void close() {
+     *             snapshot.release();
+     *         }
+     *     });
+     * }
+     * </pre>
+     *
+     * @param <S> the type of the state
+     * @since 0.4.0
+     */
+    interface View<S> extends AutoCloseable {
+        /**
+         * Returns the state, which should refuse changes. The thread of the report calls this once, so costly preparations
+         * belong here. No failure of the view or its state may affect the store.
+         *
+         * @return a state that shows neither the open transaction nor later commits
+         */
+        S state();
+
+        /**
+         * Releases the view. Any thread may call this, also several times, and while the state is in use. The running call of
+         * the state should soon throw a {@link RuntimeException}, and so should every later one. This method may wait for the
+         * database to stop, but not for the code of the report.
+         */
+        @Override
+        void close();
+    }
+
+    /**
      * The code that runs the commands within a store. Two versions of it may compute different results.
      *
      * @param name its name and version, such as {@code SQLite 3.50.3}
@@ -180,6 +220,22 @@ public interface Store<S> extends AutoCloseable {
      * @return always the same; empty by default
      */
     default Optional<Pieces> pieces() {
+        return Optional.empty();
+    }
+
+    /**
+     * Opens a view of the last commit for a {@link Report}. The open transaction may have changes. Commands wait for this
+     * method, so it must be quick. Several views may be open at once, and they outlast commits, rollbacks, interrupts and
+     * migrations. The replica closes them before {@link #clear}, {@link #load} and {@link #close}.
+     *
+     * <p>A store may refuse a further view, for instance to shorten its write-ahead log. The report then waits. If the store
+     * has committed while views were open, it gets one commit without any before the next view.
+     *
+     * @return empty to refuse, which is the default. If no other view is open, the report then runs like a query
+     * @throws IOException if there can be no view now. The store remains in use
+     * @since 0.4.0
+     */
+    default Optional<View<S>> view() throws IOException {
         return Optional.empty();
     }
 

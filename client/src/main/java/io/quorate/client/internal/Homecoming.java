@@ -56,7 +56,7 @@ final class Homecoming {
         if (seeds.contains(present.address())) {
             returns = ++ticksAtHome < SETTLED_TICKS ? returns : 0;
         } else if (found.isPresent()) {
-            if (!present.hasOpenWork() || --ticksLeft <= 0) {
+            if (!present.hasOpenWork() || (--ticksLeft <= 0 && !present.hasOpenReport())) {
                 returns = Math.min(returns + 1, MOST_DOUBLINGS);
                 return found;
             }

@@ -127,6 +127,11 @@ public final class NodeLink {
         return open.count() > 0;
     }
 
+    /** True if a report waits for its answer. On another node, it would begin anew. */
+    boolean hasOpenReport() {
+        return sent.values().stream().anyMatch(one -> one.call instanceof RemoteQuery<?> query && query.isReport());
+    }
+
     /** True if a call waits for its answer. */
     boolean isBusy() {
         return !sent.isEmpty();

@@ -194,6 +194,9 @@ public final class RemoteClient<S> implements Client<S>, CallbackFuture.Source, 
             }
             RemoteQuery<A> call = new RemoteQuery<>(core, query, bytes.get(), atLeast);
             core.questions.add(call);
+            if (call.isReport()) {
+                afterEnd(call.future, call::cancel);
+            }
             return call.future;
         }
     }

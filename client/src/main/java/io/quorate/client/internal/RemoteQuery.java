@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
+import io.quorate.api.Report;
 import io.quorate.internal.format.AnswerReader;
 import io.quorate.internal.lanes.CallbackFuture;
 import io.quorate.internal.messages.RemoteAnswer;
@@ -42,6 +43,10 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
         this.query = query;
         this.bytes = ByteBuffer.wrap(bytes);
         this.atLeast = atLeast;
+    }
+
+    boolean isReport() {
+        return query instanceof Report;
     }
 
     /** Decodes the answer to a query. This runs code of the application. */
@@ -86,6 +91,9 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
     /** A retry would only keep the node busy again. */
     @Override
     void expire(String reason) {
+        if (isReport()) {
+            cancel();
+        }
         if (isUnderWay() && core.now() - sentAt >= WORKING_TICKS) {
             abandon(
                     reason

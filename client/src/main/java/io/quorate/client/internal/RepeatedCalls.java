@@ -121,7 +121,7 @@ final class RepeatedCalls implements CallSource {
             }
         }
 
-        /** Finishes a watch or a subscription, and frees its place on the node. */
+        /** Finishes a watch, a subscription or a report, and frees its place on the node. */
         final void cancel() {
             if (isOpen() && id != 0) {
                 core.contact.open().tell(new RemoteRequest.Cancel(id));

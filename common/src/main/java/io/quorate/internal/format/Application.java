@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
+import io.quorate.api.Report;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.api.StateMachine;
@@ -343,6 +344,13 @@ public final class Application<S> {
 
     private S readOnlyState() {
         return stored.isPresent() ? stored.get().store().readOnlyState() : state;
+    }
+
+    /** True if a query is a report on the store, and not on a state in memory. Any thread may call this. */
+    public boolean isReport(Query<?, ?> query) {
+        return query instanceof Report
+                && stored.isPresent()
+                && parts.values().stream().noneMatch(part -> part.queries.contains(query));
     }
 
     /** Answers a query of this application or of one of its parts. The answer may be null. */

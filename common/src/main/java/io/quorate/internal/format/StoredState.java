@@ -23,6 +23,8 @@ public final class StoredState<S> {
     /** Null until it is opened. */
     private Store<S> store;
 
+    private Runnable closeViews = () -> {};
+
     /** The application's conversion from a state in memory has thrown. */
     public static final class ConversionException extends RuntimeException {
         ConversionException(RuntimeException cause) {
@@ -73,11 +75,17 @@ public final class StoredState<S> {
         return store;
     }
 
+    /** Sets the task that closes the views of reports, before the content is replaced and before the store is closed. */
+    public void closeViewsWith(Runnable task) {
+        closeViews = task;
+    }
+
     /** Closes the store if it was opened, without a commit. Idempotent. */
     public void close() throws IOException {
         Store<S> open = store;
         store = null;
         if (open != null) {
+            closeViews.run();
             open.close();
         }
     }
@@ -88,6 +96,7 @@ public final class StoredState<S> {
             throw new MalformedException("it contains a state in memory: add .convertingFrom(...) to the state machine"
                     + " (docs/databases.md)");
         }
+        closeViews.run();
         store.clear();
         if (isOfStore) {
             store.load(in);

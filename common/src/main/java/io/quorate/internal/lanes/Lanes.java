@@ -52,6 +52,11 @@ public interface Lanes {
      */
     Executor subscribers();
 
+    /** Returns the threads that run reports and close their views. As for subscribers, no task waits for another. */
+    default Executor reports() {
+        return subscribers();
+    }
+
     /**
      * Returns the place where futures complete and listeners run.
      *

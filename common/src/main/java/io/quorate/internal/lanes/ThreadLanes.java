@@ -28,6 +28,7 @@ public final class ThreadLanes implements Lanes {
     private final Lane snapshots;
     private final CallbackThreads callbacks;
     private final ExecutorService subscribers;
+    private final ExecutorService reports;
     private final EventLoop loop;
 
     /** Null until it is needed. */
@@ -46,6 +47,7 @@ public final class ThreadLanes implements Lanes {
         snapshots = new Lane(name + "-snapshots");
         callbacks = new CallbackThreads(name + "-callbacks", applier, threads(name + "-callbacks"));
         subscribers = threads(name + "-subscriber");
+        reports = threads(name + "-report");
         loop = new EventLoop(name + "-loop", work, callbacks::tick);
     }
 
@@ -90,6 +92,11 @@ public final class ThreadLanes implements Lanes {
     @Override
     public Executor subscribers() {
         return subscribers;
+    }
+
+    @Override
+    public Executor reports() {
+        return reports;
     }
 
     @Override

@@ -69,7 +69,7 @@ public sealed interface RemoteRequest extends FramePart {
     /** Asks for the applied commands after an index, as soon as there are any. */
     record Pull(long id, long after, boolean withResults) implements RemoteRequest {}
 
-    /** Asks for an early answer to the waiting request with this number. It has no answer of its own. */
+    /** Asks for an early answer to the waiting request or the report with this number. It has no answer of its own. */
     record Cancel(long id) implements RemoteRequest {
         /** Comes before the greeting, and says that the client reads the answers of 0.3.0. Earlier nodes ignore it. */
         public static final Cancel NEWER_CLIENT = new Cancel(RemoteAnswer.UNASKED);

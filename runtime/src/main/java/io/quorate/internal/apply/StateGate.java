@@ -82,6 +82,11 @@ public final class StateGate {
         }
 
         @Override
+        public Executor reports() {
+            return real.reports();
+        }
+
+        @Override
         public Callbacks callbacks() {
             return real.callbacks();
         }

@@ -1,5 +1,6 @@
 package io.quorate.internal.clients;
 
+import io.quorate.api.Outcome;
 import io.quorate.internal.clients.RightNames.Rights;
 import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.messages.Era;
@@ -16,12 +17,15 @@ import io.quorate.spi.Reception.Visitor;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** One connected client: its open requests, and the answers that wait for it. Thread-safe. */
 final class RemoteCaller {
@@ -39,6 +43,9 @@ final class RemoteCaller {
 
         /** True once the state machine works on this query. No deadline of the node ends it then. */
         volatile boolean hasBegun;
+
+        /** Gets the outcome of a report; null for other requests. Completing it stops the report. Owned by the applier's lane. */
+        CompletableFuture<Outcome<byte[]>> report;
 
         private boolean isCancelled;
         private boolean isAnswered;
@@ -114,6 +121,9 @@ final class RemoteCaller {
     private final Consumer<RemoteCaller> hasAnswers;
     private final AnswerQueue answers;
     private final List<Ticket> waiting = new ArrayList<>();
+    /** The open queries. Only the applier's lane decodes them, so any of them may be a report. */
+    private final Set<Ticket> queries = new LinkedHashSet<>();
+
     private final OpenWork open = new OpenWork();
     private final WireOutput small = new WireOutput(2 * SMALL_RESULT_BYTES);
     /** The largest room that the client was given. Its commands of that time may arrive after a smaller one. */
@@ -195,6 +205,9 @@ final class RemoteCaller {
         } else {
             open.countOthers(1, request.bytes());
         }
+        if (request instanceof RemoteRequest.Ask) {
+            queries.add(ticket);
+        }
         return Optional.of(ticket);
     }
 
@@ -242,9 +255,9 @@ final class RemoteCaller {
         send(next);
     }
 
-    /** Returns the waiting requests with some numbers that were not cancelled before. The caller ends them. */
+    /** Returns the waiting requests and queries with some numbers that were not cancelled before. The caller ends them. */
     synchronized List<Ticket> cancel(LongPredicate ids) {
-        List<Ticket> found = waiting.stream()
+        List<Ticket> found = Stream.concat(waiting.stream(), queries.stream())
                 .filter(one -> !one.isCancelled && ids.test(one.request.id()))
                 .toList();
         found.forEach(one -> one.isCancelled = true);
@@ -264,6 +277,7 @@ final class RemoteCaller {
                 waiting.remove(ticket);
             } else {
                 open.countOthers(-1, -request.bytes());
+                queries.remove(ticket);
             }
             tellEra();
             enqueue(request.id(), bytes, false);

@@ -3,7 +3,9 @@ package io.quorate.internal.clients;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.ReplicaStatus;
+import io.quorate.internal.apply.ReportQueue;
 import io.quorate.internal.apply.SchemaWait;
+import io.quorate.internal.apply.SlowReads;
 import io.quorate.internal.apply.Subscriptions;
 import io.quorate.internal.clients.RemoteCaller.Ticket;
 import io.quorate.internal.clients.RequestGuard.Refusal;
@@ -27,6 +29,7 @@ import io.quorate.internal.setup.ReplicaSettings;
 import io.quorate.internal.state.Applier;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -39,6 +42,8 @@ public final class RequestHandler {
     private final ClientRequests<?> requests;
     private final Subscriptions subscriptions;
     private final SchemaWait schema;
+    private final ReportQueue reports;
+    private final SlowReads slowReads;
     private final Executor loop;
     private final Supplier<ReplicaStatus> status;
     private final RequestGuard guard;
@@ -54,6 +59,8 @@ public final class RequestHandler {
             ClientRequests<?> requests,
             Subscriptions subscriptions,
             SchemaWait schema,
+            ReportQueue reports,
+            SlowReads slowReads,
             Executor loop,
             Supplier<ReplicaStatus> status) {
         this.settings = settings;
@@ -62,6 +69,8 @@ public final class RequestHandler {
         this.requests = requests;
         this.subscriptions = subscriptions;
         this.schema = schema;
+        this.reports = reports;
+        this.slowReads = slowReads;
         this.loop = loop;
         this.status = status;
         this.guard = new RequestGuard(
@@ -97,9 +106,13 @@ public final class RequestHandler {
         commands.handle(admitted);
     }
 
-    /** Ends a watch or a subscription. */
+    /** Ends a watch, a subscription or a report. */
     void cancel(Ticket ticket) {
-        ticket.wait.complete(new Failure(ticket.request.id(), Cause.DROPPED, "cancelled"));
+        if (ticket.wait != null) {
+            ticket.wait.complete(new Failure(ticket.request.id(), Cause.DROPPED, "cancelled"));
+        } else if (ticket.report != null) {
+            ticket.report.complete(new Outcome.Dropped<>("cancelled"));
+        }
     }
 
     private void begin(Ticket ticket) {
@@ -184,16 +197,33 @@ public final class RequestHandler {
     // Queries
 
     private void ask(Ticket ticket, RemoteRequest.Ask ask, Query<?, ?> query) {
-        read(
-                ticket,
-                ask.isLinearizable() ? Long.MAX_VALUE : ask.atLeast(),
-                () -> applier.applied() >= ask.atLeast()
-                        ? evaluate(ticket, query, false).orElseThrow()
-                        : new Failure(ask.id(), Cause.REFUSED, "the cluster has not reached index " + ask.atLeast()));
+        ticket.report = application.isReport(query) ? new CompletableFuture<>() : null;
+        read(ticket, ask.isLinearizable() ? Long.MAX_VALUE : ask.atLeast(), () -> {
+            if (applier.applied() < ask.atLeast()) {
+                fail(ticket, Cause.REFUSED, "the cluster has not reached index " + ask.atLeast());
+            } else if (ticket.report == null) {
+                answer(ticket, evaluate(ticket, query, false).orElseThrow());
+            } else {
+                tooEarly(query).ifPresentOrElse(why -> fail(ticket, Cause.REFUSED, why), () -> report(ticket, query));
+            }
+        });
+    }
+
+    private void report(Ticket ticket, Query<?, ?> query) {
+        long id = ticket.request.id();
+        CompletionStage<Outcome<byte[]>> end = ticket.report;
+        end.whenComplete((outcome, thrown) -> {
+            if (outcome instanceof Outcome.Decided<byte[]> done) {
+                answer(ticket, new Value(id, done.index(), Optional.of(ByteBuffer.wrap(done.result()))));
+            } else {
+                answer(ticket, thrown == null ? Answers.undecided(id, outcome, false) : failed(id, thrown));
+            }
+        });
+        reports.add(query, answer -> encode(query, answer), ticket.report);
     }
 
     private void resume(Ticket ticket, RemoteRequest.Resume seen) {
-        read(ticket, seen.index(), () -> compare(seen));
+        read(ticket, seen.index(), () -> answer(ticket, compare(seen)));
     }
 
     private RemoteAnswer compare(RemoteRequest.Resume seen) {
@@ -210,14 +240,14 @@ public final class RequestHandler {
      * Answers from a state that has an index. A node that is behind asks the leader, because a linearizable read sees the
      * index of every outcome.
      */
-    private void read(Ticket ticket, long enough, Supplier<RemoteAnswer> fromState) {
+    private void read(Ticket ticket, long enough, Runnable fromState) {
         long id = ticket.request.id();
         if (status.get().canServe() && !schema.isHolding() && applier.applied() >= enough) {
-            answer(ticket, fromState.get());
+            fromState.run();
         } else if (requests.reads().admit()) {
             PendingRead<Void> read = new PendingRead<>(() -> {
                 ticket.hasBegun = true;
-                answer(ticket, fromState.get());
+                fromState.run();
                 return new Outcome.Decided<>(0, null);
             });
             CompletionStage<Outcome<Void>> end = read.outcome();
@@ -243,27 +273,37 @@ public final class RequestHandler {
             return Optional.of(
                     new Failure(id, Cause.DROPPED, applier.failure().get().getMessage()));
         }
-        Optional<String> early = application.tooEarly(
-                query, applier.version(), applier.failures().version(), settings.maxVersion());
+        Optional<String> early = tooEarly(query);
         if (early.isPresent()) {
             return isWatch ? Optional.empty() : Optional.of(new Failure(id, Cause.REFUSED, early.get()));
         }
         slowQueries.begin(ticket);
         try {
-            Object answer = application.answer(query);
+            Object answer = slowReads.time(query, () -> application.answer(query));
             if (isWatch && ((Optional<?>) answer).isEmpty()) {
                 return Optional.empty();
             }
-            byte[] bytes = application.queries().encodeAnswer(query, answer, RemoteLimits.VALUE_BYTES);
-            return Optional.of(new Value(id, applier.applied(), Optional.of(ByteBuffer.wrap(bytes))));
-        } catch (TooLargeException e) {
-            return Optional.of(new Failure(id, Cause.FAILED, "the query was asked" + Answers.tooLarge("its answer")));
+            return Optional.of(new Value(id, applier.applied(), Optional.of(ByteBuffer.wrap(encode(query, answer)))));
         } catch (Throwable e) {
-            return Optional.of(new Failure(
-                    id, Cause.FAILED, "the query has failed on " + settings.node() + ": " + Guard.describe(e)));
+            return Optional.of(failed(id, e));
         } finally {
             slowQueries.end();
         }
+    }
+
+    private Optional<String> tooEarly(Query<?, ?> query) {
+        return application.tooEarly(query, applier.version(), applier.failures().version(), settings.maxVersion());
+    }
+
+    private byte[] encode(Query<?, ?> query, Object answer) {
+        return application.queries().encodeAnswer(query, answer, RemoteLimits.VALUE_BYTES);
+    }
+
+    private Failure failed(long id, Throwable thrown) {
+        String reason = thrown instanceof TooLargeException
+                ? "the query was asked" + Answers.tooLarge("its answer")
+                : "the query has failed on " + settings.node() + ": " + Guard.describe(thrown);
+        return new Failure(id, Cause.FAILED, reason);
     }
 
     private void watch(Ticket ticket, long atLeast, Query<?, ?> query) {

@@ -4,8 +4,8 @@ import io.quorate.spi.support.Ticks;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when a store commits. No client waits for that, because the log has made its command durable. So commits only
- * bound the open transaction, and the work of the next start. Owned by the loop.
+ * Decides when a store commits. No command waits for that, because the log has made it durable. So commits only
+ * bound the open transaction and the work of the next start, unless a report needs an early one. Owned by the loop.
  *
  * <p>A store without pieces writes the whole position at each commit. A large one waits until the log has grown as much,
  * or for longer than a second.
@@ -16,6 +16,9 @@ final class CommitTimes {
 
     private static final long MOST_BYTES = 16 << 20;
     private static final long SECOND = Ticks.ofMillis(1_000);
+
+    /** The least pause before a commit for reports. Those that arrive meanwhile share it. */
+    private static final long EARLY_TICKS = Ticks.ofMillis(50);
 
     /** Each second may write this much of a position even if the log hardly grows. */
     private static final long POSITION_BYTES_PER_SECOND = 256 << 10;
@@ -37,6 +40,11 @@ final class CommitTimes {
 
     private long ticks;
     private long positionBytes;
+
+    private boolean isWanted;
+
+    /** The time since the last commit was requested or has ended, with or without work. */
+    private long restedTicks;
 
     /** Creates the rules for a replica whose settings ask for a snapshot after a number of entries. */
     CommitTimes(long snapshotEntries) {
@@ -66,13 +74,20 @@ final class CommitTimes {
         positionBytes = 0;
     }
 
+    /** Notes that a report waits for a commit. */
+    void wanted() {
+        isWanted = true;
+    }
+
     void tick() {
+        restedTicks++;
         ticks += hasEffects ? 1 : 0;
     }
 
     boolean isDue() {
         boolean isFull = (entries >= mostEntries || bytes >= MOST_BYTES) && bytes >= positionBytes;
-        return isFull || ticks >= SECOND * (1 + positionBytes / POSITION_BYTES_PER_SECOND);
+        long weight = 1 + positionBytes / POSITION_BYTES_PER_SECOND;
+        return isFull || ticks >= SECOND * weight || (isWanted && restedTicks >= EARLY_TICKS * weight);
     }
 
     /** Notes that a commit follows all that the applier has got. */
@@ -81,15 +96,19 @@ final class CommitTimes {
         bytes = 0;
         hasEffects = false;
         ticks = 0;
+        isWanted = false;
+        restedTicks = 0;
     }
 
     /** Notes a commit, and the bytes that the next one writes whatever has changed. */
     void committed(long fixedBytes) {
         positionBytes = fixedBytes;
+        restedTicks = 0;
     }
 
     /** Notes that a commit was not possible. The next attempt follows after a second, even without further entries. */
     void postponed() {
         hasEffects = true;
+        restedTicks = EARLY_TICKS - SECOND;
     }
 }

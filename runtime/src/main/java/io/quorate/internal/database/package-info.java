@@ -11,11 +11,14 @@
  *       on disk.
  *   <li>The log begins at or before the position, or at or before a snapshot on disk.
  *   <li>No commit follows a failure of the state machine or the store.
+ *   <li>A report sees exactly one commit, at or after its read index. No command waits for its view, and its failure never
+ *       degrades the replica.
  * </ol>
  *
  * <ul>
  *   <li>{@code StoreCheck} compares the position with the log at each start.
  *   <li>{@code CommitTimes} decides when a commit is due, and {@code DatabaseCommits} carries it out.
+ *   <li>{@code Reports} asks for early commits, and runs reports on views of them.
  *   <li>{@code DatabaseRetention} decides which entries the log keeps for other members.
  *   <li>{@code DatabaseSnapshots} exports and imports the database, with {@code StoreTraffic}. {@code StoreDigests} reads
  *       it for a check.

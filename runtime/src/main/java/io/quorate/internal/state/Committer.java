@@ -34,6 +34,9 @@ public final class Committer {
     /** True if this process has loaded a snapshot. */
     private boolean hasLoaded;
 
+    /** True if the store needs a commit even without new entries. */
+    private boolean mustRepeat;
+
     /** A step that uses the store. */
     private interface Step {
         void run() throws IOException;
@@ -127,7 +130,7 @@ public final class Committer {
      */
     public boolean commit() {
         applier.checkIsWhole();
-        if (applier.applied() > committed) {
+        if (applier.applied() > committed || mustRepeat) {
             commit(mark -> positions.prepare(cluster, mark));
         }
         return applier.applied() <= committed;
@@ -160,6 +163,7 @@ public final class Committer {
             }
             position.commit();
             committed = index;
+            mustRepeat = false;
             isComplete = true;
         });
     }
@@ -178,6 +182,16 @@ public final class Committer {
     /** True if the state contains entries after an index. */
     public boolean isBeyond(long index) {
         return applier.applied() > index;
+    }
+
+    /** True if a view of the last commit may serve a report that must see an index. */
+    public boolean covers(long index) {
+        return isComplete && !mustRepeat && committed >= index;
+    }
+
+    /** Lets the last commit cover no further report, and the next one take place even without new entries. */
+    public void repeat() {
+        mustRepeat = true;
     }
 
     /** Returns the index of the last commit. */

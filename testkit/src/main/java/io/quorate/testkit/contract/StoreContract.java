@@ -41,7 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * steps, and of the damages to files.
  *
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
- * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false.
+ * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false, and those of reports if
+ * {@link Store#view} is empty.
  *
  * @param <S> the type of the state
  */
@@ -473,6 +474,46 @@ public abstract class StoreContract<S> {
             int acknowledged = run(Task.KILL_MIGRATION, step, faulty).acknowledged(step);
             assertRecovers(files().store(step), acknowledged, run, image, "a kill at step " + step + " of a migration");
         }
+    }
+
+    /**
+     * A view for a report shows the last commit, and neither the open transaction nor later commits. That also holds after a
+     * load.
+     *
+     * @throws Exception fails the test
+     * @since 0.4.0
+     */
+    @Test
+    public void aReportSeesExactlyOneCommit() throws Exception {
+        views().assertShowOneCommit(directory(), image());
+    }
+
+    /**
+     * A view for a report keeps its content through rollbacks, interrupts and a migration.
+     *
+     * @throws Exception fails the test
+     * @since 0.4.0
+     */
+    @Test
+    public void aReportOutlastsRollbacksAndMigrations() throws Exception {
+        assumeRollback();
+        views().assertOutlastRollbacks(directory());
+    }
+
+    /**
+     * Another thread closes a view that is in use. Its reads then throw, and the store is unharmed, also by an attempt to
+     * change the view.
+     *
+     * @throws Exception fails the test
+     * @since 0.4.0
+     */
+    @Test
+    public void closingItsViewStopsAReport() throws Exception {
+        views().assertCloseWhileInUse(directory());
+    }
+
+    private StoreViews<S> views() {
+        return new StoreViews<>(this);
     }
 
     private void assumeRollback() throws IOException {

@@ -10,14 +10,15 @@ import io.quorate.testkit.sim.LaneSpeeds.Lane;
 import java.util.List;
 import java.util.function.ToIntFunction;
 
-/** The virtual threads of one process. It has one subscriber. */
-record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots, SimLane subscribers)
+/** The virtual threads of one process. It has one subscriber, and its reports run one after the other. */
+record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots, SimLane subscribers, SimLane reports)
         implements Lanes {
     private static final long APPLY_MICROS = 500;
     /** The longest time for a task of the applier, without the time that its commands spend themselves. */
     private static final long BARE_TASK_MICROS = 20;
 
     private static final long SLOW_SUBSCRIBER_MICROS = 2_000_000;
+    private static final long SLOW_REPORT_MICROS = 500_000;
 
     static SimLanes of(SimWorld world, Randomness random, MemoryStorage disk, ToIntFunction<Lane> slowness) {
         SimScheduler scheduler = world.scheduler;
@@ -31,7 +32,8 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
                         world.hasSlowTasks),
                 new SimLane(scheduler, () -> disk.latency(random, slowness.applyAsInt(Lane.SNAPSHOTS))),
                 new SimLane(
-                        scheduler, () -> random.below(random.chance(0.01) ? SLOW_SUBSCRIBER_MICROS : APPLY_MICROS)));
+                        scheduler, () -> random.below(random.chance(0.01) ? SLOW_SUBSCRIBER_MICROS : APPLY_MICROS)),
+                new SimLane(scheduler, () -> random.below(random.chance(0.1) ? SLOW_REPORT_MICROS : APPLY_MICROS)));
     }
 
     @Override
@@ -45,7 +47,7 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
     }
 
     List<SimThread> all() {
-        return List.of(loop, writer, applier, snapshots, subscribers);
+        return List.of(loop, writer, applier, snapshots, subscribers, reports);
     }
 
     /** Returns the threads that use the disk. */
@@ -58,6 +60,7 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
         loop.kill();
         applier.kill(false);
         subscribers.kill(false);
+        reports.kill(false);
         snapshots.kill(random.chance(0.5));
         writer.kill(random.chance(0.5) && mayWrite);
     }

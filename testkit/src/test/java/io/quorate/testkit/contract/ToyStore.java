@@ -52,7 +52,7 @@ final class ToyStore implements Store<ToyStore.Table> {
     private volatile boolean isInterrupted;
 
     /** The state. */
-    final class Table {
+    class Table {
         Optional<byte[]> get(int key) {
             boolean isStale = has(StoreFlaw.READS_THE_LAST_COMMIT) && this == readOnly;
             return Optional.ofNullable((isStale ? committed : content).get(key));
@@ -295,6 +295,45 @@ final class ToyStore implements Store<ToyStore.Table> {
             write(has(StoreFlaw.HAS_ONLY_ONE_VIEW) ? lastView : view, out);
             out.write(end);
         };
+    }
+
+    @Override
+    public Optional<View<Table>> view() {
+        return Optional.of(new Reader());
+    }
+
+    private final class Reader extends Table implements View<Table> {
+        private final Map<Integer, byte[]> seen =
+                new TreeMap<>(has(StoreFlaw.REPORTS_THE_OPEN_TRANSACTION) ? content : committed);
+        private volatile boolean isClosed;
+
+        @Override
+        Optional<byte[]> get(int key) {
+            if (isClosed || (isInterrupted && has(StoreFlaw.INTERRUPTS_ITS_REPORTS))) {
+                throw new IllegalStateException("the report is interrupted");
+            }
+            return Optional.ofNullable(seen.get(key));
+        }
+
+        @Override
+        void put(int key, byte[] value) {
+            remove(key);
+        }
+
+        @Override
+        void remove(int key) {
+            throw new IllegalStateException("a report must not change the state");
+        }
+
+        @Override
+        public Table state() {
+            return this;
+        }
+
+        @Override
+        public void close() {
+            isClosed = !has(StoreFlaw.NEVER_STOPS_A_REPORT);
+        }
     }
 
     private static void write(Map<Integer, byte[]> entries, OutputStream target) throws IOException {

@@ -32,7 +32,8 @@ public final class RocksStore implements Store<KeyValues> {
     private final Pieces pieces = new GuardedPieces();
     private final KeyValues state = new State(true);
     private final KeyValues readOnlyState = new State(false);
-    private final Set<View> views = ConcurrentHashMap.newKeySet();
+    private final Set<Export> exports = ConcurrentHashMap.newKeySet();
+    private final Set<ReportView> views = ConcurrentHashMap.newKeySet();
 
     private WriteBatchWithIndex transaction = new WriteBatchWithIndex(true);
     private long changes;
@@ -141,9 +142,18 @@ public final class RocksStore implements Store<KeyValues> {
     @Override
     public Frozen freeze() throws IOException {
         return guarded(() -> {
-            View view = new View(database, views::remove);
+            Export export = new Export(database, exports::remove);
+            exports.add(export);
+            return export;
+        });
+    }
+
+    @Override
+    public Optional<View<KeyValues>> view() throws IOException {
+        return guarded(() -> {
+            ReportView view = new ReportView(database, views::remove);
             views.add(view);
-            return view;
+            return Optional.of(view);
         });
     }
 
@@ -151,7 +161,7 @@ public final class RocksStore implements Store<KeyValues> {
     public void clear() throws IOException {
         endTransaction(() -> {
             pieceKeys.rollBack();
-            database.clear(!views.isEmpty());
+            database.clear(!exports.isEmpty() || !views.isEmpty());
         });
     }
 
@@ -169,7 +179,8 @@ public final class RocksStore implements Store<KeyValues> {
             requireNoScan();
             if (!closed) {
                 closed = true;
-                views.forEach(View::close);
+                exports.forEach(Export::close);
+                views.forEach(ReportView::close);
                 transaction.close();
                 flushIfPossible();
                 try {

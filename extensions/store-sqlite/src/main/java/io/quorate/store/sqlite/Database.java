@@ -43,6 +43,20 @@ final class Database implements AutoCloseable {
         return new Database(file.toUri().toASCIIString(), true);
     }
 
+    /** Opens a connection with a read transaction, which keeps the content of the last commit. */
+    static Database atLastCommit(Path file) throws SQLException {
+        Database database = reading(file);
+        try {
+            database.run("begin");
+            // Only the first read fixes the content.
+            database.run("select 1 from sqlite_schema limit 1");
+            return database;
+        } catch (SQLException e) {
+            database.close();
+            throw e;
+        }
+    }
+
     static Database inMemory() throws SQLException {
         return new Database(":memory:", false);
     }

@@ -46,25 +46,12 @@ final class Export implements SnapshotFormat.Frozen {
     }
 
     static Export open(Path file) throws SQLException {
-        return open(file, false);
+        return new Export(Database.atLastCommit(file), false);
     }
 
     /** Returns a view that writes the same bytes, and then runs an {@link Inspection}. */
     static Export inspecting(Path file) throws SQLException {
-        return open(file, true);
-    }
-
-    private static Export open(Path file, boolean inspects) throws SQLException {
-        Database database = Database.reading(file);
-        try {
-            database.run("begin");
-            // Only the first read fixes the content.
-            database.run("select 1 from sqlite_schema limit 1");
-            return new Export(database, inspects);
-        } catch (SQLException e) {
-            database.close();
-            throw e;
-        }
+        return new Export(Database.atLastCommit(file), true);
     }
 
     @Override

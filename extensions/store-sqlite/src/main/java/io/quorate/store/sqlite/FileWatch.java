@@ -26,6 +26,7 @@ final class FileWatch implements Closeable {
 
     private final Path file;
     private final DirectoryLock lock;
+    private final Runnable closeViews;
     private final Seen seenLock;
 
     /** Null until {@link #begin}. */
@@ -56,9 +57,10 @@ final class FileWatch implements Closeable {
         }
     }
 
-    FileWatch(Path file, DirectoryLock lock) throws IOException {
+    FileWatch(Path file, DirectoryLock lock, Runnable closeViews) throws IOException {
         this.file = file;
         this.lock = lock;
+        this.closeViews = closeViews;
         seenLock = Seen.of(lock.file());
     }
 
@@ -115,7 +117,8 @@ final class FileWatch implements Closeable {
         Seen before = seenFile;
         seenFile = lookAtFile();
         Seen wal = Seen.of(sibling(file, "-wal"));
-        if (!wal.isSameFile(seenWal) || !Seen.of(sibling(file, "-shm")).isSameFile(seenIndex)) {
+        if (isReplaced(wal)) {
+            closeViews.run(); // A reader would prevent the renewal.
             renewWal(database);
         } else {
             seenWal = wal;
@@ -123,6 +126,20 @@ final class FileWatch implements Closeable {
                 lock.setNote(commits);
             }
         }
+    }
+
+    /** Returns the size of the WAL, and fails if a new connection would open other files than the store has. */
+    long checkForReader() throws IOException {
+        lookAtFile();
+        Seen wal = Seen.of(sibling(file, "-wal"));
+        if (isReplaced(wal)) {
+            throw new IOException("another program has deleted or replaced the write-ahead log of " + file);
+        }
+        return wal.size;
+    }
+
+    private boolean isReplaced(Seen wal) throws IOException {
+        return !wal.isSameFile(seenWal) || !Seen.of(sibling(file, "-shm")).isSameFile(seenIndex);
     }
 
     private Seen lookAtFile() throws IOException {

@@ -20,7 +20,8 @@ import java.util.Optional;
  *   <li>{@link ConstraintException} if the statement violates a constraint. In a version with
  *       {@code StateMachine.failingAlone}, a command also gets it for the other errors that values cause;
  *   <li>{@link IllegalArgumentException} for a mistake in the statement, its values or the type. This includes SQL that
- *       is not deterministic, that ends the transaction, or that writes or takes more than 5 s within a read;
+ *       is not deterministic, that ends the transaction, or that writes or takes more than 5 s within a read. A
+ *       {@link io.quorate.api.Report} has no such limit;
  *   <li>{@link java.io.UncheckedIOException} if the database fails.
  * </ul>
  *

@@ -11,6 +11,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Keeps the state of a replica in the SQLite database {@code state.db}.
@@ -28,18 +30,22 @@ public final class SqliteStore implements Store<Sql> {
     /** The version of the layout of the database, which is the key of the position's row. */
     private static final long FORMAT = 1;
 
+    /** The size to which SQLite cuts its WAL when that begins anew. It can only do so between two views. */
+    private static final long WAL_BYTES = 64 << 20;
+
     private static final List<String> SETTINGS = List.of(
             "synchronous = full",
             "fullfsync = on",
             "foreign_keys = on",
             "cache_size = -65536",
-            "journal_size_limit = " + (64 << 20));
+            "journal_size_limit = " + WAL_BYTES);
 
     private final Path file;
 
     /** All that is open, in the order for closing. */
     private final Deque<AutoCloseable> resources;
 
+    private final Set<ReportView> views = ConcurrentHashMap.newKeySet();
     private final FileWatch files;
     private final LibraryWatch libraries = new LibraryWatch();
     private final Library library;
@@ -56,7 +62,7 @@ public final class SqliteStore implements Store<Sql> {
         DirectoryLock lock = DirectoryLock.acquire(directory);
         resources.push(lock);
         FileCheck.run(file, lock.note());
-        files = new FileWatch(file, lock);
+        files = new FileWatch(file, lock, this::closeViews);
         resources.push(files);
         resources.push(libraries);
         Functions functions = new Functions();
@@ -83,6 +89,7 @@ public final class SqliteStore implements Store<Sql> {
         transaction = new Transaction(database, readLimit);
         functions.install(database, transaction::mayRefuse);
         resources.push(transaction::close);
+        resources.push(this::closeViews);
         commands = new Sql(transaction, false);
         reads = commands.forReads();
         pieces = new PieceRows(database, transaction);
@@ -221,6 +228,25 @@ public final class SqliteStore implements Store<Sql> {
     @Override
     public Optional<Pieces> pieces() {
         return Optional.of(pieces);
+    }
+
+    /** Opens a connection for a report. While the write-ahead log has more than 64 MiB, there is only one at a time. */
+    @Override
+    public Optional<View<Sql>> view() throws IOException {
+        if (files.checkForReader() > WAL_BYTES && !views.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            ReportView view = new ReportView(Database.atLastCommit(file), transaction.mayRefuse(), views::remove);
+            views.add(view);
+            return Optional.of(view);
+        } catch (SQLException e) {
+            throw Database.failure(e);
+        }
+    }
+
+    private void closeViews() {
+        views.forEach(ReportView::close);
     }
 
     @Override

@@ -111,7 +111,9 @@ final class Transaction {
     }
 
     private void begin() throws SQLException {
-        database.run("begin immediate");
+        if (!database.connection().isReadOnly()) { // The connection of a view has its transaction already.
+            database.run("begin immediate");
+        }
         isOpen = true;
         mayHaveNewSchema = false;
         changesAtBegin = database.totalChanges();
@@ -474,7 +476,7 @@ final class Transaction {
         }
         if (isOpen && code == Codes.SQLITE_INTERRUPT) {
             String reason = "a statement of a read may take " + readLimit.toMillis()
-                    + " ms, because commands wait for it:" + " add an index, or read fewer rows";
+                    + " ms, because commands wait for it: add an index, or read fewer rows. A Report has no limit";
             return mistake(isRead, sql, reason, e);
         }
         if (isOpen && MISTAKES.contains(code)) {

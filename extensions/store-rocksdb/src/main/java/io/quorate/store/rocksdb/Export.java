@@ -15,16 +15,16 @@ import org.rocksdb.Snapshot;
  * Exports a snapshot of RocksDB. It reads in chunks, each with its own iterator and under this object's lock. So a slow
  * receiver keeps no obsolete files alive, and any thread can close the view safely.
  */
-final class View implements Frozen {
+final class Export implements Frozen {
     private static final int CHUNK_BYTES = 256 << 10;
 
     private final Database database;
-    private final Consumer<View> onClose;
+    private final Consumer<Export> onClose;
     private final Snapshot snapshot;
     private final ReadOptions reads;
     private boolean closed;
 
-    View(Database database, Consumer<View> onClose) {
+    Export(Database database, Consumer<Export> onClose) {
         this.database = database;
         this.onClose = onClose;
         snapshot = database.rocks.getSnapshot();
