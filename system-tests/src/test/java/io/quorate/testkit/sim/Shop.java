@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Query;
+import io.quorate.api.Report;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import java.io.DataInputStream;
@@ -73,6 +74,13 @@ final class Shop {
         @Override
         public Integer ask(Shop shop) {
             return shop.lines.size();
+        }
+    }
+
+    record Lines() implements Report<Shop, List<String>> {
+        @Override
+        public List<String> ask(Shop shop) {
+            return shop.view();
         }
     }
 

@@ -32,6 +32,7 @@ final class ShopHistory {
     final Set<String> failed = new TreeSet<>();
     private final Set<String> dropped = new TreeSet<>();
     private final List<Read> reads = new ArrayList<>();
+    private final Map<Long, List<String>> viewsByIndex = new TreeMap<>();
     private final List<Feed> feeds = new ArrayList<>();
 
     /** The lines at which replicas were degraded, each with one of these replicas. */
@@ -101,6 +102,11 @@ final class ShopHistory {
                 expect(!view.contains(Shop.HALF), node + " shows half a command: " + view);
                 expect(view.size() >= before, node + " shows an outdated state: " + view);
                 expect(view.indexOf("created") == 0, node + " shows a state before its first migration: " + view);
+                expect(
+                        viewsByIndex
+                                .computeIfAbsent(decided.index(), index -> view)
+                                .equals(view),
+                        node + " shows another state at index " + decided.index() + ": " + view);
                 reads.add(new Read((isLinearizable ? "a linearizable read on " : "a read on ") + node, view));
             }
         });

@@ -73,6 +73,11 @@ final class ShopLoad {
             }
         }
         read(random.any(sim.names()), random.any(List.of(Consistency.values())));
+        if (ShopReleases.hasReports(sim.world.setup.seed())) {
+            boolean isLocal = sim.isUp(node) && random.chance(0.7);
+            Client<Shop> client = isLocal ? cluster.replica(node) : remote;
+            history.read((isLocal ? node : "the remote client") + " (a report)", true, client.query(new Shop.Lines()));
+        }
     }
 
     /** Proposes several commands at once, of which most throw before the correction, and some also after it. */

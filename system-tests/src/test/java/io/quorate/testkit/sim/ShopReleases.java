@@ -15,6 +15,7 @@ import java.util.TreeMap;
 final class ShopReleases {
     private final Randomness random;
     private final boolean isStored;
+    private final boolean hasReports;
     private final List<Build> builds = new ArrayList<>();
     private final Map<String, Integer> installed = new TreeMap<>();
     private final Map<String, String> running = new TreeMap<>();
@@ -27,6 +28,7 @@ final class ShopReleases {
     ShopReleases(long seed) {
         random = Randomness.of(seed, "shop releases");
         isStored = seed % 2 == 1;
+        hasReports = hasReports(seed);
         quirky = random.chance(0.3) ? "n3" : "";
         builds.add(new Build(Release.BUGGY, 1));
         if (random.chance(0.3)) {
@@ -35,6 +37,11 @@ final class ShopReleases {
         } else {
             builds.add(new Build(Release.FIXED, 1));
         }
+    }
+
+    /** True for half of the runs with a store, and for a few in memory. */
+    static boolean hasReports(long seed) {
+        return seed % 4 == 3 || seed % 16 == 0;
     }
 
     boolean hasMigration() {
@@ -60,7 +67,8 @@ final class ShopReleases {
     }
 
     private StateMachine<Shop> machine(Release release, int version) {
-        StateMachine<Shop> first = Shop.plain(release, isStored).failingAlone();
+        StateMachine<Shop> plain = Shop.plain(release, isStored).failingAlone();
+        StateMachine<Shop> first = hasReports ? plain.query(5, Shop.Lines.class) : plain;
         return switch (version) {
             case 1 -> first;
             case 2 -> Shop.second(first);

@@ -6,6 +6,7 @@ import io.quorate.spi.support.Invariant;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ final class ShopStore implements Store<Shop> {
     private final Path directory;
     private final Shop shop;
     private final Library library;
+    private final List<View<Shop>> views = new ArrayList<>();
 
     private record Commit(List<String> lines, Optional<byte[]> position, String library) {}
 
@@ -56,7 +58,7 @@ final class ShopStore implements Store<Shop> {
 
     @Override
     public boolean rollback() {
-        clear();
+        shop.lines.clear();
         shop.lines.addAll(last().lines);
         return true;
     }
@@ -73,6 +75,26 @@ final class ShopStore implements Store<Shop> {
     }
 
     @Override
+    public Optional<View<Shop>> view() {
+        Shop copy = new Shop(shop.release);
+        copy.lines.addAll(last().lines);
+        View<Shop> view = new View<>() {
+            @Override
+            public Shop state() {
+                return copy;
+            }
+
+            @Override
+            public void close() {
+                copy.lines.add(Shop.HALF); // Shows if a report on a closed view is answered.
+                views.remove(this);
+            }
+        };
+        views.add(view);
+        return Optional.of(view);
+    }
+
+    @Override
     public Frozen freeze() {
         Shop copy = new Shop(shop.release);
         copy.lines.addAll(last().lines);
@@ -81,6 +103,7 @@ final class ShopStore implements Store<Shop> {
 
     @Override
     public void clear() {
+        Invariant.check(views.isEmpty(), () -> "the content is replaced under a report");
         shop.lines.clear();
     }
 
@@ -91,6 +114,6 @@ final class ShopStore implements Store<Shop> {
 
     @Override
     public void close() {
-        // The open transaction ends with its process.
+        Invariant.check(views.isEmpty(), () -> "the store is closed under a report");
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.testkit.contract;
 
+import static io.quorate.testkit.contract.OtherThreads.inThread;
+import static io.quorate.testkit.contract.OtherThreads.runInThread;
 import static io.quorate.testkit.contract.StorageCase.mustFail;
 import static io.quorate.testkit.contract.StoreHistory.LAST;
 import static io.quorate.testkit.contract.StoreHistory.LOADED;
@@ -24,7 +26,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,8 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * steps, and of the damages to files.
  *
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
- * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false, and those of reports if
- * {@link Store#view} is empty.
+ * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false, those of reports without views.
  *
  * @param <S> the type of the state
  */
@@ -477,15 +477,14 @@ public abstract class StoreContract<S> {
     }
 
     /**
-     * A view for a report shows the last commit, and neither the open transaction nor later commits. That also holds after a
-     * load.
+     * A view for a report shows the last commit, also after a load, and neither the open transaction nor later commits.
      *
      * @throws Exception fails the test
      * @since 0.4.0
      */
     @Test
     public void aReportSeesExactlyOneCommit() throws Exception {
-        views().assertShowOneCommit(directory(), image());
+        new StoreViews<>(this).assertShowOneCommit(directory(), image());
     }
 
     /**
@@ -497,23 +496,18 @@ public abstract class StoreContract<S> {
     @Test
     public void aReportOutlastsRollbacksAndMigrations() throws Exception {
         assumeRollback();
-        views().assertOutlastRollbacks(directory());
+        new StoreViews<>(this).assertOutlastRollbacks(directory());
     }
 
     /**
-     * Another thread closes a view that is in use. Its reads then throw, and the store is unharmed, also by an attempt to
-     * change the view.
+     * Another thread closes a view that is in use. Its reads then throw, and nothing done to a view harms the store.
      *
      * @throws Exception fails the test
      * @since 0.4.0
      */
     @Test
     public void closingItsViewStopsAReport() throws Exception {
-        views().assertCloseWhileInUse(directory());
-    }
-
-    private StoreViews<S> views() {
-        return new StoreViews<>(this);
+        new StoreViews<>(this).assertCloseWhileInUse(directory());
     }
 
     private void assumeRollback() throws IOException {
@@ -570,7 +564,7 @@ public abstract class StoreContract<S> {
     @Tag("process")
     public void aSecondProcessIsRefused() throws Exception {
         image();
-        try (StoreProcess other = start(Task.COMMIT, 2, Map.of())) {
+        try (StoreProcess other = new StoreProcess(getClass(), files(), Task.COMMIT, 2, Map.of())) {
             other.await();
             mustFail(
                     "open of a directory that another process uses",
@@ -787,13 +781,9 @@ public abstract class StoreContract<S> {
         return FaultyLibc.compile(root).environment(files().faulty(), files().trigger(), files().trace());
     }
 
-    private StoreProcess start(Task task, int number, Map<String, String> environment) throws IOException {
-        return new StoreProcess(getClass(), files(), task, number, environment);
-    }
-
     /** Runs a task in another process, and kills that process. */
     private StoreProcess run(Task task, int number, Map<String, String> environment) throws Exception {
-        try (StoreProcess process = start(task, number, environment)) {
+        try (StoreProcess process = new StoreProcess(getClass(), files(), task, number, environment)) {
             process.await();
             return process;
         }
@@ -806,24 +796,5 @@ public abstract class StoreContract<S> {
                         "%s differs from byte %s on; it has %s bytes, and should have %s",
                         what, difference, found.length, expected.length)
                 .isNegative();
-    }
-
-    /** A use of the store. */
-    private interface Use {
-        void run() throws IOException;
-    }
-
-    private static void runInThread(Use use) throws Exception {
-        inThread(() -> {
-                    use.run();
-                    return true;
-                })
-                .get();
-    }
-
-    private static <T> FutureTask<T> inThread(Callable<T> call) {
-        FutureTask<T> task = new FutureTask<>(call);
-        new Thread(task, "store").start();
-        return task;
     }
 }

@@ -31,8 +31,7 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
                         () -> slowness.applyAsInt(Lane.APPLIER) * random.below(taskMicros),
                         world.hasSlowTasks),
                 new SimLane(scheduler, () -> disk.latency(random, slowness.applyAsInt(Lane.SNAPSHOTS))),
-                new SimLane(
-                        scheduler, () -> random.below(random.chance(0.01) ? SLOW_SUBSCRIBER_MICROS : APPLY_MICROS)),
+                new SimLane(scheduler, () -> random.below(random.chance(0.01) ? SLOW_SUBSCRIBER_MICROS : APPLY_MICROS)),
                 new SimLane(scheduler, () -> random.below(random.chance(0.1) ? SLOW_REPORT_MICROS : APPLY_MICROS)));
     }
 

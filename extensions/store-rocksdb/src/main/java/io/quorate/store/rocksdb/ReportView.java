@@ -75,7 +75,8 @@ final class ReportView implements Store.View<KeyValues>, KeyValues {
         });
         try {
             Optional<Map.Entry<byte[], byte[]>> entry = guarded(() -> take(entries));
-            while (entry.isPresent() && visitor.test(entry.get().getKey(), entry.get().getValue())) {
+            while (entry.isPresent()
+                    && visitor.test(entry.get().getKey(), entry.get().getValue())) {
                 entry = guarded(() -> take(entries));
             }
         } finally {

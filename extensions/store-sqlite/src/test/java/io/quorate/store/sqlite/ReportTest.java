@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class ReportTest {
     private static final Semaphore BEGUN = new Semaphore(0);
     private static final Semaphore ENDED = new Semaphore(0);
-    private static final List<Semaphore> MAY_END = Stream.generate(() -> new Semaphore(0)).limit(7).toList();
+    private static final List<Semaphore> MAY_END =
+            Stream.generate(() -> new Semaphore(0)).limit(7).toList();
 
     @TempDir
     Path directory;
@@ -48,7 +49,8 @@ class ReportTest {
             BEGUN.release();
             try {
                 return db.one(
-                        Long.class, "with recursive n(i) as (select 1 union all select i + 1 from n) select max(i) from n");
+                        Long.class,
+                        "with recursive n(i) as (select 1 union all select i + 1 from n) select max(i) from n");
             } finally {
                 ENDED.release();
             }
