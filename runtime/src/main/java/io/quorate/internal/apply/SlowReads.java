@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -12,11 +13,16 @@ public final class SlowReads {
     private static final GuardedLogger LOG = new GuardedLogger(SlowReads.class);
     private static final long SLOW_MILLIS = 100;
 
-    private final WarningLimiter warnings = new WarningLimiter(LOG::warn);
+    private final WarningLimiter warnings;
     private final NodeId node;
     private final LongSupplier nanos;
 
     public SlowReads(NodeId node, LongSupplier nanos) {
+        this(node, nanos, LOG::warn);
+    }
+
+    SlowReads(NodeId node, LongSupplier nanos, Consumer<String> log) {
+        this.warnings = new WarningLimiter(log);
         this.node = node;
         this.nanos = nanos;
     }

@@ -85,4 +85,17 @@ class CommitTimesTest {
         times.handed(5_000, 1 << 20, false);
         assertThat(times.isDue()).isTrue();
     }
+
+    @Test
+    void reportsGetACommitAfterAPauseOfFiveTicks() {
+        times.wanted();
+        for (int i = 0; i < 5; i++) {
+            assertThat(times.isDue()).isFalse();
+            times.tick();
+        }
+        assertThat(times.isDue()).isTrue();
+        times.requested();
+        times.wanted();
+        assertThat(times.isDue()).isFalse();
+    }
 }
