@@ -43,6 +43,10 @@ final class MachineCopy<S> implements Context, AutoCloseable {
     record Effect(ByteBuffer result, ByteBuffer state, Map<Long, Timer> timers, long lastTimer, int version) {}
 
     final Application<S> application;
+
+    /** True if the migration of version 1 has asked for the date, which a replica does not know there. */
+    boolean wasAskedTooEarly;
+
     private final Optional<ScratchStore> store;
     private final TreeMap<Long, Timer> timers = new TreeMap<>();
     private long lastTimer;
@@ -66,9 +70,7 @@ final class MachineCopy<S> implements Context, AutoCloseable {
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
-            if (wasAskedForDate) {
-                throw new AssertionError(Application.NO_DATE_YET);
-            }
+            wasAskedTooEarly = wasAskedForDate;
         }
         switchTo(first);
         return effect();

@@ -2,6 +2,8 @@ package io.quorate.testkit;
 
 import io.quorate.api.Command;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.format.Application;
+import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.testkit.MachineCopy.Effect;
 import io.quorate.testkit.MachineCopy.Entry;
 import io.quorate.testkit.MachineCopy.Timer;
@@ -238,6 +240,9 @@ public final class StateMachineCheck<S> {
         effects.clear();
         try (MachineCopy<S> copy = new MachineCopy<>(machine)) {
             effects.add(guarded(copy, Entry.BEGINNING, () -> copy.begin(history.version())));
+            if (copy.wasAskedTooEarly) {
+                new GuardedLogger(StateMachineCheck.class).warn("{}", Application.NO_DATE_YET);
+            }
             history.before().forEach(position -> propose(copy, commands.get(position), position));
             if (history.version() < machine.version()) {
                 apply(copy, advance(copy), 0, Optional.empty());

@@ -1,7 +1,6 @@
 package io.quorate.system.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
@@ -86,15 +85,13 @@ class MigrationTimeTest {
         assertThat(dates(cluster)).containsExactly(cluster.date());
     }
 
-    /** The logs of all releases build on this date, so the check refuses it instead. */
+    /** The logs of all releases build on this date, and the check of release 0.3.0 accepts the call. */
     @Test
-    void theFirstMigrationStillSees1970AndTheCheckSaysWhatToDo() {
+    void theFirstMigrationStillSees1970AndPassesTheCheck() {
         StateMachine<Diary> early = PLAIN.migration((diary, context) -> diary.dates.add(context.date()));
 
         assertThat(dates(TestCluster.of(1, early))).containsExactly(Instant.EPOCH);
-        assertThatThrownBy(() -> StateMachineCheck.run(early, List.of()))
-                .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll("1970", "context.after(Duration.ZERO", "Instant.EPOCH");
+        assertThat(StateMachineCheck.run(early, List.of())).hasSize(8);
         assertThat(StateMachineCheck.run(SECOND, List.of(new Note()))).hasSize(8);
     }
 }
