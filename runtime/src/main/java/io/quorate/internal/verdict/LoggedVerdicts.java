@@ -265,6 +265,13 @@ public final class LoggedVerdicts implements LogListener {
         return judged;
     }
 
+    /** True if a log that was just read has the marker, or successes, which are rare before it. */
+    boolean seemsMarked() {
+        return firstMarker() < Long.MAX_VALUE
+                || byPosition.values().stream()
+                        .anyMatch(logged -> logged.verdict.failure().isEmpty());
+    }
+
     /** Returns the last entry with any verdict. */
     long lastSubject() {
         return bySubject.isEmpty() ? judged : Math.max(judged, bySubject.lastKey());

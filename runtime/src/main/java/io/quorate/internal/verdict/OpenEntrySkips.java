@@ -71,6 +71,8 @@ final class OpenEntrySkips {
     private long firstOpen() {
         if (!isAlone()) {
             return trials.firstOpen();
+        } else if (!log.seemsMarked()) {
+            return Long.MAX_VALUE;
         }
         // No state is loaded, so only the log can tell. The order is dropped later if the entry turns out not to be open.
         return replica.application().failsAlone(replica.application().version())
