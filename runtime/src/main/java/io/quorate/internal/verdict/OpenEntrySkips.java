@@ -74,7 +74,8 @@ final class OpenEntrySkips {
         } else if (!log.seemsMarked()) {
             return Long.MAX_VALUE;
         }
-        // No state is loaded, so only the log can tell. The order is dropped later if the entry turns out not to be open.
+        // No state is loaded, so only the log can tell. The order is dropped later if the entry turns out not to be
+        // open.
         return replica.application().failsAlone(replica.application().version())
                 ? log.firstCommandAfter(log.lastSubject())
                 : log.firstSwitchAfter(log.lastSubject());

@@ -164,8 +164,10 @@ final class FailingCommands {
      */
     private boolean needsTheCorrection(String node, Optional<String> faulty) {
         long last = sim.replicaStatus(node).map(ReplicaStatus::last).orElse(Long.MAX_VALUE);
-        long droppedByFaulty = faulty.flatMap(sim::replicaStatus).map(ReplicaStatus::base).orElse(0L);
-        return degraded().stream().anyMatch(one -> one.equals(node) || Math.max(status(one).base(), droppedByFaulty) > last);
+        long droppedByFaulty =
+                faulty.flatMap(sim::replicaStatus).map(ReplicaStatus::base).orElse(0L);
+        return degraded().stream()
+                .anyMatch(one -> one.equals(node) || Math.max(status(one).base(), droppedByFaulty) > last);
     }
 
     /** Corrects the degraded nodes, waits until nothing is decided any more, and returns the state of all members. */
