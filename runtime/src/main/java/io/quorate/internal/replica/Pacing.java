@@ -15,6 +15,7 @@ import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.OpenCommands;
 import io.quorate.internal.verdict.FailingAlone;
 import io.quorate.internal.wire.Outbox;
+import io.quorate.spi.Ballot;
 import io.quorate.spi.Status;
 
 /**
@@ -67,8 +68,10 @@ final class Pacing implements Component {
     /** True if a tick has come meanwhile. */
     private boolean isOverdue;
 
-    /** The end of the log after the last turn. */
+    /** The end of the log and the promise after the last turn. */
     private long last;
+
+    private Ballot promised = Ballot.BOTTOM;
 
     Pacing(
             NodeId self,
@@ -142,9 +145,11 @@ final class Pacing implements Component {
 
     // The write
 
-    /** Keeps the write of a turn from beginning before {@link #releaseWrite}. */
-    void holdWrite() {
-        writer.hold(failingAlone != FailingAlone.NONE);
+    /** Keeps the write of a turn from beginning before {@link #releaseWrite}. That of a new promise never waits. */
+    void holdWrite(Status status) {
+        boolean goesOnLeading =
+                status.role() == Role.LEADER && status.promised().equals(promised);
+        writer.hold(goesOnLeading && failingAlone != FailingAlone.NONE);
     }
 
     /** Lets new entries wait for the leader's verdict, which would otherwise need a sync of its own on each replica. */
@@ -152,6 +157,7 @@ final class Pacing implements Component {
         holds = !isOverdue && (holds || status.last() > last) && failingAlone.awaitsOwnVerdict();
         isOverdue = false;
         last = status.last();
+        promised = status.promised();
         writer.hold(holds);
     }
 

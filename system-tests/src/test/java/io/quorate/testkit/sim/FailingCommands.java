@@ -184,8 +184,13 @@ final class FailingCommands {
             }
             if (isQuiet(decided)) {
                 List<String> members = members();
-                List<List<String>> views = members.stream().map(cluster::view).toList();
-                if (isQuiet(decided)) {
+                List<Outcome<List<String>>> reads = members.stream()
+                        .map(node -> cluster.done(cluster.replica(node).read(Shop::view))
+                                .join())
+                        .toList();
+                if (isQuiet(decided)) { // Otherwise a late change may have removed one of them.
+                    List<List<String>> views =
+                            reads.stream().map(Outcome::orThrow).toList();
                     Invariant.check(
                             views.stream().distinct().count() == 1, () -> members + " differ in silence: " + views);
                     return views.get(0);
