@@ -81,7 +81,7 @@ class LimitsTest {
     }
 
     private void export() throws IOException {
-        try (View view = new View(database, closed -> {})) {
+        try (Export view = new Export(database, closed -> {})) {
             view.save(new OutputStream() {
                 @Override
                 public void write(int one) {
