@@ -37,6 +37,9 @@ import java.util.TreeMap;
 public final class LoggedVerdicts implements LogListener {
     private static final int READ_BYTES = 1 << 20;
 
+    /** A start also reads some entries that are applied already, for {@link #seemsMarked}. */
+    private static final int EARLIER = 16;
+
     /** The first verdict on each entry, by the index of that entry and by its own. */
     private final TreeMap<Long, Logged> bySubject = new TreeMap<>();
 
@@ -94,7 +97,7 @@ public final class LoggedVerdicts implements LogListener {
         long base = recovered.recovery().base().index();
         long last = recovered.recovery().log().last();
         try {
-            for (long next = Math.max(base, recovered.snapshots().first()) + 1; next <= last; ) {
+            for (long next = Math.max(base, recovered.snapshots().first() - EARLIER) + 1; next <= last; ) {
                 EntryBlock block = storage.read(next, last, READ_BYTES);
                 append(next, block);
                 next += block.count();
