@@ -167,6 +167,7 @@ class LeaderVerdictTest {
     void aCorrectedFollowerSkipsWhatFailsOnTheLeader() {
         cluster.upgrade(third, machine(Release.FIXED));
         cluster.untilAllServe();
+        hang(leader, 200_000); // The command is decided long before its verdict.
         failure(propose(third, "bug"));
         assertViews(sim.names(), "created", "first");
     }
