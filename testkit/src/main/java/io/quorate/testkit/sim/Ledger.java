@@ -10,6 +10,7 @@ import io.quorate.api.Store;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.internal.oracle.TimeOracle;
+import io.quorate.testkit.internal.oracle.TimeOracle.Reading;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -49,8 +50,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     public record Line(String text) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
-            ledger.oracle.commands.put(context.index(), this);
-            View result = ledger.apply(context, text);
+            View result = ledger.apply(this, context, text);
             if (ledger.hasAlarms && context.index() % 5 == 0) {
                 ledger.setAlarm(context);
             }
@@ -66,9 +66,8 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Newer(String text) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
-            ledger.oracle.commands.put(context.index(), this);
             ledger.expect(2, context, text);
-            return ledger.apply(context, text);
+            return ledger.apply(this, context, text);
         }
     }
 
@@ -76,9 +75,8 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Newest(Note note) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
-            ledger.oracle.commands.put(context.index(), this);
             ledger.expect(3, context, note.text);
-            return ledger.apply(context, note.text);
+            return ledger.apply(this, context, note.text);
         }
     }
 
@@ -109,9 +107,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Alarm(long by) implements Command<Ledger, Void> {
         @Override
         public Void apply(Ledger ledger, Context context) {
-            ledger.oracle.commands.put(context.index(), this);
-            ledger.judge(() -> ledger.times.fired(ledger.node, by, context));
-            ledger.apply(context, "timer of " + by);
+            Reading reading = Reading.of(context);
+            ledger.report(context.index(), () -> ledger.times.fired(ledger.node, by, reading));
+            ledger.apply(this, context, "timer of " + by);
             return null;
         }
     }
@@ -120,7 +118,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Look() implements Query<Ledger, View> {
         @Override
         public View ask(Ledger ledger) {
-            return ledger.view;
+            return ledger.view();
         }
     }
 
@@ -128,7 +126,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Reached(long count) implements Query<Ledger, Optional<View>> {
         @Override
         public Optional<View> ask(Ledger ledger) {
-            return Optional.of(ledger.view).filter(view -> view.count >= count);
+            return Optional.of(ledger.view()).filter(view -> view.count >= count);
         }
     }
 
@@ -146,6 +144,8 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     private final boolean hasAlarms;
     /** The object by which the simulator observes the process. It shows the view of the states that follow it. */
     private final Ledger observed;
+
+    private final UnseenEffects unseen;
 
     private View view = View.EMPTY;
     /** The version of the last migration; 0 without migrations. */
@@ -170,6 +170,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
                 || (world.features.isEmpty()
                         && Randomness.of(world.setup.seed(), "alarms").chance(0.3));
         this.observed = observed.orElse(this);
+        this.unseen = observed.map(first -> first.unseen).orElseGet(UnseenEffects::new);
     }
 
     private boolean has(Ingredient feature) {
@@ -183,6 +184,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** A replica undoes a command by a new state. */
     private Ledger empty() {
+        unseen.undo();
         return has(Ingredient.FAILING_COMMANDS) || has(Ingredient.MIGRATIONS)
                 ? new Ledger(node, release, world, Optional.of(this))
                 : this;
@@ -252,22 +254,39 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
-    private View apply(Context context, String command) {
+    /** Tells the oracles of an effect. If a leader may undo it, this waits until somebody can see it. */
+    private void report(long index, Runnable effect) {
+        if (has(Ingredient.FAILING_COMMANDS)) {
+            unseen.add(index, () -> judge(effect));
+        } else {
+            judge(effect);
+        }
+    }
+
+    /** Notes that the replica calls all entries up to an index applied. */
+    void applied(long index) {
+        unseen.showUpTo(index);
+    }
+
+    private View apply(Command<?, ?> source, Context context, String command) {
         // Each version counts differently, so a replica without it would soon have another state.
         int version = Math.min(release.version(), context.version());
         View before = view;
         view = view.then(command + "!".repeat(version - 1));
         observed.view = view;
         extended |= SimRelease.isOfNewType(command);
-        judge(() -> {
-            Invariant.check(
-                    schema == (has(Ingredient.MIGRATIONS) ? version : 0),
-                    () -> node + " applies " + command + " of version " + version + " to the schema " + schema);
-            oracle.applied(node, context.index(), command, view);
-            oracle.read(context.index() - 1, before);
-            times.applied(node, command, context);
+        judge(() -> Invariant.check(
+                schema == (has(Ingredient.MIGRATIONS) ? version : 0),
+                () -> node + " applies " + command + " of version " + version + " to the schema " + schema));
+        View after = view;
+        Reading reading = Reading.of(context);
+        report(reading.index(), () -> {
+            oracle.commands.put(reading.index(), source);
+            oracle.applied(node, reading.index(), command, after);
+            oracle.read(reading.index() - 1, before);
+            times.applied(node, command, reading);
         });
-        return view;
+        return after;
     }
 
     private void setAlarm(Context context) {
@@ -280,13 +299,14 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         if (index % 15 == 0) {
             context.cancel(timer);
         } else {
-            times.set(index, delay + (isDate ? context.date().toEpochMilli() : context.time()), isDate);
+            long due = delay + (isDate ? context.date().toEpochMilli() : context.time());
+            report(index, () -> times.set(index, due, isDate));
         }
     }
 
     @Override
     public void save(Ledger state, OutputStream out) throws IOException {
-        save(state.view, state.schema, state.extended, out);
+        save(state.view(), state.schema, state.extended, out);
     }
 
     /** Writes a state. The next release uses a negative count, which the current release never does. */
@@ -309,12 +329,14 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** Loads a snapshot into this object. */
     void replace(InputStream in) throws IOException {
+        unseen.undo();
         read(in);
         observed.view = view;
         oracle.restored(node, view);
     }
 
     void clear() {
+        unseen.undo();
         view = View.EMPTY;
         schema = 0;
         extended = false;
@@ -334,7 +356,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     @Override
     public Optional<Frozen> freeze(Ledger state) {
-        View now = state.view;
+        View now = state.view();
         int migrated = state.schema;
         boolean ofNextFormat = state.extended;
         return Optional.of(out -> save(now, migrated, ofNextFormat, out));
@@ -347,6 +369,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** Returns the present view. */
     public View view() {
+        unseen.showAll();
+        return view;
+    }
+
+    /** Returns the view for the simulator itself. It may contain a trial, which nobody else can see. */
+    View peek() {
         return view;
     }
 }

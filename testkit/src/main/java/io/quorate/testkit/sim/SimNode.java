@@ -130,6 +130,7 @@ final class SimNode {
                     clocks,
                     random::nextLong,
                     this));
+            lanes.loop().afterEachTurn(() -> ledger.applied(replica.status().applied()));
         }
 
         private StateMachine<?> ofLedger() {
@@ -200,7 +201,7 @@ final class SimNode {
                 world.scheduler.after(AFTER_PROMISE_MICROS, trap);
             }
             if (world.isLosingData()) {
-                world.checked(() -> world.service.turned(place, replica.status(), ledger.view()));
+                world.checked(() -> world.service.turned(place, replica.status(), ledger.peek()));
             }
             view.ifPresent(seen -> world.judged(() -> {
                 seen.turned(now, lanes.diskIsIdle());
@@ -607,7 +608,7 @@ final class SimNode {
     List<Object> state() {
         return List.of(
                 status().flatMap(Status::leader),
-                life.map(now -> now.ledger.view()),
+                life.map(now -> now.ledger.peek()),
                 replicaStatus().map(ReplicaStatus::applied));
     }
 }

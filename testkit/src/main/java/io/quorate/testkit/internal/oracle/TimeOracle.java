@@ -44,9 +44,9 @@ public final class TimeOracle {
     }
 
     /** The time of a command. */
-    private record Reading(long time, Instant date) {
-        static Reading of(Context context) {
-            return new Reading(context.time(), context.date());
+    public record Reading(long index, long time, Instant date) {
+        public static Reading of(Context context) {
+            return new Reading(context.index(), context.time(), context.date());
         }
     }
 
@@ -78,9 +78,8 @@ public final class TimeOracle {
         sent.putIfAbsent(command, clocks.now());
     }
 
-    public void applied(NodeId node, String command, Context context) {
-        Reading reading = Reading.of(context);
-        Reading other = readings.putIfAbsent(context.index(), reading);
+    public void applied(NodeId node, String command, Reading reading) {
+        Reading other = readings.putIfAbsent(reading.index, reading);
         if (ended) {
             return;
         } else if (other != null) {
@@ -89,15 +88,15 @@ public final class TimeOracle {
                     () -> node + " applies " + command + " at " + reading + ", another node at " + other);
             return;
         }
-        Map.Entry<Long, Reading> before = readings.lowerEntry(context.index());
+        Map.Entry<Long, Reading> before = readings.lowerEntry(reading.index);
         Invariant.check(
                 before == null
                         || (before.getValue().time <= reading.time && !reading.date.isBefore(before.getValue().date)),
-                () -> "the time goes back from " + before + " to " + reading + " at " + context.index());
+                () -> "the time goes back from " + before + " to " + reading);
         Invariant.check(
                 trustsOneClock || reading.date.toEpochMilli() <= clocks.today() + MOST_AHEAD,
-                () -> "a wrong clock moves the calendar to " + reading + " at " + context.index());
-        checkLeases(command, context.index(), reading);
+                () -> "a wrong clock moves the calendar to " + reading);
+        checkLeases(command, reading.index, reading);
     }
 
     private void checkLeases(String command, long index, Reading reading) {
@@ -118,15 +117,13 @@ public final class TimeOracle {
         alarms.putIfAbsent(by, new Alarm(due, isDate, 0));
     }
 
-    public void fired(NodeId node, long by, Context context) {
-        Reading now = Reading.of(context);
+    public void fired(NodeId node, long by, Reading now) {
         Alarm alarm = alarms.get(by);
         Invariant.check(
-                ended || (alarm != null && alarm.isDue(now) && (alarm.fired == 0 || alarm.fired == context.index())),
-                () -> node + " applies the timer of " + by + " at " + context.index() + " and " + now + ", but it is "
-                        + alarm);
+                ended || (alarm != null && alarm.isDue(now) && (alarm.fired == 0 || alarm.fired == now.index)),
+                () -> node + " applies the timer of " + by + " at " + now + ", but it is " + alarm);
         if (alarm != null) {
-            alarms.put(by, new Alarm(alarm.due, alarm.isDate, context.index()));
+            alarms.put(by, new Alarm(alarm.due, alarm.isDate, now.index));
         }
     }
 
