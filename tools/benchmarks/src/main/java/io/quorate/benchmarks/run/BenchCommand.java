@@ -34,6 +34,7 @@ import picocli.CommandLine.Spec;
             IdleCommand.class,
             GroupsCommand.class,
             StoredCommand.class,
+            BusyCommand.class,
             CatchUpCommand.class,
             MicroCommand.class
         })

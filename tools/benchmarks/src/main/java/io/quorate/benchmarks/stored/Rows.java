@@ -2,10 +2,14 @@ package io.quorate.benchmarks.stored;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Report;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
+import io.quorate.coordination.Coordination;
 import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** The measured application: rows of random bytes, each of which begins with a counter. */
 final class Rows {
@@ -15,7 +19,13 @@ final class Rows {
     private Rows() {}
 
     static StateMachine<Table> machine(Store.Opener<Table> opener) {
-        return StateMachine.stored(opener).command(1, Fill.class).command(2, Touch.class);
+        return StateMachine.stored(opener)
+                .command(1, Fill.class)
+                .command(2, Touch.class)
+                .command(3, SlowTouch.class)
+                .command(4, Scatter.class)
+                .query(5, Scan.class)
+                .with(100, Coordination.MACHINE);
     }
 
     /** Generates one megabyte of rows, so that a large database needs only a small log. */
@@ -45,6 +55,42 @@ final class Rows {
             long count = row.getLong(0) + 1;
             table.put(key, row.putLong(0, count).array());
             return count;
+        }
+    }
+
+    /** A {@link Touch} that also waits for 2 ms, as for a disk. So the applier limits the rate, and not the shared processors. */
+    record SlowTouch(long key) implements Command<Table, Long> {
+        @Override
+        public Long apply(Table table, Context context) {
+            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2);
+            while (System.nanoTime() - end < 0) { // A park may end early.
+                LockSupport.parkNanos(end - System.nanoTime());
+            }
+            return new Touch(key).applyTo(table);
+        }
+    }
+
+    /** Touches 25 random rows, so that the write-ahead log grows quickly. */
+    record Scatter(long rows) implements Command<Table, Long> {
+        @Override
+        public Long apply(Table table, Context context) {
+            return new SplittableRandom(context.index())
+                    .longs(25, 0, rows)
+                    .map(key -> new Touch(key).applyTo(table))
+                    .sum();
+        }
+    }
+
+    /** Reads the rows again and again for some time, and returns the number of bytes. */
+    record Scan(long rows, long millis) implements Report<Table, Long> {
+        @Override
+        public Long ask(Table table) {
+            long begin = System.nanoTime();
+            long bytes = 0;
+            for (long key = 0; System.nanoTime() - begin < TimeUnit.MILLISECONDS.toNanos(millis); key++) {
+                bytes += table.get(key % rows).orElseThrow().length;
+            }
+            return bytes;
         }
     }
 }

@@ -5,12 +5,14 @@ import com.typesafe.config.ConfigRenderOptions;
 import io.quorate.api.Client;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
+import io.quorate.api.StateMachine;
 import io.quorate.benchmarks.stored.StoredNode.Request;
 import io.quorate.client.Clients;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +47,7 @@ final class StoredCluster implements AutoCloseable {
                 "members", members().stream().collect(Collectors.toMap(NodeHandle::name, NodeHandle::address)),
                 "storage-file.directory", node.directory().resolve("log").toString(),
                 "state.directory", node.directory().resolve("state").toString(),
-                "clients.allow.anonymous", List.of("Fill", "Touch"),
+                "clients.allow.anonymous", List.of("Fill", "Touch", "SlowTouch", "Scatter", "Scan", "coordination"),
                 "snapshots.transfer-rate", "1GiB");
         return ConfigFactory.parseMap(values).atKey("quorate").root().render(ConfigRenderOptions.concise());
     }
@@ -106,7 +108,15 @@ final class StoredCluster implements AutoCloseable {
 
     Client<Table> connect() {
         return Clients.to(members().stream().map(NodeHandle::address).toArray(String[]::new))
-                .connect(Rows.machine(directory -> new TableStore(settings.database(), directory)));
+                .connect(machine());
+    }
+
+    Client<Table> connect(NodeHandle node, Duration deadline) {
+        return Clients.to(node.address()).deadline(deadline).connect(machine());
+    }
+
+    private StateMachine<Table> machine() {
+        return Rows.machine(directory -> new TableStore(settings.database(), directory));
     }
 
     @Override

@@ -64,6 +64,10 @@ public final class StoredTrial implements AutoCloseable {
         this.cluster = new StoredCluster(settings, directory);
     }
 
+    StoredCluster cluster() {
+        return cluster;
+    }
+
     /** Starts the replicas, and fills their databases. */
     public String fill() throws IOException, InterruptedException {
         long begin = System.nanoTime();

@@ -12,11 +12,27 @@ import java.util.function.Function;
 
 /** Offers the store of a database as a {@link Table}. Subclasses can watch its exports and imports. */
 public class TableStore implements Store<Table> {
-    private final Opened opened;
+    private final Opened<?> opened;
 
-    private record Opened(Store<?> store, Table forCommands, Table forReads) {
-        static <S> Opened of(Store<S> store, Function<S, Table> table) {
-            return new Opened(store, table.apply(store.state()), table.apply(store.readOnlyState()));
+    private record Opened<S>(Store<S> store, Function<S, Table> table, Table forCommands, Table forReads) {
+        static <S> Opened<S> of(Store<S> store, Function<S, Table> table) {
+            return new Opened<>(store, table, table.apply(store.state()), table.apply(store.readOnlyState()));
+        }
+
+        Optional<View<Table>> view() throws IOException {
+            return store.view().map(view -> new TableView<>(view, table));
+        }
+    }
+
+    private record TableView<S>(View<S> view, Function<S, Table> table) implements View<Table> {
+        @Override
+        public Table state() {
+            return table.apply(view.state());
+        }
+
+        @Override
+        public void close() {
+            view.close();
         }
     }
 
@@ -36,6 +52,11 @@ public class TableStore implements Store<Table> {
     @Override
     public Table readOnlyState() {
         return opened.forReads();
+    }
+
+    @Override
+    public Optional<View<Table>> view() throws IOException {
+        return opened.view();
     }
 
     @Override

@@ -1,0 +1,72 @@
+package io.quorate.benchmarks.run;
+
+import io.quorate.benchmarks.stored.BusyTrial;
+import io.quorate.benchmarks.stored.Database;
+import io.quorate.benchmarks.stored.StoredTrial;
+import io.quorate.cli.UsageException;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** Measures a cluster whose application keeps it busy. */
+@Command(
+        name = "busy",
+        description = "Measures three processes with SQLite beside long reports, and at 2 and 10 times their capacity."
+                + " Takes about a minute and a half.")
+final class BusyCommand implements Callable<Integer> {
+    private static final int MEGABYTES = 20;
+    private static final int COMMANDS_PER_SECOND = 200;
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    @Spec
+    private CommandSpec spec;
+
+    @Option(
+            names = "--protocol",
+            description = "The protocol to measure; ${DEFAULT-VALUE} by default.",
+            defaultValue = "omnipaxos")
+    private String protocol;
+
+    @Option(
+            names = "--seconds",
+            description = "Seconds for the long report, and for each overload; 10 by default.",
+            defaultValue = "10")
+    private double seconds;
+
+    @Option(
+            names = "--directory",
+            converter = DirectoryOption.class,
+            description = "Directory for the logs and the databases. ${DEFAULT-VALUE} by default.",
+            defaultValue = "benchmarks/target/bench-data")
+    private Path directory;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Mistakes.checkSeconds(seconds);
+        List<String> protocols = Candidates.protocols();
+        UsageException.check(protocols.contains(protocol), Candidates.unknown("protocol", protocol, protocols));
+        Duration round = Duration.ofMillis((long) (seconds * 1000));
+        var settings =
+                new StoredTrial.Settings(Database.SQLITE, MEGABYTES, protocol, 1, round, COMMANDS_PER_SECOND, LIMIT);
+        Path place =
+                Files.createTempDirectory(Files.createDirectories(directory).toAbsolutePath(), "busy");
+        PrintWriter out = new PrintWriter(spec.commandLine().getOut(), true);
+        try {
+            BusyTrial.run(settings, place, out::println);
+            return 0;
+        } catch (IOException e) {
+            out.println("FAILED: " + e.getMessage());
+            return 1;
+        } finally {
+            TrialProcess.delete(place);
+        }
+    }
+}
