@@ -36,11 +36,12 @@ public sealed interface Outcome<R> {
     }
 
     /**
-     * The limit on waiting bytes, reads or callbacks is reached. The command was not proposed. Try again later, or send fewer commands.
+     * More commands wait than the cluster can apply before their deadline, or the limit on waiting bytes, reads or callbacks is
+     * reached. The command was not proposed. Try again later, or send fewer commands.
      *
      * @param pendingBytes the bytes that wait at this moment. Where reads or callbacks are refused, both components are a
      *     limit on their number instead
-     * @param limitBytes the configured limit
+     * @param limitBytes the configured limit. If the command would have waited too long, it equals {@code pendingBytes}
      * @param <R> type of the result
      */
     record Overloaded<R>(long pendingBytes, long limitBytes) implements Outcome<R> {}

@@ -2,6 +2,7 @@ package io.quorate.client.internal;
 
 import io.quorate.api.Command;
 import io.quorate.internal.format.AnswerReader;
+import io.quorate.internal.lanes.Backpressure;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
@@ -39,6 +40,8 @@ abstract class CommandStream implements CallSource {
 
         private boolean isUnderWay;
         private boolean isDone;
+        private long sentAt;
+        boolean wasSent;
         /** Reads the result; null before it has arrived. */
         private AnswerReader reader;
         /** The reason of the last attempt without success. */
@@ -72,6 +75,8 @@ abstract class CommandStream implements CallSource {
         public RemoteRequest request(long id) {
             isUnderWay = true;
             underWay++;
+            sentAt = core.now();
+            wasSent = true;
             long settled = first().sequence - 1;
             kept.sent(settled);
             return new RemoteRequest.Propose(id, session, sequence, settled, bytes);
@@ -89,6 +94,7 @@ abstract class CommandStream implements CallSource {
             if (answer instanceof Value value) {
                 reader = core.contact.reader();
                 adapt(value.bytes());
+                pressure.answered(Backpressure.micros(core.now() - sentAt), underWay);
             } else if (answer instanceof Failure failure) {
                 isUncertain |= failure.cause() == Cause.UNCERTAIN;
                 obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
@@ -107,6 +113,7 @@ abstract class CommandStream implements CallSource {
         public void lost() {
             isUnderWay = false;
             isUncertain = true;
+            pressure.reroute();
             repeat(0);
             returned();
         }
@@ -124,6 +131,7 @@ abstract class CommandStream implements CallSource {
     long nextSequence;
 
     final KeptResults kept = new KeptResults();
+    final Backpressure pressure = Backpressure.ofCommands();
 
     /** The commands that were sent since the stream last went back, in order. Finished ones leave from the front. */
     private final Deque<Entry<?>> sent = new ArrayDeque<>();
@@ -161,6 +169,22 @@ abstract class CommandStream implements CallSource {
             entries.remove();
         }
         return entries.peek();
+    }
+
+    /** Returns the number of commands that wait to be sent. */
+    int unsent() {
+        return unsent.size();
+    }
+
+    /** Returns the next command to send; null if there is none. */
+    Entry<?> firstUnsent() {
+        return firstOf(unsent);
+    }
+
+    /** Gives the commands that were never sent new sequences, from a first one on. */
+    void renumberUnsent(long first) {
+        nextSequence = first;
+        unsent.forEach(entry -> entry.sequence = nextSequence++);
     }
 
     /** Returns all open commands, in order. */
@@ -221,6 +245,7 @@ abstract class CommandStream implements CallSource {
 
     @Override
     public void tick() {
+        pressure.tick(unsent.size());
         if (isQuiet() && (first() == null ? kept.idle(core.contact.serving()) : mustGoBack)) {
             core.ready(this);
         }
@@ -241,7 +266,7 @@ abstract class CommandStream implements CallSource {
                 unsent.addFirst(sent.removeLast());
             }
         }
-        Entry<?> next = underWay < window ? firstOf(unsent) : null;
+        Entry<?> next = underWay < Math.min(window, pressure.window()) ? firstOf(unsent) : null;
         // After a gap, a command would come too early, until all before it are settled.
         if (next == null || (firstOf(sent) != null && sent.peekLast().sequence + 1 != next.sequence)) {
             return null;

@@ -41,6 +41,8 @@ class ImplicitSession extends CommandStream {
         } else if (callbacks.isFull()) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING));
+        } else if (pressure.refuses(unsent())) {
+            return CompletableFuture.completedFuture(overloaded());
         } else if (!core.reserve(bytes.length, memory())) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(core.pendingBytes(), ClientCore.PENDING_BYTES));
@@ -49,6 +51,10 @@ class ImplicitSession extends CommandStream {
         add(proposal);
         openIfNeeded();
         return proposal.future;
+    }
+
+    private <R> Outcome<R> overloaded() {
+        return new Outcome.Overloaded<>(core.pendingBytes(), core.pendingBytes());
     }
 
     /** Returns the limit on the memory for all requests, up to which this session takes commands. */
@@ -130,6 +136,7 @@ class ImplicitSession extends CommandStream {
 
     @Override
     public void tick() {
+        shed();
         for (Entry<?> oldest = first();
                 oldest instanceof Proposal<?> proposal && proposal.deadline <= core.now();
                 oldest = first()) {
@@ -140,6 +147,24 @@ class ImplicitSession extends CommandStream {
             core.ready(this);
         }
         super.tick();
+    }
+
+    /**
+     * Ends the commands that would get their answer too late. The later ones take their sequences, because a gap would have to wait for
+     * all commands under way. That is safe only for sequences that no node has seen.
+     */
+    private void shed() {
+        Entry<?> oldest = firstUnsent();
+        if (oldest == null || oldest.wasSent) {
+            return;
+        }
+        long sequence = oldest.sequence;
+        while (firstUnsent() instanceof Proposal<?> next && pressure.sheds(next.deadline - core.now(), core.deadlineTicks())) {
+            next.endWith(this::overloaded);
+        }
+        if (!oldest.equals(firstUnsent())) {
+            renumberUnsent(sequence);
+        }
     }
 
     private final class Proposal<R> extends Entry<R> {

@@ -2,6 +2,7 @@ package io.quorate.internal.apply;
 
 import io.quorate.internal.data.ClusterTime;
 import io.quorate.internal.data.LeaderRound;
+import io.quorate.internal.lanes.Backpressure;
 import io.quorate.internal.request.ClusterClock;
 import io.quorate.internal.state.Timers;
 import java.util.List;
@@ -11,11 +12,10 @@ import java.util.concurrent.Executor;
 
 /**
  * Adds the timers of the application to the log as soon as they are due, while this replica leads. Each replica then
- * applies their commands. Adds a limited number at once, so that clients need not wait for all of them. Owned by the loop.
+ * applies their commands. {@link Backpressure} sizes each batch, so that clients need not wait for all of them.
+ * Owned by the loop.
  */
 public final class DueTimers {
-    private static final int MOST_AT_ONCE = 2_000;
-
     /** The log of the leader. */
     public interface Log {
         /** Appends timers by their numbers. Returns the index of the last one; empty if this replica cannot do so. */
@@ -34,6 +34,11 @@ public final class DueTimers {
     private boolean looks;
 
     private boolean asks;
+    private Backpressure pressure = Backpressure.ofTimers();
+    /** The size and the age of the last batch. */
+    private int batch;
+
+    private long batchTicks;
     /** The last timer in the log that is not applied yet. */
     private OptionalLong last = OptionalLong.empty();
     /** The round in which it was added. Another leader may have removed it. */
@@ -50,6 +55,7 @@ public final class DueTimers {
 
     void tick() {
         looks = true;
+        batchTicks++;
     }
 
     /** Notes the progress of the applier, with the moments at which the next timers are due there. */
@@ -58,6 +64,9 @@ public final class DueTimers {
         if (last.isPresent() && last.getAsLong() <= index) {
             last = OptionalLong.empty();
             looks = true;
+            for (int i = 0; i < batch; i++) {
+                pressure.answered(Backpressure.micros(batchTicks), batch);
+            }
         }
     }
 
@@ -98,10 +107,14 @@ public final class DueTimers {
     /** Finds due timers on the applier's lane. If the protocol refuses them, this is repeated after the next tick. */
     private void fire(ClusterTime now) {
         asks = true;
+        int most = pressure.window();
         applierLane.execute(() -> {
-            List<Long> due = timers.due(now, MOST_AT_ONCE);
+            List<Long> due = timers.due(now, most);
             loop.execute(() -> {
                 asks = false;
+                batch = due.size();
+                batchTicks = 0;
+                pressure = batch < most ? Backpressure.ofTimers() : pressure; // The next wave may be slower.
                 last = due.isEmpty() ? OptionalLong.empty() : log.append(due);
             });
         });

@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.internal.component.Component;
 import io.quorate.internal.component.Note;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.epoch.EpochRun;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
  * Judges if this replica can serve clients. Uses the reports of other members, so it notices a lost quorum and a
  * lagging state machine with any protocol. Owned by the loop.
  */
-public final class HealthMonitor {
+public final class HealthMonitor implements Component {
     private static final String DEGRADED =
             "; this replica keeps the log and votes, but applies no entries and answers no clients until then";
 
@@ -49,6 +50,8 @@ public final class HealthMonitor {
     private long goal;
 
     private long goalSince;
+    private long goalSetAt;
+    private volatile long backlogTicks;
     /** False until this replica first knows the progress of its leader. */
     private boolean knowsLeader;
 
@@ -100,7 +103,7 @@ public final class HealthMonitor {
         Optional<Long> held = heldByLeader(configuration);
         long known = Math.max(decided, held.orElse(0L));
         if (knowsLeader) {
-            compare(applied, known);
+            compare(applied, known, configuration);
         } else if (held.isPresent()) {
             knowsLeader = true;
             aim(known);
@@ -149,9 +152,14 @@ public final class HealthMonitor {
     private void aim(long index) {
         goal = index;
         goalSince = now;
+        goalSetAt = now;
     }
 
-    private void compare(long applied, long known) {
+    /** Work that is slow on all replicas does not make this one late, because no other node would serve its clients better. */
+    private void compare(long applied, long known, Configuration configuration) {
+        if (!late && applied < goal && !hasAnotherApplied(configuration)) {
+            goalSince = now;
+        }
         boolean inTime = now - goalSince <= LATE_TICKS;
         if (applied >= goal) {
             late = !inTime;
@@ -159,6 +167,26 @@ public final class HealthMonitor {
         } else if (!inTime) {
             late = true;
         }
+        backlogTicks = applied >= Math.min(goal, decided) ? 0 : now - goalSetAt;
+    }
+
+    private boolean hasAnotherApplied(Configuration configuration) {
+        return configuration.members().stream().flatMap(member -> reports.standing(member).stream()).anyMatch(other -> other.applied() >= goal);
+    }
+
+    /** Returns the time for which decided entries have waited for the state machine. Any thread may call this. */
+    public double backlogSeconds() {
+        return backlogTicks * Ticks.MILLIS / 1_000.0;
+    }
+
+    /** True if that time is so long that callers notice it. */
+    public boolean isBusy() {
+        return backlogTicks > LATE_TICKS;
+    }
+
+    @Override
+    public Optional<Note> healthNote() {
+        return Note.of("backlog", isBusy() ? "is busy: decided commands wait for more than a second until the state machine applies them" : "");
     }
 
     /**

@@ -175,6 +175,7 @@ final class Pacing implements Component {
         tasks.wakeLoopWhenDone(isQuiet
                 || feeder.hasMoreWork()
                 || timers.areFiring()
+                || requests.proposals().kept() > 0
                 || hasReadsOrSubscriptions()
                 || arrived.isGathering());
     }

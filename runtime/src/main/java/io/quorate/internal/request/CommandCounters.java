@@ -32,7 +32,7 @@ public final class CommandCounters {
         return micros();
     }
 
-    private int micros() {
+    int micros() {
         return (int) TimeUnit.NANOSECONDS.toMicros(clock.getAsLong());
     }
 

@@ -202,10 +202,15 @@ public final class OpenCommands {
     void settle(long sequence, Outcome<Object> outcome) {
         Pending command = remove(sequence);
         if (command != null) {
-            release(command, sequence);
-            counters.undecided(outcome);
-            command.end(sequence, outcome);
+            end(command, sequence, outcome);
         }
+    }
+
+    /** Ends a command that is not decided, and that was removed or never added. */
+    void end(Pending command, long sequence, Outcome<Object> outcome) {
+        release(command, sequence);
+        counters.undecided(outcome);
+        command.end(sequence, outcome);
     }
 
     private void release(Pending command, long sequence) {

@@ -22,6 +22,11 @@ abstract class Pending {
     /** The time of the proposal, from {@link CommandCounters#began}. */
     int began;
 
+    /** False if it need not wait for {@link KeptCommands}: a renewal, or a request of a remote client or of the runtime. */
+    boolean isPaced;
+    /** The time at which it has left them. */
+    int released;
+
     long deadline;
     /** The position of the first command among those of this replica. The loop assigns it. */
     long sequence;

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 /**
  * Takes the commands of this replica's clients, and sends them to the leader until each has an outcome.
@@ -48,6 +49,7 @@ public final class Proposals {
     final ReplicaLimits limits;
     private final Executor loop;
     private final ArrivedCommands arrived;
+    private final KeptCommands kept;
 
     private final OpenCommands open;
     /** The commands of the next message, one for each sequence from {@link #firstChosen}; null for those that have ended. */
@@ -57,6 +59,7 @@ public final class Proposals {
 
     private final Callbacks callbacks;
     private final Versions versions;
+    private final Function<Pending, Outcome<Object>> expired = this::expired;
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
     private Optional<String> barred = Optional.empty();
@@ -79,6 +82,7 @@ public final class Proposals {
     private boolean hold;
 
     private boolean isHeldBack;
+    private boolean applierLags;
 
     /**
      * Creates an object without proposals.
@@ -105,6 +109,7 @@ public final class Proposals {
         this.versions = versions;
         this.loop = loop;
         this.callbacks = callbacks;
+        this.kept = new KeptCommands(open, limits.deadlineTicks());
         this.arrived = new ArrivedCommands(loop, this::takeIn);
     }
 
@@ -120,23 +125,25 @@ public final class Proposals {
      * @return the outcome
      */
     public CompletableFuture<Outcome<Object>> propose(byte[] payload, int version) {
-        return propose(payload, version, callbacks, limits.pendingBytes());
+        return propose(payload, version, callbacks, false);
     }
 
     /** Proposes an {@code UrgentCommand}, like {@link #propose}. Thread-safe. */
     public CompletableFuture<Outcome<Object>> proposeUrgently(byte[] payload, int version, boolean isRenewal) {
-        long room = limits.pendingBytes() + limits.pendingBytes() / Renewal.SHARE_OF_MEMORY;
-        return propose(payload, version, Callbacks.DIRECT, isRenewal ? room : limits.pendingBytes());
+        return propose(payload, version, Callbacks.DIRECT, isRenewal);
     }
 
-    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Callbacks answers, long room) {
+    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Callbacks answers, boolean isRenewal) {
         if (payload.length > limits.commandBytes()) {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
         }
+        PendingCommand command = new PendingCommand(payload, version, answers);
+        command.isPaced = !isRenewal;
+        long room = limits.pendingBytes() + (isRenewal ? limits.pendingBytes() / Renewal.SHARE_OF_MEMORY : 0);
         return answers.isFull()
                 ? refused(new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING))
-                : admit(new PendingCommand(payload, version, answers), room);
+                : admit(command, room);
     }
 
     /**
@@ -156,6 +163,12 @@ public final class Proposals {
      */
     public CompletableFuture<Outcome<Object>> offer(SessionProposal command) {
         return admit(command, limits.pendingBytes());
+    }
+
+    /** Proposes the entry of a session of this replica's own callers. Thread-safe. */
+    CompletableFuture<Outcome<Object>> offerPaced(SessionProposal command) {
+        command.isPaced = true;
+        return offer(command);
     }
 
     /** Proposes commands of a remote client, after a check of their sizes. Thread-safe. */
@@ -205,6 +218,10 @@ public final class Proposals {
     /** Gives arrived commands their sequences. They leave at the end of the turn, with {@link #next}. */
     private void takeIn(Pending commands) {
         commands.deadline = now + limits.deadlineTicks();
+        if (commands.isPaced && refusal().isEmpty()) {
+            kept.add(commands);
+            return;
+        }
         open.add(commands);
         for (int i = 0; refusal().isPresent() && i < commands.count(); i++) {
             open.settle(commands.sequence + i, new Outcome.Dropped<>(refusal().get()));
@@ -224,6 +241,7 @@ public final class Proposals {
     public void lead(KnownLeader next) {
         if (!next.equals(leadership)) {
             leadership = next;
+            kept.reroute();
             again();
         }
     }
@@ -274,8 +292,10 @@ public final class Proposals {
         now++;
         hold = false;
         if (outside.isPresent()) {
+            kept.releaseAll();
             dropAsOutside(outside.get());
         }
+        kept.tick(now, expired);
         long first = open.first();
         for (Pending oldest = open.get(first); oldest != null && oldest.deadline <= now; oldest = open.get(first)) {
             open.settle(first, expired(oldest));
@@ -297,6 +317,7 @@ public final class Proposals {
 
     private Outcome<Object> expired(Pending command) {
         String who = leadership.leader().map(node -> "the leader is " + node).orElse("no leader is known");
+        who += applierLags ? ", but the state machine of " + origin.node() + " is busy, and has not applied all decided entries" : "";
         String seconds = limits.deadlineTicks() / 100.0 + " s";
         return command.exposed
                 ? new Outcome.Unknown<>("no decision within " + seconds + "; " + who)
@@ -309,10 +330,15 @@ public final class Proposals {
      * @return the next message; if this replica leads, {@link #takenHere} must follow at once
      */
     public Optional<Forward> next() {
-        if (leadership.leader().isEmpty() || open.first() > open.last()) {
+        if (leadership.leader().isEmpty()) {
+            return Optional.empty();
+        }
+        kept.release(now);
+        if (open.first() > open.last()) {
             return Optional.empty();
         }
         if (!limits.forward() && !leadership.isOf(origin.node())) {
+            kept.releaseAll();
             open.settleEach(
                     open.last(), command -> !command.exposed, one -> new Outcome.NotLeader<>(leadership.leader()));
             return Optional.empty();
@@ -405,6 +431,7 @@ public final class Proposals {
     public void bar(Optional<String> reason) {
         barred = reason;
         if (reason.isPresent()) {
+            kept.releaseAll();
             open.settleAll(reason.get());
         }
     }
@@ -412,6 +439,16 @@ public final class Proposals {
     /** Keeps commands at this replica, or lets them go again. They still end at their deadlines. */
     public void holdBack(boolean holds) {
         isHeldBack = holds;
+    }
+
+    /** Notes if decided entries have waited for the state machine for long, so that an outcome can name the cause. */
+    public void applierLags(boolean lags) {
+        applierLags = lags;
+    }
+
+    /** Returns the number of commands that wait until earlier ones have ended. Any thread may call this. */
+    public int kept() {
+        return kept.size();
     }
 
     void outside(Optional<Outside> known) {
@@ -425,6 +462,7 @@ public final class Proposals {
      */
     public void close(String reason) {
         closed = Optional.of(reason);
+        kept.releaseAll();
         open.settleAll(reason);
         loop.execute(arrived::endGathering); // Later, because a client may answer each refusal with a new command.
     }

@@ -170,7 +170,7 @@ public final class Sessions<S> {
         }
         effort.isUnderWay = true;
         SessionProposal proposal = new SessionProposal(effort.payload(), effort.version());
-        CompletionStage<Outcome<Object>> proposed = proposals.offer(proposal);
+        CompletionStage<Outcome<Object>> proposed = proposals.offerPaced(proposal);
         proposed.thenAccept(outcome -> {
             proposal.verdict.ifPresent(effort::decode);
             loop.execute(() -> attempted(effort, proposal.verdict, outcome));

@@ -114,10 +114,32 @@ class DueTimersTest {
         tick();
         timers.applied(last - 1, table.timers().nextDue());
         tick();
-        assertThat(offered).map(List::size).containsExactly(2_000);
-        offered.get(0).forEach(table::remove);
+        assertThat(offered).map(List::size).containsExactly(16);
+        for (int i = 0; i < 6; i++) {
+            applyLastBatch();
+        }
+        assertThat(offered).map(List::size).containsExactly(16, 32, 64, 128, 256, 384, 384);
+    }
+
+    private void applyLastBatch() {
+        offered.get(offered.size() - 1).forEach(table::remove);
         timers.applied(last, table.timers().nextDue());
         turn();
-        assertThat(offered).map(List::size).containsExactly(2_000, 500);
+    }
+
+    @Test
+    void aSlowBatchIsFollowedByASmallerOne() {
+        for (int i = 0; i < 500; i++) {
+            set(500);
+        }
+        leader.lead(1, 600);
+        tick();
+        applyLastBatch();
+        applyLastBatch();
+        for (int i = 0; i < 20; i++) {
+            tick();
+        }
+        applyLastBatch();
+        assertThat(offered).map(List::size).containsExactly(16, 32, 64, 32);
     }
 }

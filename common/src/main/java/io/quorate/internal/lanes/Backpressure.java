@@ -1,0 +1,115 @@
+package io.quorate.internal.lanes;
+
+import io.quorate.spi.support.Ticks;
+
+/**
+ * Admits the commands of one source by how long they wait. The callers of a replica, each session of a remote client, and the due
+ * timers have one each. Not thread-safe.
+ *
+ * <p>Nothing can overtake an entry of the log, so the log must stay short. A source therefore has only a <em>window</em> of commands under
+ * way, and keeps the others. The window doubles in each round trip while it is in use, and halves while the answers come late.
+ *
+ * <p>No kept command is refused on a forecast alone, so a burst that can be decided in time is. The source is <em>overloaded</em> once
+ * a command has waited too long although answers keep coming. Until it has caught up, it keeps only a second of work.
+ */
+public final class Backpressure {
+    /** Commands that suddenly become slow cannot be taken back. So no more are under way, unless a distance needs them. */
+    private static final int USUAL = 384;
+
+    /** The round trip for which that is enough. */
+    private static final long USUAL_MICROS = 2_000;
+
+    /** A light source keeps this window while a heavy one delays its answers, unless they take seconds. */
+    private static final int FAIR = 16;
+
+    private static final long SECONDS_MICROS = 2_000_000;
+    private static final int TICKS_PER_SECOND = Ticks.ofMillis(1_000);
+
+    private final long lateMicros;
+    private double window;
+    private long fastestMicros = Long.MAX_VALUE;
+    private long lastMicros;
+
+    /** The answers in this second, and in the one before. */
+    private int answers;
+
+    private int lastAnswers;
+    private int ticks;
+    private boolean isOverloaded;
+
+    private Backpressure(int window, long lateMillis) {
+        this.window = window;
+        this.lateMicros = 1_000 * lateMillis;
+    }
+
+    public static Backpressure ofCommands() {
+        return new Backpressure(USUAL, 250);
+    }
+
+    /** Timers have no deadline, so they begin slowly, and give way first. */
+    public static Backpressure ofTimers() {
+        return new Backpressure(FAIR, 50);
+    }
+
+    /** Returns the most commands that may be under way, at least 1. */
+    public int window() {
+        return (int) window;
+    }
+
+    /** Returns a time that was measured in ticks. One tick may be any shortness. */
+    public static long micros(long ticks) {
+        return Math.max(0, ticks - 1) * Ticks.MILLIS * 1_000;
+    }
+
+    /**
+     * Notes the answer to a command.
+     *
+     * @param micros the time since it was sent
+     * @param underWay the commands that were under way with it
+     */
+    public void answered(long micros, int underWay) {
+        answers++;
+        lastMicros = micros;
+        fastestMicros = Math.min(fastestMicros, micros);
+        long delay = micros - fastestMicros;
+        if (delay <= lateMicros) {
+            double most = USUAL * Math.max(1.0, (double) fastestMicros / USUAL_MICROS);
+            window = Math.min(most, 2 * underWay >= window ? window + 1 : window);
+        } else if (window > FAIR || delay > SECONDS_MICROS) {
+            window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - 0.5);
+        } else {
+            fastestMicros += delay / USUAL; // The path itself may have become slower.
+        }
+    }
+
+    /** Forgets the length of the path, because the commands go to another node. */
+    public void reroute() {
+        fastestMicros = Long.MAX_VALUE;
+    }
+
+    /** Advances time by one tick. {@code kept} is the number of commands that wait for the window. */
+    public void tick(int kept) {
+        isOverloaded &= kept > 0;
+        if (++ticks == TICKS_PER_SECOND) {
+            ticks = 0;
+            lastAnswers = answers;
+            answers = 0;
+        }
+    }
+
+    /** True if a new command must end as overloaded, because a number of others are kept before it. */
+    public boolean refuses(int kept) {
+        return isOverloaded && kept > Math.max(FAIR, lastAnswers);
+    }
+
+    /** True if the oldest kept command must end as overloaded, because its answer would come after its deadline. */
+    public boolean sheds(long ticksLeft, int deadlineTicks) {
+        if (lastAnswers <= 1 && answers <= 1) {
+            return false; // An election or one slow command is no overload.
+        }
+        // An answer that an election has delayed says nothing about the next one.
+        long neededMicros = Math.min(lastMicros - fastestMicros, 2 * lateMicros) + Math.min(lastMicros, fastestMicros);
+        isOverloaded |= micros(ticksLeft) < neededMicros;
+        return isOverloaded && 2 * ticksLeft < deadlineTicks;
+    }
+}

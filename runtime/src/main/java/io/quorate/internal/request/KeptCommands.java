@@ -1,0 +1,93 @@
+package io.quorate.internal.request;
+
+import io.quorate.api.Outcome;
+import io.quorate.internal.lanes.Backpressure;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.function.Function;
+
+/**
+ * Keeps the commands of this replica's own callers until {@link Backpressure} lets them go. They have no sequence yet, so renewals and
+ * the commands of remote clients pass them. Owned by the loop.
+ */
+final class KeptCommands {
+    private final Backpressure pressure = Backpressure.ofCommands();
+    private final OpenCommands open;
+    private final int deadlineTicks;
+    private final Queue<Pending> kept = new ArrayDeque<>();
+
+    /** The commands that were let go, until all before them have an outcome, too. */
+    private final Queue<Pending> underWay = new ArrayDeque<>();
+
+    KeptCommands(OpenCommands open, int deadlineTicks) {
+        this.open = open;
+        this.deadlineTicks = deadlineTicks;
+    }
+
+    /** Any thread may call this, and gets a recent number. */
+    int size() {
+        return kept.size();
+    }
+
+    void add(Pending command) {
+        if (!command.isOfSession() && pressure.refuses(kept.size())) {
+            open.end(command, 0, overloaded());
+        } else {
+            kept.add(command);
+        }
+    }
+
+    /** Lets go as many commands as the window has room for. */
+    void release(long now) {
+        int micros = kept.isEmpty() && underWay.isEmpty() ? 0 : open.counters().micros();
+        int before = underWay.size();
+        for (long first = open.first(); !underWay.isEmpty() && underWay.peek().sequence < first; ) {
+            Pending ended = underWay.remove();
+            if (ended.exposed && ended.deadline > now) {
+                pressure.answered(Integer.toUnsignedLong(micros - ended.released), before);
+            }
+        }
+        while (!kept.isEmpty() && underWay.size() < pressure.window()) {
+            Pending next = kept.remove();
+            next.released = micros;
+            open.add(next);
+            underWay.add(next);
+        }
+    }
+
+    /** Lets all commands go, because they are about to end. */
+    void releaseAll() {
+        while (!kept.isEmpty()) {
+            open.add(kept.remove());
+        }
+    }
+
+    void reroute() {
+        pressure.reroute();
+    }
+
+    /** Ends the commands that have waited too long. A session repeats its own ones. */
+    void tick(long now, Function<Pending, Outcome<Object>> expired) {
+        pressure.tick(kept.size());
+        for (Pending oldest = kept.peek(); oldest != null; oldest = kept.peek()) {
+            boolean isShed = pressure.sheds(oldest.deadline - now, deadlineTicks);
+            if (!isShed && oldest.deadline > now) {
+                break;
+            }
+            open.end(kept.remove(), 0, isShed ? overloaded() : expired.apply(oldest));
+        }
+        // Commands with later deadlines may have passed these.
+        for (Pending command : underWay) {
+            if (command.deadline > now) {
+                break;
+            }
+            open.settle(command.sequence, expired.apply(command));
+        }
+    }
+
+    private Outcome<Object> overloaded() {
+        long bytes = open.bytes().now();
+        return new Outcome.Overloaded<>(bytes, bytes);
+    }
+
+}
