@@ -30,7 +30,9 @@ final class KeptCommands {
     }
 
     void add(Pending command) {
-        if (!command.isOfSession() && pressure.refuses(kept.size())) {
+        if (kept.isEmpty() && underWay.size() < pressure.window()) {
+            letGo(command, command.began);
+        } else if (!command.isOfSession() && pressure.refuses(kept.size())) {
             open.end(command, 0, overloaded());
         } else {
             kept.add(command);
@@ -48,11 +50,14 @@ final class KeptCommands {
             }
         }
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {
-            Pending next = kept.remove();
-            next.released = micros;
-            open.add(next);
-            underWay.add(next);
+            letGo(kept.remove(), micros);
         }
+    }
+
+    private void letGo(Pending command, int micros) {
+        command.released = micros;
+        open.add(command);
+        underWay.add(command);
     }
 
     /** Lets all commands go, because they are about to end. */

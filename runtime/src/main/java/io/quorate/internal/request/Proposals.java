@@ -330,11 +330,8 @@ public final class Proposals {
      * @return the next message; if this replica leads, {@link #takenHere} must follow at once
      */
     public Optional<Forward> next() {
-        if (leadership.leader().isEmpty()) {
-            return Optional.empty();
-        }
         kept.release(now);
-        if (open.first() > open.last()) {
+        if (leadership.leader().isEmpty() || open.first() > open.last()) {
             return Optional.empty();
         }
         if (!limits.forward() && !leadership.isOf(origin.node())) {
