@@ -1,0 +1,31 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.system.sim.Level;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Searches {@link HeavyUser}. Repeat one seed with {@code ./quorate test HeavyUserSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
+@Tag("slow")
+class HeavyUserSeedsTest {
+    private static final int SEEDS = Level.seeds(3, 6, 150);
+    private static final long FROM = Long.getLong("quorate.seed", 1);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aLightClientKeepsItsDeadlinesAndItsLeaseBesideAHeavyUser(String protocol) {
+        ProtocolFactory factory = Quorate.with().protocol(protocol);
+        List<String> findings =
+                Seeds.results(seed -> SimSetup.of(factory, seed), FROM, SEEDS, setup -> new HeavyUser(setup).run());
+        assertThat(findings).hasSize(SEEDS);
+        assertThat(String.join(
+                        "\n", findings.stream().filter(text -> !text.isEmpty()).toList()))
+                .as(protocol)
+                .isEmpty();
+    }
+}
