@@ -3,6 +3,9 @@ package io.quorate.internal.request;
 import io.quorate.api.Outcome;
 import io.quorate.internal.lanes.Backpressure;
 import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.function.Function;
 
@@ -14,7 +17,8 @@ final class KeptCommands {
     private final Backpressure pressure = Backpressure.ofCommands();
     private final OpenCommands open;
     private final int deadlineTicks;
-    private final Queue<Pending> kept = new ArrayDeque<>();
+    private final Deque<Pending> kept = new ArrayDeque<>();
+    private final Map<Class<?>, Integer> counts = new HashMap<>();
 
     /** The commands that were let go, until all before them have an outcome, too. */
     private final Queue<Pending> underWay = new ArrayDeque<>();
@@ -32,11 +36,22 @@ final class KeptCommands {
     void add(Pending command) {
         if (kept.isEmpty() && underWay.size() < pressure.window()) {
             letGo(command, command.began);
-        } else if (!command.isOfSession() && pressure.refuses(kept.size())) {
+        } else if (pressure.refuses(kept.size()) && isHeavy(command)) {
             open.end(command, 0, overloaded());
         } else {
             kept.add(command);
+            counts.merge(command.kind, 1, Integer::sum);
         }
+    }
+
+    /** Callers of one replica differ only in the classes of their commands. A rare class keeps its place, and so does a session. */
+    private boolean isHeavy(Pending command) {
+        return !command.isOfSession() && (long) counts.getOrDefault(command.kind, 0) * counts.size() >= kept.size();
+    }
+
+    private Pending uncounted(Pending command) {
+        counts.computeIfPresent(command.kind, (kind, count) -> count == 1 ? null : count - 1);
+        return command;
     }
 
     /** Lets go as many commands as the window has room for. */
@@ -50,7 +65,7 @@ final class KeptCommands {
             }
         }
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {
-            letGo(kept.remove(), micros);
+            letGo(uncounted(kept.remove()), micros);
         }
     }
 
@@ -63,7 +78,7 @@ final class KeptCommands {
     /** Lets all commands go, because they are about to end. */
     void releaseAll() {
         while (!kept.isEmpty()) {
-            open.add(kept.remove());
+            open.add(uncounted(kept.remove()));
         }
     }
 
@@ -71,15 +86,14 @@ final class KeptCommands {
         pressure.reroute();
     }
 
-    /** Ends the commands that have waited too long. A session repeats its own ones. */
+    /** Ends the commands that have waited too long. */
     void tick(long now, Function<Pending, Outcome<Object>> expired) {
         pressure.tick(kept.size());
-        for (Pending oldest = kept.peek(); oldest != null; oldest = kept.peek()) {
-            boolean isShed = pressure.sheds(oldest.deadline - now, deadlineTicks);
-            if (!isShed && oldest.deadline > now) {
-                break;
-            }
-            open.end(kept.remove(), 0, isShed ? overloaded() : expired.apply(oldest));
+        while (!kept.isEmpty() && kept.peek().deadline <= now) {
+            open.end(kept.peek(), 0, expired.apply(uncounted(kept.remove())));
+        }
+        if (!kept.isEmpty()) {
+            shed(now);
         }
         // Commands with later deadlines may have passed these.
         for (Pending command : underWay) {
@@ -88,6 +102,18 @@ final class KeptCommands {
             }
             open.settle(command.sequence, expired.apply(command));
         }
+    }
+
+    private void shed(long now) {
+        Deque<Pending> spared = new ArrayDeque<>();
+        while (!kept.isEmpty() && pressure.sheds(kept.peek().deadline - now, deadlineTicks)) {
+            if (isHeavy(kept.peek())) {
+                open.end(uncounted(kept.remove()), 0, overloaded());
+            } else {
+                spared.push(kept.remove());
+            }
+        }
+        spared.forEach(kept::push);
     }
 
     private Outcome<Object> overloaded() {

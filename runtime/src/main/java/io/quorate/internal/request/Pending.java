@@ -24,6 +24,8 @@ abstract class Pending {
 
     /** False if it need not wait for {@link KeptCommands}: a renewal, or a request of a remote client or of the runtime. */
     boolean isPaced;
+    /** The class of the application's command, if that is known. */
+    Class<?> kind = Pending.class;
     /** The time at which it has left them. */
     int released;
 

@@ -7,6 +7,7 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Renewal;
+import io.quorate.internal.lanes.UrgentCommand;
 import io.quorate.internal.wire.RuntimeMessage.Forward;
 import io.quorate.internal.wire.RuntimeMessage.Taken;
 import io.quorate.spi.EntryBlock;
@@ -125,20 +126,26 @@ public final class Proposals {
      * @return the outcome
      */
     public CompletableFuture<Outcome<Object>> propose(byte[] payload, int version) {
-        return propose(payload, version, callbacks, false);
+        return propose(payload, version, Pending.class);
+    }
+
+    /** Does the same for a command whose class is known. */
+    public CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Class<?> kind) {
+        return propose(payload, version, kind, callbacks, false);
     }
 
     /** Proposes an {@code UrgentCommand}, like {@link #propose}. Thread-safe. */
     public CompletableFuture<Outcome<Object>> proposeUrgently(byte[] payload, int version, boolean isRenewal) {
-        return propose(payload, version, Callbacks.DIRECT, isRenewal);
+        return propose(payload, version, UrgentCommand.class, Callbacks.DIRECT, isRenewal);
     }
 
-    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Callbacks answers, boolean isRenewal) {
+    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Class<?> kind, Callbacks answers, boolean isRenewal) {
         if (payload.length > limits.commandBytes()) {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
         }
         PendingCommand command = new PendingCommand(payload, version, answers);
+        command.kind = kind;
         command.isPaced = !isRenewal;
         long room = limits.pendingBytes() + (isRenewal ? limits.pendingBytes() / Renewal.SHARE_OF_MEMORY : 0);
         return answers.isFull()
