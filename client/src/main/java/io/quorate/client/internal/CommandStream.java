@@ -96,7 +96,10 @@ abstract class CommandStream implements CallSource {
                 adapt(value.bytes());
                 pressure.answered(Backpressure.micros(core.now() - sentAt), underWay);
             } else if (answer instanceof Failure failure) {
-                isUncertain |= failure.cause() == Cause.UNCERTAIN;
+                if (failure.cause() == Cause.UNCERTAIN) {
+                    isUncertain = true;
+                    pressure.timedOut();
+                }
                 obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
             }
             if (!isDone) {

@@ -16,7 +16,9 @@ public final class Backpressure {
     /** Commands that suddenly become slow cannot be taken back. So no more are under way, unless a distance needs them. */
     private static final int USUAL = 384;
 
-    /** The round trip for which that is enough. */
+    /** The time of a decision without any distance, and the further time for which as many commands are allowed again. */
+    private static final long NEAR_MICROS = 3_000;
+
     private static final long USUAL_MICROS = 2_000;
 
     /** A light source keeps this window while a heavy one delays its answers, unless they take seconds. */
@@ -73,13 +75,18 @@ public final class Backpressure {
         fastestMicros = Math.min(fastestMicros, micros);
         long delay = micros - fastestMicros;
         if (delay <= lateMicros) {
-            double most = USUAL * Math.max(1.0, (double) fastestMicros / USUAL_MICROS);
+            double most = USUAL * Math.max(1.0, (double) (fastestMicros - NEAR_MICROS) / USUAL_MICROS);
             window = Math.min(most, 2 * underWay >= window ? window + 1 : window);
         } else if (window > FAIR || delay > SECONDS_MICROS) {
             window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - 0.5);
         } else {
             fastestMicros += delay / USUAL; // The path itself may have become slower.
         }
+    }
+
+    /** Notes a command that was sent, and has had no answer in time. It may still be in the log, and take its time there. */
+    public void timedOut() {
+        window = Math.max(1, Math.min(window, USUAL) - 1);
     }
 
     /** Forgets the length of the path, because the commands go to another node. */

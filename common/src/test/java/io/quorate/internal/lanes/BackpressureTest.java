@@ -25,7 +25,7 @@ class BackpressureTest {
         assertThat(pressure.window()).isEqualTo(384);
         pressure.reroute();
         rounds(10, 40);
-        assertThat(pressure.window()).isEqualTo(20 * 384);
+        assertThat(pressure.window()).isEqualTo(37 * 384 / 2);
     }
 
     @Test

@@ -46,7 +46,7 @@ final class KeptCommands {
 
     /** Callers of one replica differ only in the classes of their commands. A rare class keeps its place, and so does a session. */
     private boolean isHeavy(Pending command) {
-        return !command.isOfSession() && (long) counts.getOrDefault(command.kind, 0) * counts.size() >= kept.size();
+        return !command.isOfSession() && counts.values().stream().allMatch(count -> count <= counts.getOrDefault(command.kind, 0));
     }
 
     private Pending uncounted(Pending command) {
@@ -62,6 +62,8 @@ final class KeptCommands {
             Pending ended = underWay.remove();
             if (ended.exposed && ended.deadline > now) {
                 pressure.answered(Integer.toUnsignedLong(micros - ended.released), before);
+            } else if (ended.exposed) {
+                pressure.timedOut();
             }
         }
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {
@@ -106,7 +108,7 @@ final class KeptCommands {
 
     private void shed(long now) {
         Deque<Pending> spared = new ArrayDeque<>();
-        while (!kept.isEmpty() && pressure.sheds(kept.peek().deadline - now, deadlineTicks)) {
+        while (!kept.isEmpty() && pressure.sheds(ticksLeft(kept.peek(), now), deadlineTicks)) {
             if (isHeavy(kept.peek())) {
                 open.end(uncounted(kept.remove()), 0, overloaded());
             } else {
@@ -114,6 +116,11 @@ final class KeptCommands {
             }
         }
         spared.forEach(kept::push);
+    }
+
+    /** A rare command is not refused, so the others must give way before it is too late for that. */
+    private long ticksLeft(Pending command, long now) {
+        return command.deadline - now - (isHeavy(command) ? 0 : deadlineTicks / 5);
     }
 
     private Outcome<Object> overloaded() {
