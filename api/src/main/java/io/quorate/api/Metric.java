@@ -140,8 +140,14 @@ public enum Metric {
             "quorate_timer_failed",
             "1 if the command of a timer has failed within the last hour, otherwise 0"),
 
-    APPLY_BACKLOG(Kind.GAUGE, "quorate_apply_backlog_seconds", "Time for which decided entries have waited for the state machine"),
-    PROPOSALS_QUEUED(Kind.GAUGE, "quorate_proposals_queued", "Commands of this node's own callers that wait until earlier ones have ended");
+    APPLY_BACKLOG(
+            Kind.GAUGE,
+            "quorate_apply_backlog_seconds",
+            "Time for which decided entries have waited for the state machine"),
+    PROPOSALS_QUEUED(
+            Kind.GAUGE,
+            "quorate_proposals_queued",
+            "Commands of this node's own callers that wait until earlier ones have ended");
 
     /** The kinds of metrics, as in Prometheus. */
     public enum Kind {

@@ -159,7 +159,8 @@ class ImplicitSession extends CommandStream {
             return;
         }
         long sequence = oldest.sequence;
-        while (firstUnsent() instanceof Proposal<?> next && pressure.sheds(next.deadline - core.now(), core.deadlineTicks())) {
+        while (firstUnsent() instanceof Proposal<?> next
+                && pressure.sheds(next.deadline - core.now(), core.deadlineTicks())) {
             next.endWith(this::overloaded);
         }
         if (!oldest.equals(firstUnsent())) {

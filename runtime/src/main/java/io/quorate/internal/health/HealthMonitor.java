@@ -171,7 +171,9 @@ public final class HealthMonitor implements Component {
     }
 
     private boolean hasAnotherApplied(Configuration configuration) {
-        return configuration.members().stream().flatMap(member -> reports.standing(member).stream()).anyMatch(other -> other.applied() >= goal);
+        return configuration.members().stream()
+                .flatMap(member -> reports.standing(member).stream())
+                .anyMatch(other -> other.applied() >= goal);
     }
 
     /** Returns the time for which decided entries have waited for the state machine. Any thread may call this. */
@@ -186,7 +188,11 @@ public final class HealthMonitor implements Component {
 
     @Override
     public Optional<Note> healthNote() {
-        return Note.of("backlog", isBusy() ? "is busy: decided commands wait for more than a second until the state machine applies them" : "");
+        return Note.of(
+                "backlog",
+                isBusy()
+                        ? "is busy: decided commands wait for more than a second until the state machine applies them"
+                        : "");
     }
 
     /**

@@ -46,7 +46,8 @@ final class KeptCommands {
 
     /** Callers of one replica differ only in the classes of their commands. A rare class keeps its place, and so does a session. */
     private boolean isHeavy(Pending command) {
-        return !command.isOfSession() && counts.values().stream().allMatch(count -> count <= counts.getOrDefault(command.kind, 0));
+        return !command.isOfSession()
+                && counts.values().stream().allMatch(count -> count <= counts.getOrDefault(command.kind, 0));
     }
 
     private Pending uncounted(Pending command) {
@@ -127,5 +128,4 @@ final class KeptCommands {
         long bytes = open.bytes().now();
         return new Outcome.Overloaded<>(bytes, bytes);
     }
-
 }

@@ -139,7 +139,8 @@ public final class Proposals {
         return propose(payload, version, UrgentCommand.class, Callbacks.DIRECT, isRenewal);
     }
 
-    private CompletableFuture<Outcome<Object>> propose(byte[] payload, int version, Class<?> kind, Callbacks answers, boolean isRenewal) {
+    private CompletableFuture<Outcome<Object>> propose(
+            byte[] payload, int version, Class<?> kind, Callbacks answers, boolean isRenewal) {
         if (payload.length > limits.commandBytes()) {
             return refused(new Outcome.Dropped<>("the command has " + payload.length + " bytes; at most "
                     + limits.commandBytes() + " are allowed (limits.command-bytes)"));
@@ -324,7 +325,9 @@ public final class Proposals {
 
     private Outcome<Object> expired(Pending command) {
         String who = leadership.leader().map(node -> "the leader is " + node).orElse("no leader is known");
-        who += applierLags ? ", but the state machine of " + origin.node() + " is busy, and has not applied all decided entries" : "";
+        who += applierLags
+                ? ", but the state machine of " + origin.node() + " is busy, and has not applied all decided entries"
+                : "";
         String seconds = limits.deadlineTicks() / 100.0 + " s";
         return command.exposed
                 ? new Outcome.Unknown<>("no decision within " + seconds + "; " + who)
