@@ -60,7 +60,7 @@ public final class Applier {
     private final Origins origins = new Origins();
     private final LogDigest log = new LogDigest();
     private final LogEras eras = new LogEras();
-    private final Withheld withheld = new Withheld();
+    private final Withheld withheld;
     private final Optional<AppliedResults> results;
     private final Executions executions;
     private Runnable atCheck = () -> {};
@@ -113,6 +113,7 @@ public final class Applier {
         this.origin = new Origin(self, start);
         this.application = application;
         this.context = new ApplyContext(application.commands());
+        this.withheld = context.withheld;
         this.changes = new PositionChanges(application, sessions, context);
         this.open = open;
         this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();

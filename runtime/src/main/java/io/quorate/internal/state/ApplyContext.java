@@ -9,12 +9,13 @@ import java.time.Duration;
 import java.time.Instant;
 
 /** The facts that a command sees while it is applied. They are a part of the replicated state. Runs on the applier's lane. */
-final class ApplyContext implements Context {
+final class ApplyContext implements Context, TrialContext {
     private static final long NANOS_PER_MILLI = 1_000_000;
     /** A date in the year 2255. With a later one, a fencing number could overflow. */
     private static final long LAST_DATE = 9_000_000_000_000L;
 
     final Timers timers = new Timers();
+    final Withheld withheld = new Withheld();
     /** The index of the last applied entry, or of the one that is being applied. */
     long index;
     /** The last time stamp in the log. */
@@ -54,6 +55,11 @@ final class ApplyContext implements Context {
     Context inVersion(int next) {
         version = next;
         return this;
+    }
+
+    @Override
+    public void whenConfirmed(Runnable action) {
+        withheld.show(action);
     }
 
     @Override

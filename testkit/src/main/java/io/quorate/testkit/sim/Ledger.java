@@ -7,6 +7,7 @@ import io.quorate.api.Query;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
+import io.quorate.internal.state.TrialContext;
 import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.internal.oracle.TimeOracle;
@@ -108,7 +109,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         @Override
         public Void apply(Ledger ledger, Context context) {
             Reading reading = Reading.of(context);
-            ledger.report(context.index(), () -> ledger.times.fired(ledger.node, by, reading));
+            ledger.report(context, () -> ledger.times.fired(ledger.node, by, reading));
             ledger.apply(this, context, "timer of " + by);
             return null;
         }
@@ -118,7 +119,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Look() implements Query<Ledger, View> {
         @Override
         public View ask(Ledger ledger) {
-            return ledger.view();
+            return ledger.view;
         }
     }
 
@@ -126,7 +127,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     record Reached(long count) implements Query<Ledger, Optional<View>> {
         @Override
         public Optional<View> ask(Ledger ledger) {
-            return Optional.of(ledger.view()).filter(view -> view.count >= count);
+            return Optional.of(ledger.view).filter(view -> view.count >= count);
         }
     }
 
@@ -144,8 +145,6 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     private final boolean hasAlarms;
     /** The object by which the simulator observes the process. It shows the view of the states that follow it. */
     private final Ledger observed;
-
-    private final UnseenEffects unseen;
 
     private View view = View.EMPTY;
     /** The version of the last migration; 0 without migrations. */
@@ -170,7 +169,6 @@ public final class Ledger implements SnapshotFormat<Ledger> {
                 || (world.features.isEmpty()
                         && Randomness.of(world.setup.seed(), "alarms").chance(0.3));
         this.observed = observed.orElse(this);
-        this.unseen = observed.map(first -> first.unseen).orElseGet(UnseenEffects::new);
     }
 
     private boolean has(Ingredient feature) {
@@ -184,7 +182,6 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** A replica undoes a command by a new state. */
     private Ledger empty() {
-        unseen.undo();
         return has(Ingredient.FAILING_COMMANDS) || has(Ingredient.MIGRATIONS)
                 ? new Ledger(node, release, world, Optional.of(this))
                 : this;
@@ -254,18 +251,13 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
-    /** Tells the oracles of an effect. If a leader may undo it, this waits until somebody can see it. */
-    private void report(long index, Runnable effect) {
-        if (has(Ingredient.FAILING_COMMANDS)) {
-            unseen.add(index, () -> judge(effect));
+    /** Tells the oracles of an effect. A trial that the leader undoes is no part of the history. */
+    private void report(Context context, Runnable effect) {
+        if (context instanceof TrialContext trial) {
+            trial.whenConfirmed(() -> judge(effect));
         } else {
             judge(effect);
         }
-    }
-
-    /** Notes that the replica calls all entries up to an index applied. */
-    void applied(long index) {
-        unseen.showUpTo(index);
     }
 
     private View apply(Command<?, ?> source, Context context, String command) {
@@ -280,7 +272,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
                 () -> node + " applies " + command + " of version " + version + " to the schema " + schema));
         View after = view;
         Reading reading = Reading.of(context);
-        report(reading.index(), () -> {
+        report(context, () -> {
             oracle.commands.put(reading.index(), source);
             oracle.applied(node, reading.index(), command, after);
             oracle.read(reading.index() - 1, before);
@@ -300,13 +292,13 @@ public final class Ledger implements SnapshotFormat<Ledger> {
             context.cancel(timer);
         } else {
             long due = delay + (isDate ? context.date().toEpochMilli() : context.time());
-            report(index, () -> times.set(index, due, isDate));
+            report(context, () -> times.set(index, due, isDate));
         }
     }
 
     @Override
     public void save(Ledger state, OutputStream out) throws IOException {
-        save(state.view(), state.schema, state.extended, out);
+        save(state.view, state.schema, state.extended, out);
     }
 
     /** Writes a state. The next release uses a negative count, which the current release never does. */
@@ -329,14 +321,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** Loads a snapshot into this object. */
     void replace(InputStream in) throws IOException {
-        unseen.undo();
         read(in);
         observed.view = view;
         oracle.restored(node, view);
     }
 
     void clear() {
-        unseen.undo();
         view = View.EMPTY;
         schema = 0;
         extended = false;
@@ -356,7 +346,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     @Override
     public Optional<Frozen> freeze(Ledger state) {
-        View now = state.view();
+        View now = state.view;
         int migrated = state.schema;
         boolean ofNextFormat = state.extended;
         return Optional.of(out -> save(now, migrated, ofNextFormat, out));
@@ -369,12 +359,6 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** Returns the present view. */
     public View view() {
-        unseen.showAll();
-        return view;
-    }
-
-    /** Returns the view for the simulator itself. It may contain a trial, which nobody else can see. */
-    View peek() {
         return view;
     }
 }

@@ -130,7 +130,6 @@ final class SimNode {
                     clocks,
                     random::nextLong,
                     this));
-            lanes.loop().afterEachTurn(() -> ledger.applied(replica.status().applied()));
         }
 
         private StateMachine<?> ofLedger() {
@@ -201,7 +200,7 @@ final class SimNode {
                 world.scheduler.after(AFTER_PROMISE_MICROS, trap);
             }
             if (world.isLosingData()) {
-                world.checked(() -> world.service.turned(place, replica.status(), ledger.peek()));
+                world.checked(() -> world.service.turned(place, replica.status(), ledger.view()));
             }
             view.ifPresent(seen -> world.judged(() -> {
                 seen.turned(now, lanes.diskIsIdle());
@@ -608,7 +607,7 @@ final class SimNode {
     List<Object> state() {
         return List.of(
                 status().flatMap(Status::leader),
-                life.map(now -> now.ledger.peek()),
+                life.map(now -> now.ledger.view()),
                 replicaStatus().map(ReplicaStatus::applied));
     }
 }

@@ -15,7 +15,6 @@ public final class SimLoop extends SimThread implements Loop {
     private final long tickMicros;
     private IntConsumer endTurn;
     private Consumer<Throwable> onFailure;
-    private Runnable afterTurn = () -> {};
     private boolean turnIsComing;
     private boolean tickIsDue;
     private boolean running;
@@ -35,11 +34,6 @@ public final class SimLoop extends SimThread implements Loop {
     @Override
     public void onFailure(Consumer<Throwable> handler) {
         onFailure = handler;
-    }
-
-    /** Sets what the simulator does directly after each turn, before any other thread runs. */
-    public void afterEachTurn(Runnable action) {
-        afterTurn = action;
     }
 
     @Override
@@ -124,7 +118,6 @@ public final class SimLoop extends SimThread implements Loop {
             scheduler.after(tickMicros, this::timer);
         }
         endTurn.accept(tickIsDue ? 1 : 0);
-        afterTurn.run();
         tickIsDue = false;
         running = false;
         if (!tasks.isEmpty()) {
