@@ -94,6 +94,8 @@ abstract class CommandStream implements CallSource {
             if (answer instanceof Value value) {
                 reader = core.contact.reader();
                 adapt(value.bytes());
+                NodeLink link = core.contact.serving();
+                pressure.besideLeases(link == null || link.hasLeases());
                 pressure.answered(Backpressure.micros(core.now() - sentAt), underWay);
             } else if (answer instanceof Failure failure) {
                 if (failure.cause() == Cause.UNCERTAIN) {

@@ -47,6 +47,7 @@ public final class NodeLink {
     Era era = Era.UNKNOWN;
 
     private long lastId = RemoteAnswer.UNASKED;
+    private boolean hasLeases;
     private final OpenWork open = new OpenWork();
     private final WideWindow window = new WideWindow(open);
     private int waiting;
@@ -93,6 +94,12 @@ public final class NodeLink {
 
     void granted(RemoteAnswer.Room room) {
         window.granted(room.bytes());
+        hasLeases = room.hasLeases();
+    }
+
+    /** True if the node has last said that leases are in use in the cluster. */
+    boolean hasLeases() {
+        return hasLeases;
     }
 
     /** True if a query or an opening of any size may be sent. */

@@ -9,11 +9,14 @@ import io.quorate.spi.support.Ticks;
  * <p>Nothing can overtake an entry of the log, so the log must stay short. A source therefore has only a <em>window</em> of commands under
  * way, and keeps the others. The window doubles in each round trip while it is in use, and halves while the answers come late.
  *
+ * <p>Commands under way cannot be taken back if they suddenly become slow. While leases are in use, the window is therefore no wider
+ * than the distance needs. That costs a deep pipeline some throughput, so other clusters have no such limit.
+ *
  * <p>No kept command is refused on a forecast alone, so a burst that can be decided in time is. The source is <em>overloaded</em> once
  * a command has waited too long although answers keep coming. Until it has caught up, it keeps only a second of work.
  */
 public final class Backpressure {
-    /** Commands that suddenly become slow cannot be taken back. So no more are under way, unless a distance needs them. */
+    /** The first window, and the widest one beside leases without a distance. So many commands of 10 ms fit into a deadline. */
     private static final int USUAL = 384;
 
     /** The time of a decision without any distance, and the further time for which as many commands are allowed again. */
@@ -27,6 +30,7 @@ public final class Backpressure {
     private static final long SECONDS_MICROS = 2_000_000;
     private static final int TICKS_PER_SECOND = Ticks.ofMillis(1_000);
 
+    private final int firstWindow;
     private final long lateMicros;
     private double window;
     private long fastestMicros = Long.MAX_VALUE;
@@ -38,8 +42,10 @@ public final class Backpressure {
     private int lastAnswers;
     private int ticks;
     private boolean isOverloaded;
+    private boolean hasLeases;
 
     private Backpressure(int window, long lateMillis) {
+        this.firstWindow = window;
         this.window = window;
         this.lateMicros = 1_000 * lateMillis;
     }
@@ -75,13 +81,30 @@ public final class Backpressure {
         fastestMicros = Math.min(fastestMicros, micros);
         long delay = micros - fastestMicros;
         if (delay <= lateMicros) {
-            double most = USUAL * Math.max(1.0, (double) (fastestMicros - NEAR_MICROS) / USUAL_MICROS);
-            window = Math.min(most, 2 * underWay >= window ? window + 1 : window);
+            window += 2 * underWay >= window ? 1 : 0;
+            window = hasLeases ? Math.min(window, neededByDistance()) : window;
         } else if (window > FAIR || delay > SECONDS_MICROS) {
-            window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - 0.5);
+            // At 1 for each answer, nothing more is sent until the log is short again.
+            double step = delay > 4 * lateMicros ? 1 : 0.5;
+            window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - step);
         } else {
             fastestMicros += delay / USUAL; // The path itself may have become slower.
         }
+    }
+
+    private double neededByDistance() {
+        return USUAL * Math.max(1.0, (double) (fastestMicros - NEAR_MICROS) / USUAL_MICROS);
+    }
+
+    /** Notes if anybody in the cluster holds a lease. */
+    public void besideLeases(boolean areInUse) {
+        hasLeases = areInUse;
+    }
+
+    /** Forgets what earlier commands have earned. */
+    public void beginAgain() {
+        window = firstWindow;
+        reroute();
     }
 
     /** Notes a command that was sent, and has had no answer in time. It may still be in the log, and take its time there. */
@@ -99,6 +122,9 @@ public final class Backpressure {
         isOverloaded &= kept > 0;
         if (++ticks == TICKS_PER_SECOND) {
             ticks = 0;
+            if (answers < window && window > firstWindow) { // An unused window says nothing about the next burst.
+                window = Math.max(firstWindow, window / 2);
+            }
             lastAnswers = answers;
             answers = 0;
         }

@@ -121,9 +121,18 @@ public sealed interface RemoteAnswer {
     /**
      * Lets a client send more commands than every node admits, for {@link RemoteLimits#ROOM_TICKS}.
      *
-     * @param bytes the limit on its commands under way, as {@link OpenWork} counts them; 0 if the node has no room to spare
+     * @param bytes the limit on its commands under way, as {@link OpenWork} counts them; 0 if the node has no room to spare. The
+     *     number is odd while leases are in use. A client of 0.3.0 does not know that, and is not affected
      */
-    record Room(long id, int bytes) implements RemoteAnswer {}
+    record Room(long id, int bytes) implements RemoteAnswer {
+        public static Room of(long id, int bytes, boolean hasLeases) {
+            return new Room(id, bytes == 0 || (bytes % 2 == 1) == hasLeases ? bytes : bytes - 1);
+        }
+
+        public boolean hasLeases() {
+            return bytes % 2 == 1;
+        }
+    }
 
     /** The reasons why a request has no value. The order is part of the format. */
     enum Cause {

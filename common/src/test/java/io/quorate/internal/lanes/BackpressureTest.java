@@ -20,7 +20,18 @@ class BackpressureTest {
     }
 
     @Test
-    void onlyADistanceWidensTheWindow() {
+    void withoutLeasesAWindowGrowsWhileItIsUsedAndShrinksWhileItIsNot() {
+        rounds(5, 1);
+        assertThat(pressure.window()).isEqualTo(32 * 384);
+        for (int i = 0; i < 1_000; i++) {
+            pressure.tick(0);
+        }
+        assertThat(pressure.window()).isEqualTo(384);
+    }
+
+    @Test
+    void besideLeasesOnlyADistanceWidensTheWindow() {
+        pressure.besideLeases(true);
         rounds(5, 1);
         assertThat(pressure.window()).isEqualTo(384);
         pressure.reroute();
@@ -30,6 +41,7 @@ class BackpressureTest {
 
     @Test
     void lateAnswersHalveTheWindowDownToAFairShareAndVeryLateOnesToOne() {
+        pressure.besideLeases(true);
         rounds(1, 1);
         rounds(1, 400);
         assertThat(pressure.window()).isEqualTo(192);

@@ -16,6 +16,8 @@ import java.util.concurrent.Executor;
  * Owned by the loop.
  */
 public final class DueTimers {
+    private static final int MOST_AT_ONCE = 2_000;
+
     /** The log of the leader. */
     public interface Log {
         /** Appends timers by their numbers. Returns the index of the last one; empty if this replica cannot do so. */
@@ -34,7 +36,7 @@ public final class DueTimers {
     private boolean looks;
 
     private boolean asks;
-    private Backpressure pressure = Backpressure.ofTimers();
+    private final Backpressure pressure = Backpressure.ofTimers();
     /** The size and the age of the last batch. */
     private int batch;
 
@@ -51,6 +53,11 @@ public final class DueTimers {
         this.loop = loop;
         this.log = log;
         this.round = clock.round();
+    }
+
+    /** Notes if anybody holds a lease, which a long log would endanger. */
+    public void besideLeases(boolean hasLeases) {
+        pressure.besideLeases(hasLeases);
     }
 
     void tick() {
@@ -107,14 +114,16 @@ public final class DueTimers {
     /** Finds due timers on the applier's lane. If the protocol refuses them, this is repeated after the next tick. */
     private void fire(ClusterTime now) {
         asks = true;
-        int most = pressure.window();
+        int most = Math.min(MOST_AT_ONCE, pressure.window());
         applierLane.execute(() -> {
             List<Long> due = timers.due(now, most);
             loop.execute(() -> {
                 asks = false;
                 batch = due.size();
                 batchTicks = 0;
-                pressure = batch < most ? Backpressure.ofTimers() : pressure; // The next wave may be slower.
+                if (batch < most) {
+                    pressure.beginAgain(); // The next wave may be slower.
+                }
                 last = due.isEmpty() ? OptionalLong.empty() : log.append(due);
             });
         });

@@ -1,6 +1,7 @@
 package io.quorate.internal.apply;
 
 import io.quorate.api.NodeId;
+import io.quorate.api.Report;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import java.util.concurrent.TimeUnit;
@@ -39,8 +40,10 @@ public final class SlowReads {
                 warnings.warn(
                         name,
                         () -> node + ": commands have waited " + millis + " ms for the query " + name
-                                + ". Make it faster. On a database, a query that implements Report runs beside the"
-                                + " commands (docs/databases.md)");
+                                + (question instanceof Report
+                                        ? ". This state offers no views, so even a Report runs between the commands"
+                                        : ". Make it faster. On a database, a query that implements Report runs beside the commands")
+                                + " (docs/databases.md)");
             }
         }
     }

@@ -60,6 +60,7 @@ public final class ClientServer implements Reception, Component {
     private final Queue<RemoteCaller> unflushed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushIsComing = new AtomicBoolean();
     private volatile long lineage;
+    private volatile boolean hasLeases;
     private volatile Descent descent = Descent.of("");
 
     /** What the clients were told last. Owned by the loop. */
@@ -94,6 +95,11 @@ public final class ClientServer implements Reception, Component {
         this.types = rights.isEmpty() ? "" : RequestFormats.of(machine).shape().sharedText();
         this.typesChecksum = RemoteCodec.checksum(types);
         handler.afterAnswers(this::flushSoon);
+    }
+
+    /** Notes if anybody holds a lease. Clients that ask for room are told so. */
+    public void besideLeases(boolean areInUse) {
+        hasLeases = areInUse;
     }
 
     // Admission
@@ -195,8 +201,8 @@ public final class ClientServer implements Reception, Component {
         if (request instanceof RemoteRequest.Greet greeting) {
             welcome(caller, greeting);
         } else if (request instanceof RemoteRequest.Widen) {
-            caller.grant(
-                    new RemoteAnswer.Room(request.id(), caller.rights.mayWrite() ? rooms.grant(caller, spare()) : 0));
+            int bytes = caller.rights.mayWrite() ? rooms.grant(caller, spare()) : 0;
+            caller.grant(RemoteAnswer.Room.of(request.id(), bytes, hasLeases));
         } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
             caller.noteNewer(handler::newestEra);
         } else if (request.equals(RemoteRequest.Cancel.READS_DESCENT)) {

@@ -3,6 +3,7 @@ package io.quorate.internal.database;
 import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.Store;
+import io.quorate.internal.apply.SlowReads;
 import io.quorate.internal.lanes.Guard;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -29,6 +30,14 @@ final class ReportRun<T> {
         this.report = report;
         this.finish = finish;
         this.outcome = outcome;
+    }
+
+    /** Asks the state on the applier's lane, where the commands wait for it. */
+    void askBetweenCommands(SlowReads slowReads, Supplier<?> state, long at) {
+        slowReads.time(report, () -> {
+            ask(state, at);
+            return this;
+        });
     }
 
     String name() {

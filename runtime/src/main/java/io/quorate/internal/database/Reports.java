@@ -4,6 +4,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.Store;
 import io.quorate.internal.apply.ReportQueue;
+import io.quorate.internal.apply.SlowReads;
 import io.quorate.internal.component.Note;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.lanes.Guard;
@@ -38,6 +39,7 @@ final class Reports implements ReportQueue {
     private final Lanes lanes;
     private final ReplicaLimits limits;
     private final CommitTimes times;
+    private final SlowReads slowReads;
 
     private final Set<ReportRun<?>> waiting = Collections.synchronizedSet(new LinkedHashSet<>());
 
@@ -56,13 +58,15 @@ final class Reports implements ReportQueue {
             Store<?> store,
             Lanes lanes,
             ReplicaLimits limits,
-            CommitTimes times) {
+            CommitTimes times,
+            SlowReads slowReads) {
         this.applier = applier;
         this.committer = committer;
         this.store = store;
         this.lanes = lanes;
         this.limits = limits;
         this.times = times;
+        this.slowReads = slowReads;
     }
 
     @Override
@@ -138,7 +142,7 @@ final class Reports implements ReportQueue {
         } else if (viewedSince != NO_VIEWS) {
             return false;
         } else {
-            run.ask(store::readOnlyState, applier.applied());
+            run.askBetweenCommands(slowReads, store::readOnlyState, applier.applied());
         }
         return true;
     }

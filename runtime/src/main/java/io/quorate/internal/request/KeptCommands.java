@@ -14,7 +14,7 @@ import java.util.function.Function;
  * the commands of remote clients pass them. Owned by the loop.
  */
 final class KeptCommands {
-    private final Backpressure pressure = Backpressure.ofCommands();
+    final Backpressure pressure = Backpressure.ofCommands();
     private final OpenCommands open;
     private final int deadlineTicks;
     private final Deque<Pending> kept = new ArrayDeque<>();
@@ -83,10 +83,6 @@ final class KeptCommands {
         while (!kept.isEmpty()) {
             open.add(uncounted(kept.remove()));
         }
-    }
-
-    void reroute() {
-        pressure.reroute();
     }
 
     /** Ends the commands that have waited too long. */

@@ -249,7 +249,7 @@ public final class Proposals {
     public void lead(KnownLeader next) {
         if (!next.equals(leadership)) {
             leadership = next;
-            kept.reroute();
+            kept.pressure.reroute();
             again();
         }
     }
@@ -451,6 +451,11 @@ public final class Proposals {
     /** Notes if decided entries have waited for the state machine for long, so that an outcome can name the cause. */
     public void applierLags(boolean lags) {
         applierLags = lags;
+    }
+
+    /** Notes if anybody holds a lease, which a long log would endanger. */
+    public void besideLeases(boolean hasLeases) {
+        kept.pressure.besideLeases(hasLeases);
     }
 
     /** Returns the number of commands that wait until earlier ones have ended. Any thread may call this. */

@@ -717,6 +717,10 @@ public final class Applier {
         return context.timers;
     }
 
+    public LeaseUse leases() {
+        return executions.leases;
+    }
+
     /**
      * Returns the time at the last applied entry.
      *

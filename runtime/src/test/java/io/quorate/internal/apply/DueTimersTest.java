@@ -118,7 +118,7 @@ class DueTimersTest {
         for (int i = 0; i < 6; i++) {
             applyLastBatch();
         }
-        assertThat(offered).map(List::size).containsExactly(16, 32, 64, 128, 256, 384, 384);
+        assertThat(offered).map(List::size).containsExactly(16, 32, 64, 128, 256, 512, 1_024);
     }
 
     private void applyLastBatch() {

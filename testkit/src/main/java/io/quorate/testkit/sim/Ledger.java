@@ -4,6 +4,7 @@ import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.NodeId;
 import io.quorate.api.Query;
+import io.quorate.api.Report;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
@@ -123,6 +124,14 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         }
     }
 
+    /** The same as a report, which a {@link MemoryStore} answers from a commit. */
+    record Summary() implements Report<Ledger, View> {
+        @Override
+        public View ask(Ledger ledger) {
+            return ledger.view;
+        }
+    }
+
     /** The query for a view with at least some number of commands. */
     record Reached(long count) implements Query<Ledger, Optional<View>> {
         @Override
@@ -210,7 +219,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         StateMachine<Ledger> all =
                 world.setup.part().map(other -> first.with(5, other)).orElse(first);
         if (world.hasRemoteLedger) {
-            all = all.query(7, Look.class).query(8, Reached.class).keepingResults();
+            all = all.query(7, Look.class).query(8, Reached.class).query(12, Summary.class).keepingResults();
         }
         if (has(Ingredient.FAILING_COMMANDS)) {
             all = all.failingAlone().command(9, Faulty.class);
@@ -324,6 +333,13 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         read(in);
         observed.view = view;
         oracle.restored(node, view);
+    }
+
+    /** Returns another ledger with a saved state, which no command changes. */
+    Ledger copyOf(InputStream in) throws IOException {
+        Ledger copy = new Ledger(node, release, world);
+        copy.read(in);
+        return copy;
     }
 
     void clear() {

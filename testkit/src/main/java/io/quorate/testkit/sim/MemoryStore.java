@@ -110,6 +110,22 @@ final class MemoryStore implements Store<Ledger>, Store.Pieces {
     }
 
     @Override
+    public Optional<Store.View<Ledger>> view() throws IOException {
+        Ledger committed = ledger.copyOf(new ByteArrayInputStream(disk.database.orElseThrow().content));
+        return Optional.of(new Store.View<>() {
+            @Override
+            public Ledger state() {
+                return committed;
+            }
+
+            @Override
+            public void close() {
+                // The copy holds nothing.
+            }
+        });
+    }
+
+    @Override
     public SnapshotFormat.Frozen inspect() {
         SnapshotFormat.Frozen view = freeze();
         return disk.hasDamagedIndex

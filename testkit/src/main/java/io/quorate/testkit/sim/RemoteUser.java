@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.Client;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.spi.support.Invariant;
 import io.quorate.testkit.sim.Ledger.View;
@@ -31,6 +32,8 @@ final class RemoteUser {
     private final List<Watch> watches = new ArrayList<>();
 
     private long seen;
+
+    private int queries;
 
     RemoteUser(SimCluster cluster, RemoteHistory history, SimRelease release, List<String> names) {
         StateMachine<Ledger> machine = new Ledger(NodeId.of("client"), release, cluster.world).machine();
@@ -67,7 +70,8 @@ final class RemoteUser {
 
     void query() {
         Operation operation = history.begin(process.name, Optional.empty());
-        history.expect(process.name, "a query", client.query(new Ledger.Look()), outcome -> {
+        Query<Ledger, View> question = ++queries % 3 == 0 ? new Ledger.Summary() : new Ledger.Look();
+        history.expect(process.name, "a query", client.query(question), outcome -> {
             history.count("query " + outcome.getClass().getSimpleName());
             ended(operation, outcome);
         });
