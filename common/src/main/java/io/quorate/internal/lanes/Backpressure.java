@@ -40,6 +40,10 @@ public final class Backpressure {
     private int answers;
 
     private int lastAnswers;
+    /** The seconds in a row in which answers have come. */
+    private long steadySeconds;
+
+    private int kept;
     private int ticks;
     private boolean isOverloaded;
     private boolean hasLeases;
@@ -84,9 +88,7 @@ public final class Backpressure {
             window += 2 * underWay >= window ? 1 : 0;
             window = hasLeases ? Math.min(window, neededByDistance()) : window;
         } else if (window > FAIR || delay > SECONDS_MICROS) {
-            // At 1 for each answer, nothing more is sent until the log is short again.
-            double step = delay > 4 * lateMicros ? 1 : 0.5;
-            window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - step);
+            window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - 0.5);
         } else {
             fastestMicros += delay / USUAL; // The path itself may have become slower.
         }
@@ -119,12 +121,14 @@ public final class Backpressure {
 
     /** Advances time by one tick. {@code kept} is the number of commands that wait for the window. */
     public void tick(int kept) {
+        this.kept = kept;
         isOverloaded &= kept > 0;
         if (++ticks == TICKS_PER_SECOND) {
             ticks = 0;
             if (answers < window && window > firstWindow) { // An unused window says nothing about the next burst.
                 window = Math.max(firstWindow, window / 2);
             }
+            steadySeconds = answers > 1 ? steadySeconds + 1 : 0;
             lastAnswers = answers;
             answers = 0;
         }
@@ -142,7 +146,14 @@ public final class Backpressure {
         }
         // An answer that an election has delayed says nothing about the next one.
         long neededMicros = Math.min(lastMicros - fastestMicros, 2 * lateMicros) + Math.min(lastMicros, fastestMicros);
-        isOverloaded |= micros(ticksLeft) < neededMicros;
+        isOverloaded |=
+                micros(ticksLeft) < neededMicros || (5 * ticksLeft < deadlineTicks && isHopeless(deadlineTicks));
         return isOverloaded && 2 * ticksLeft < deadlineTicks;
+    }
+
+    /** True if, at the speed of the last seconds, the kept commands need a whole further deadline. */
+    private boolean isHopeless(int deadlineTicks) {
+        return steadySeconds >= 3
+                && (long) kept * TICKS_PER_SECOND > (long) deadlineTicks * Math.max(answers, lastAnswers);
     }
 }

@@ -68,6 +68,18 @@ class BackpressureTest {
     }
 
     @Test
+    void aQueueThatIsHopelessAtASteadySpeedIsShedASecondBeforeItsDeadline() {
+        for (int tick = 0; tick < 400; tick++) {
+            pressure.answered(10_000, 1);
+            pressure.tick(500);
+        }
+        assertThat(pressure.sheds(99, DEADLINE_TICKS)).isFalse();
+        pressure.tick(501);
+        assertThat(pressure.sheds(100, DEADLINE_TICKS)).isFalse();
+        assertThat(pressure.sheds(99, DEADLINE_TICKS)).isTrue();
+    }
+
+    @Test
     void aCommandThatRunsOutOfTimeWithoutAnswersIsNoOverload() {
         assertThat(pressure.sheds(0, DEADLINE_TICKS)).isFalse();
         assertThat(pressure.refuses(1_000_000)).isFalse();

@@ -105,7 +105,7 @@ final class KeptCommands {
 
     private void shed(long now) {
         Deque<Pending> spared = new ArrayDeque<>();
-        while (!kept.isEmpty() && pressure.sheds(ticksLeft(kept.peek(), now), deadlineTicks)) {
+        while (!kept.isEmpty() && pressure.sheds(kept.peek().deadline - now, deadlineTicks)) {
             if (isHeavy(kept.peek())) {
                 open.end(uncounted(kept.remove()), 0, overloaded());
             } else {
@@ -113,11 +113,6 @@ final class KeptCommands {
             }
         }
         spared.forEach(kept::push);
-    }
-
-    /** A rare command is not refused, so the others must give way before it is too late for that. */
-    private long ticksLeft(Pending command, long now) {
-        return command.deadline - now - (isHeavy(command) ? 0 : deadlineTicks / 5);
     }
 
     private Outcome<Object> overloaded() {
