@@ -94,14 +94,13 @@ abstract class CommandStream implements CallSource {
             if (answer instanceof Value value) {
                 reader = core.contact.reader();
                 adapt(value.bytes());
-                NodeLink link = core.contact.serving();
-                pressure.besideLeases(link == null || link.hasLeases());
-                pressure.answered(Backpressure.micros(core.now() - sentAt), underWay);
-            } else if (answer instanceof Failure failure) {
-                if (failure.cause() == Cause.UNCERTAIN) {
-                    isUncertain = true;
-                    pressure.timedOut();
+                NodeLink link = core.contact.open();
+                if (link != null) {
+                    pressure.besideLeases(link.hasLeases());
+                    pressure.answered(Backpressure.micros(core.now() - sentAt), link.takeWorkMicros(), underWay + 1);
                 }
+            } else if (answer instanceof Failure failure) {
+                isUncertain |= failure.cause() == Cause.UNCERTAIN;
                 obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
             }
             if (!isDone) {
@@ -174,6 +173,11 @@ abstract class CommandStream implements CallSource {
             entries.remove();
         }
         return entries.peek();
+    }
+
+    /** False if the commands never wait for {@link Backpressure}, and are never refused by it. */
+    boolean isPaced() {
+        return true;
     }
 
     /** Returns the number of commands that wait to be sent. */
@@ -250,7 +254,7 @@ abstract class CommandStream implements CallSource {
 
     @Override
     public void tick() {
-        pressure.tick(unsent.size());
+        pressure.tick(isPaced() ? unsent.size() : 0);
         if (isQuiet() && (first() == null ? kept.idle(core.contact.serving()) : mustGoBack)) {
             core.ready(this);
         }
@@ -259,6 +263,10 @@ abstract class CommandStream implements CallSource {
     @Override
     public RemoteCall next() {
         return first() == null ? kept.next(session, core.contact.serving()) : nextCommand();
+    }
+
+    private boolean hasRoom() {
+        return underWay < window && (underWay < pressure.window() || !isPaced());
     }
 
     private RemoteCall nextCommand() {
@@ -271,7 +279,7 @@ abstract class CommandStream implements CallSource {
                 unsent.addFirst(sent.removeLast());
             }
         }
-        Entry<?> next = underWay < Math.min(window, pressure.window()) ? firstOf(unsent) : null;
+        Entry<?> next = hasRoom() ? firstOf(unsent) : null;
         // After a gap, a command would come too early, until all before it are settled.
         if (next == null || (firstOf(sent) != null && sent.peekLast().sequence + 1 != next.sequence)) {
             return null;

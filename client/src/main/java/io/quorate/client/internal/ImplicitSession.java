@@ -161,7 +161,7 @@ class ImplicitSession extends CommandStream {
         long sequence = oldest.sequence;
         while (firstUnsent() instanceof Proposal<?> next
                 && pressure.sheds(next.deadline - core.now(), core.deadlineTicks())) {
-            next.endWith(this::overloaded);
+            next.refuse(overloaded());
         }
         if (!oldest.equals(firstUnsent())) {
             renumberUnsent(sequence);
@@ -208,6 +208,10 @@ class ImplicitSession extends CommandStream {
                 }
                 case DROPPED, NOT_LEADER, UNCERTAIN, AHEAD -> repeatAfter(failure);
             }
+        }
+
+        void refuse(Outcome<R> outcome) {
+            endWith(() -> outcome);
         }
 
         private void endWith(Supplier<Outcome<R>> outcome) {

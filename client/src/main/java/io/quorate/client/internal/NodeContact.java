@@ -220,10 +220,8 @@ final class NodeContact {
             stands(standing);
         } else if (resumeId != 0 && answer.id() == resumeId) {
             resumed(answer);
-        } else if (answer instanceof RemoteAnswer.InEra news) {
-            link.era = news.era();
-        } else if (answer instanceof RemoteAnswer.Room room) {
-            link.granted(room);
+        } else {
+            link.told(answer);
         }
     }
 

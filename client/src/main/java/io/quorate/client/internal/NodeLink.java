@@ -48,6 +48,7 @@ public final class NodeLink {
 
     private long lastId = RemoteAnswer.UNASKED;
     private boolean hasLeases;
+    private long workMicros;
     private final OpenWork open = new OpenWork();
     private final WideWindow window = new WideWindow(open);
     private int waiting;
@@ -92,9 +93,23 @@ public final class NodeLink {
         return asks;
     }
 
-    void granted(RemoteAnswer.Room room) {
-        window.granted(room.bytes());
-        hasLeases = room.hasLeases();
+    /** Notes what the node says about its log and its load. */
+    void told(RemoteAnswer answer) {
+        if (answer instanceof RemoteAnswer.InEra news) {
+            era = news.era();
+        } else if (answer instanceof RemoteAnswer.Room room) {
+            window.granted(room.bytes());
+        } else if (answer instanceof RemoteAnswer.Load load) {
+            workMicros += load.workMicros();
+            hasLeases = load.hasLeases();
+        }
+    }
+
+    /** Returns the time for which the state machine has worked on the commands since the last call, as far as the node has said so. */
+    long takeWorkMicros() {
+        long taken = workMicros;
+        workMicros = 0;
+        return taken;
     }
 
     /** True if the node has last said that leases are in use in the cluster. */

@@ -35,6 +35,11 @@ final class RenewalSession extends ImplicitSession {
     }
 
     @Override
+    boolean isPaced() {
+        return false;
+    }
+
+    @Override
     void heard() {
         waitedMillis = 0;
     }

@@ -72,7 +72,7 @@ class WideWindowTest {
         if (part instanceof CommandRun run) {
             IntStream.range(0, run.count()).forEach(position -> sent.add(run.id(position)));
         } else {
-            link.granted(new RemoteAnswer.Room(0, room));
+            link.told(new RemoteAnswer.Room(0, room));
         }
     }
 

@@ -3,16 +3,17 @@ package io.quorate.internal.lanes;
 import io.quorate.spi.support.Ticks;
 
 /**
- * Admits the commands of one source by how long they wait. The callers of a replica, each session of a remote client, and the due
- * timers have one each. Not thread-safe.
+ * Admits the commands of one source by how long they keep the state machine busy. The callers of a replica, each session of a remote
+ * client, and the due timers have one each. Not thread-safe.
  *
  * <p>Nothing can overtake an entry of the log, so the log must stay short. A source therefore has only a <em>window</em> of commands under
- * way, and keeps the others. The window doubles in each round trip while it is in use, and halves while the answers come late.
+ * way, and keeps the others. The window holds as many of its recent commands as the state machine applies in a <em>share</em> of time. The
+ * source's own commands decide that, so the slow commands of others do not narrow it.
  *
  * <p>Commands under way cannot be taken back if they suddenly become slow. While leases are in use, the window is therefore no wider
  * than the distance needs. That costs a deep pipeline some throughput, so other clusters have no such limit.
  *
- * <p>No kept command is refused on a forecast alone, so a burst that can be decided in time is. The source is <em>overloaded</em> once
+ * <p>No command is refused on a forecast, so a burst that can be decided in time is. The source is <em>overloaded</em> once
  * a command has waited too long although answers keep coming. Until it has caught up, it keeps only a second of work.
  */
 public final class Backpressure {
@@ -23,44 +24,52 @@ public final class Backpressure {
     private static final long NEAR_MICROS = 3_000;
 
     private static final long USUAL_MICROS = 2_000;
+    private static final long SHARE_MICROS = 250_000;
+    private static final long SECOND_MICROS = 1_000_000;
+    private static final int SECOND_TICKS = Ticks.ofMillis(1_000);
 
-    /** A light source keeps this window while a heavy one delays its answers, unless they take seconds. */
-    private static final int FAIR = 16;
+    /** The part of the window that a single command can take away. */
+    private static final double MOST_OF_ONE = 0.75;
 
-    private static final long SECONDS_MICROS = 2_000_000;
-    private static final int TICKS_PER_SECOND = Ticks.ofMillis(1_000);
+    /** A longer pause between two answers is an election, an outage or one slow command. */
+    private static final int PAUSE_TICKS = Ticks.ofMillis(200);
+
+    private static final int STEADY_TICKS = Ticks.ofMillis(500);
 
     private final int firstWindow;
-    private final long lateMicros;
     private double window;
-    private long fastestMicros = Long.MAX_VALUE;
-    private long lastMicros;
+    private boolean hasLeases;
+
+    /** The shortest time of an answer without the work of its command, which stands for the distance. */
+    private long fastestMicros = SECOND_MICROS;
+
+    /** The time that the next answer will probably take. */
+    private long nextMicros;
 
     /** The answers in this second, and in the one before. */
     private int answers;
 
     private int lastAnswers;
-    /** The seconds in a row in which answers have come. */
-    private long steadySeconds;
+    private long now;
+    private long answeredAt;
 
-    private int kept;
-    private int ticks;
+    /** The time in which commands were kept although answers came, since none was kept. */
+    private long steadyTicks;
+
     private boolean isOverloaded;
-    private boolean hasLeases;
 
-    private Backpressure(int window, long lateMillis) {
+    private Backpressure(int window) {
         this.firstWindow = window;
         this.window = window;
-        this.lateMicros = 1_000 * lateMillis;
     }
 
     public static Backpressure ofCommands() {
-        return new Backpressure(USUAL, 250);
+        return new Backpressure(USUAL);
     }
 
-    /** Timers have no deadline, so they begin slowly, and give way first. */
+    /** Timers have no deadline, so they begin slowly. */
     public static Backpressure ofTimers() {
-        return new Backpressure(FAIR, 50);
+        return new Backpressure(8);
     }
 
     /** Returns the most commands that may be under way, at least 1. */
@@ -77,25 +86,29 @@ public final class Backpressure {
      * Notes the answer to a command.
      *
      * @param micros the time since it was sent
+     * @param workMicros the time for which the state machine has worked on it
      * @param underWay the commands that were under way with it
      */
-    public void answered(long micros, int underWay) {
+    public void answered(long micros, long workMicros, int underWay) {
         answers++;
-        lastMicros = micros;
-        fastestMicros = Math.min(fastestMicros, micros);
-        long delay = micros - fastestMicros;
-        if (delay <= lateMicros) {
-            window += 2 * underWay >= window ? 1 : 0;
-            window = hasLeases ? Math.min(window, neededByDistance()) : window;
-        } else if (window > FAIR || delay > SECONDS_MICROS) {
-            window = Math.max(1, Math.min(window, Math.max(FAIR, underWay)) - 0.5);
-        } else {
-            fastestMicros += delay / USUAL; // The path itself may have become slower.
+        answeredAt = now;
+        fastestMicros = Math.min(fastestMicros, Math.max(0, micros - workMicros));
+        nextMicros = Math.min(micros, fastestMicros + 2 * SHARE_MICROS + workMicros);
+        if (workMicros > 0) {
+            double fitting = share(micros) / workMicros;
+            window = Math.min(
+                    window, Math.max(underWay, fitting)); // What is not in use yet need not shrink step by step.
+            window *= 1 - Math.min(MOST_OF_ONE, 1 / fitting);
+        }
+        window += window < USUAL || 2 * underWay >= window ? 1 : 0;
+        if (hasLeases) {
+            window = Math.min(window, USUAL * Math.max(1.0, (double) (fastestMicros - NEAR_MICROS) / USUAL_MICROS));
         }
     }
 
-    private double neededByDistance() {
-        return USUAL * Math.max(1.0, (double) (fastestMicros - NEAR_MICROS) / USUAL_MICROS);
+    /** Answers take more than a second if many sources are heavy. Each then gets less. */
+    private double share(long answerMicros) {
+        return fastestMicros + SHARE_MICROS * Math.min(1, (double) SECOND_MICROS / Math.max(1, answerMicros));
     }
 
     /** Notes if anybody in the cluster holds a lease. */
@@ -109,26 +122,24 @@ public final class Backpressure {
         reroute();
     }
 
-    /** Notes a command that was sent, and has had no answer in time. It may still be in the log, and take its time there. */
-    public void timedOut() {
-        window = Math.max(1, Math.min(window, USUAL) - 1);
-    }
-
     /** Forgets the length of the path, because the commands go to another node. */
     public void reroute() {
-        fastestMicros = Long.MAX_VALUE;
+        fastestMicros = SECOND_MICROS;
     }
 
     /** Advances time by one tick. {@code kept} is the number of commands that wait for the window. */
     public void tick(int kept) {
-        this.kept = kept;
-        isOverloaded &= kept > 0;
-        if (++ticks == TICKS_PER_SECOND) {
-            ticks = 0;
+        now++;
+        if (kept == 0) {
+            isOverloaded = false;
+            steadyTicks = 0;
+        } else if (now - answeredAt <= PAUSE_TICKS) {
+            steadyTicks++;
+        }
+        if (now % SECOND_TICKS == 0) {
             if (answers < window && window > firstWindow) { // An unused window says nothing about the next burst.
                 window = Math.max(firstWindow, window / 2);
             }
-            steadySeconds = answers > 1 ? steadySeconds + 1 : 0;
             lastAnswers = answers;
             answers = 0;
         }
@@ -136,24 +147,12 @@ public final class Backpressure {
 
     /** True if a new command must end as overloaded, because a number of others are kept before it. */
     public boolean refuses(int kept) {
-        return isOverloaded && kept > Math.max(FAIR, lastAnswers);
+        return isOverloaded && kept > Math.max(1, Math.max(answers, lastAnswers));
     }
 
     /** True if the oldest kept command must end as overloaded, because its answer would come after its deadline. */
     public boolean sheds(long ticksLeft, int deadlineTicks) {
-        if (lastAnswers <= 1 && answers <= 1) {
-            return false; // An election or one slow command is no overload.
-        }
-        // An answer that an election has delayed says nothing about the next one.
-        long neededMicros = Math.min(lastMicros - fastestMicros, 2 * lateMicros) + Math.min(lastMicros, fastestMicros);
-        isOverloaded |=
-                micros(ticksLeft) < neededMicros || (5 * ticksLeft < deadlineTicks && isHopeless(deadlineTicks));
+        isOverloaded |= steadyTicks >= STEADY_TICKS && 2 * micros(ticksLeft) < 3 * nextMicros;
         return isOverloaded && 2 * ticksLeft < deadlineTicks;
-    }
-
-    /** True if, at the speed of the last seconds, the kept commands need a whole further deadline. */
-    private boolean isHopeless(int deadlineTicks) {
-        return steadySeconds >= 3
-                && (long) kept * TICKS_PER_SECOND > (long) deadlineTicks * Math.max(answers, lastAnswers);
     }
 }

@@ -121,18 +121,17 @@ public sealed interface RemoteAnswer {
     /**
      * Lets a client send more commands than every node admits, for {@link RemoteLimits#ROOM_TICKS}.
      *
-     * @param bytes the limit on its commands under way, as {@link OpenWork} counts them; 0 if the node has no room to spare. The
-     *     number is odd while leases are in use. A client of 0.3.0 does not know that, and is not affected
+     * @param bytes the limit on its commands under way, as {@link OpenWork} counts them; 0 if the node has no room to spare
      */
-    record Room(long id, int bytes) implements RemoteAnswer {
-        public static Room of(long id, int bytes, boolean hasLeases) {
-            return new Room(id, bytes == 0 || (bytes % 2 == 1) == hasLeases ? bytes : bytes - 1);
-        }
+    record Room(long id, int bytes) implements RemoteAnswer {}
 
-        public boolean hasLeases() {
-            return bytes % 2 == 1;
-        }
-    }
+    /**
+     * What a client needs for its backpressure. It precedes a result or a {@link Room}, and only a client that reads a {@link Descent} gets it.
+     *
+     * @param workMicros the time for which the state machine has worked on the client's commands since the last such message
+     * @param hasLeases true if anybody in the cluster holds a lease
+     */
+    record Load(long id, long workMicros, boolean hasLeases) implements RemoteAnswer {}
 
     /** The reasons why a request has no value. The order is part of the format. */
     enum Cause {

@@ -9,6 +9,7 @@ import io.quorate.internal.messages.RemoteAnswer.Descent;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.InEra;
 import io.quorate.internal.messages.RemoteAnswer.Lent;
+import io.quorate.internal.messages.RemoteAnswer.Load;
 import io.quorate.internal.messages.RemoteAnswer.Opened;
 import io.quorate.internal.messages.RemoteAnswer.Overloaded;
 import io.quorate.internal.messages.RemoteAnswer.Room;
@@ -182,7 +183,12 @@ public final class RemoteCodec {
                             in.number(),
                             in.text(MAX_TEXT_BYTES),
                             in.number(),
-                            in.list(in.remaining(), WireInput::bits)));
+                            in.list(in.remaining(), WireInput::bits)))
+            .add(
+                    14,
+                    Load.class,
+                    (it, out) -> out.number(it.id()).number(it.workMicros()).flag(it.hasLeases()),
+                    in -> new Load(in.number(), in.number(), in.flag()));
 
     private RemoteCodec() {}
 

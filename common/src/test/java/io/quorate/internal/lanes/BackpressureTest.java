@@ -9,94 +9,95 @@ class BackpressureTest {
 
     private final Backpressure pressure = Backpressure.ofCommands();
 
-    /** Answers a full window some times, each command after the same time. */
-    private void rounds(int count, long millis) {
+    /** Answers a full window some times, each command after the same time and the same work. */
+    private void rounds(int count, long millis, long workMicros) {
         for (int round = 0; round < count; round++) {
             int window = pressure.window();
             for (int i = 0; i < window; i++) {
-                pressure.answered(1_000 * millis, window);
+                pressure.answered(1_000 * millis, workMicros, window);
             }
+        }
+    }
+
+    /** Answers a command of 10 ms in each tick, after 250 ms, while others are kept. */
+    private void busyTicks(int count) {
+        for (int i = 0; i < count; i++) {
+            pressure.answered(250_000, 10_000, 25);
+            pressure.tick(1_000);
+        }
+    }
+
+    private void silentTicks(int count, int kept) {
+        for (int i = 0; i < count; i++) {
+            pressure.tick(kept);
         }
     }
 
     @Test
     void withoutLeasesAWindowGrowsWhileItIsUsedAndShrinksWhileItIsNot() {
-        rounds(5, 1);
+        rounds(5, 1, 0);
         assertThat(pressure.window()).isEqualTo(32 * 384);
-        for (int i = 0; i < 1_000; i++) {
-            pressure.tick(0);
-        }
+        silentTicks(1_000, 0);
         assertThat(pressure.window()).isEqualTo(384);
     }
 
     @Test
     void besideLeasesOnlyADistanceWidensTheWindow() {
         pressure.besideLeases(true);
-        rounds(5, 1);
+        rounds(5, 1, 0);
         assertThat(pressure.window()).isEqualTo(384);
         pressure.reroute();
-        rounds(10, 40);
+        rounds(10, 40, 0);
         assertThat(pressure.window()).isEqualTo(37 * 384 / 2);
     }
 
     @Test
-    void lateAnswersHalveTheWindowDownToAFairShareAndVeryLateOnesToOne() {
-        pressure.besideLeases(true);
-        rounds(1, 1);
-        rounds(1, 400);
-        assertThat(pressure.window()).isEqualTo(192);
-        rounds(5, 400);
-        assertThat(pressure.window()).isEqualTo(16);
-        rounds(8, 3_000);
+    void theWindowHoldsAQuarterOfASecondOfWorkAndTheRoundTrip() {
+        rounds(1, 50, 0);
+        rounds(9, 300, 10_000);
+        assertThat(pressure.window()).isEqualTo(30);
+        rounds(9, 3_000, 3_000_000);
         assertThat(pressure.window()).isOne();
-        rounds(9, 1);
-        assertThat(pressure.window()).isEqualTo(384);
     }
 
     @Test
-    void aPathThatHasBecomeSlowerGetsItsWindowBack() {
-        rounds(1, 1);
-        rounds(30, 400);
-        assertThat(pressure.window()).isGreaterThan(384);
+    void theSlowCommandsOfOthersDoNotNarrowTheWindow() {
+        rounds(1, 1, 0);
+        rounds(3, 2_200, 100);
+        assertThat(pressure.window()).isGreaterThan(768);
+    }
+
+    @Test
+    void eachOfManyHeavySourcesGetsLess() {
+        rounds(1, 0, 0);
+        rounds(20, 2_500, 10_000);
+        assertThat(pressure.window()).isEqualTo(10);
     }
 
     @Test
     void nothingIsRefusedBeforeACommandHasWaitedTooLong() {
-        rounds(1, 100);
-        assertThat(pressure.sheds(20, DEADLINE_TICKS)).isFalse();
+        busyTicks(450);
+        assertThat(pressure.sheds(50, DEADLINE_TICKS)).isFalse();
         assertThat(pressure.refuses(1_000_000)).isFalse();
     }
 
     @Test
-    void aQueueThatIsHopelessAtASteadySpeedIsShedASecondBeforeItsDeadline() {
-        for (int tick = 0; tick < 400; tick++) {
-            pressure.answered(10_000, 1);
-            pressure.tick(500);
-        }
-        assertThat(pressure.sheds(99, DEADLINE_TICKS)).isFalse();
-        pressure.tick(501);
-        assertThat(pressure.sheds(100, DEADLINE_TICKS)).isFalse();
-        assertThat(pressure.sheds(99, DEADLINE_TICKS)).isTrue();
-    }
-
-    @Test
-    void aCommandThatRunsOutOfTimeWithoutAnswersIsNoOverload() {
+    void aCommandThatRunsOutOfTimeInAnOutageIsNoOverload() {
+        silentTicks(490, 1_000);
+        busyTicks(10);
         assertThat(pressure.sheds(0, DEADLINE_TICKS)).isFalse();
         assertThat(pressure.refuses(1_000_000)).isFalse();
     }
 
     @Test
     void anOverloadedSourceKeepsASecondOfWorkUntilItHasCaughtUp() {
-        rounds(1, 100);
-        for (int i = 0; i < 100; i++) {
-            pressure.tick(1_000);
-        }
-        assertThat(pressure.sheds(5, DEADLINE_TICKS)).isTrue();
+        busyTicks(400);
+        assertThat(pressure.sheds(30, DEADLINE_TICKS)).isTrue();
         assertThat(pressure.sheds(200, DEADLINE_TICKS)).isTrue();
         assertThat(pressure.sheds(300, DEADLINE_TICKS)).isFalse();
-        assertThat(pressure.refuses(384)).isFalse();
-        assertThat(pressure.refuses(385)).isTrue();
+        assertThat(pressure.refuses(100)).isFalse();
+        assertThat(pressure.refuses(101)).isTrue();
         pressure.tick(0);
-        assertThat(pressure.refuses(385)).isFalse();
+        assertThat(pressure.refuses(101)).isFalse();
     }
 }

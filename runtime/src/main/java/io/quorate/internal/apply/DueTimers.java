@@ -41,6 +41,7 @@ public final class DueTimers {
     private int batch;
 
     private long batchTicks;
+    private long workBefore;
     /** The last timer in the log that is not applied yet. */
     private OptionalLong last = OptionalLong.empty();
     /** The round in which it was added. Another leader may have removed it. */
@@ -71,8 +72,10 @@ public final class DueTimers {
         if (last.isPresent() && last.getAsLong() <= index) {
             last = OptionalLong.empty();
             looks = true;
-            for (int i = 0; i < batch; i++) {
-                pressure.answered(Backpressure.micros(batchTicks), batch);
+            long work = timers.workMicros() - workBefore;
+            long each = work / batch;
+            for (int i = 0; i < batch; i++) { // The last timer of a batch has waited for the work of all others.
+                pressure.answered(Math.max(0, Backpressure.micros(batchTicks) - work) + each, each, batch);
             }
         }
     }
@@ -121,6 +124,7 @@ public final class DueTimers {
                 asks = false;
                 batch = due.size();
                 batchTicks = 0;
+                workBefore = timers.workMicros();
                 if (batch < most) {
                     pressure.beginAgain(); // The next wave may be slower.
                 }

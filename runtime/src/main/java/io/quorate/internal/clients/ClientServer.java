@@ -201,12 +201,12 @@ public final class ClientServer implements Reception, Component {
         if (request instanceof RemoteRequest.Greet greeting) {
             welcome(caller, greeting);
         } else if (request instanceof RemoteRequest.Widen) {
-            int bytes = caller.rights.mayWrite() ? rooms.grant(caller, spare()) : 0;
-            caller.grant(RemoteAnswer.Room.of(request.id(), bytes, hasLeases));
+            caller.grant(
+                    new RemoteAnswer.Room(request.id(), caller.rights.mayWrite() ? rooms.grant(caller, spare()) : 0));
         } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
             caller.noteNewer(handler::newestEra);
         } else if (request.equals(RemoteRequest.Cancel.READS_DESCENT)) {
-            caller.noteReadsDescent();
+            caller.noteReadsDescent(() -> hasLeases);
         } else if (request instanceof RemoteRequest.Cancel) {
             caller.cancel(id -> id == request.id()).forEach(ticket -> work.add(() -> handler.cancel(ticket)));
         } else {

@@ -84,6 +84,11 @@ record CommandRelay(NodeId self, RequestGuard guard, Proposals proposals, Runnab
     /** Answers the commands of a part of a run, which begins at an offset. */
     private record Replies(RemoteCaller.Commands admitted, int offset, Runnable flushSoon)
             implements RelayedCommands.Answers {
+        @Override
+        public void worked(long micros) {
+            admitted.worked(micros);
+        }
+
         /** The answer leaves after the batch of the applier. */
         @Override
         public void judged(int position, SessionVerdict verdict) {

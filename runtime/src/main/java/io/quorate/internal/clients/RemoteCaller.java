@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -34,6 +35,8 @@ final class RemoteCaller {
     private static final int SMALL_RESULT_BYTES = 200;
     /** More answers can wait only if the client ignores the limits and does not read. */
     private static final int MOST_ANSWERS = 1_024;
+    /** Less work is not worth a message. */
+    private static final long TOLD_WORK_MICROS = 1_000;
 
     /** An admitted request other than a command. It counts against the limits until it is answered, also if the client has left. */
     final class Ticket {
@@ -87,6 +90,16 @@ final class RemoteCaller {
             finish(position, RemoteCodec.ANSWERS.encode(answer));
         }
 
+        /** Notes the time for which the state machine has worked on the command that is answered next. */
+        void worked(long micros) {
+            synchronized (RemoteCaller.this) {
+                untoldWorkMicros += micros;
+                if (untoldWorkMicros >= TOLD_WORK_MICROS) {
+                    tellLoad();
+                }
+            }
+        }
+
         /** Answers a command with its encoded result. */
         void applied(int position, long index, Optional<byte[]> result) {
             if (result.isPresent() && result.get().length > SMALL_RESULT_BYTES) {
@@ -131,6 +144,10 @@ final class RemoteCaller {
     /** Returns the newest era; empty for a client of 0.2.0, which cannot read one. */
     private Optional<Supplier<Era>> eras = Optional.empty();
 
+    /** Tells if leases are in use; empty for a client that cannot read a {@link RemoteAnswer.Load}. */
+    private Optional<BooleanSupplier> hasLeases = Optional.empty();
+
+    private long untoldWorkMicros;
     private Era toldEra = Era.UNKNOWN;
     private boolean isGreeted;
     private boolean awaitsDescent;
@@ -158,8 +175,10 @@ final class RemoteCaller {
         eras = Optional.of(newestEra);
     }
 
-    synchronized void noteReadsDescent() {
+    /** Notes that the client reads the answers of 0.4.0. */
+    synchronized void noteReadsDescent(BooleanSupplier leases) {
         awaitsDescent = true;
+        hasLeases = Optional.of(leases);
     }
 
     synchronized boolean isNewer() {
@@ -252,6 +271,7 @@ final class RemoteCaller {
     /** Answers a request for room. */
     synchronized void grant(RemoteAnswer.Room next) {
         room = Math.max(room, next.bytes());
+        tellLoad();
         send(next);
     }
 
@@ -281,6 +301,14 @@ final class RemoteCaller {
             }
             tellEra();
             enqueue(request.id(), bytes, false);
+        }
+    }
+
+    private void tellLoad() {
+        if (hasLeases.isPresent() && answers.size() < MOST_ANSWERS / 4) {
+            send(new RemoteAnswer.Load(
+                    RemoteAnswer.UNASKED, untoldWorkMicros, hasLeases.get().getAsBoolean()));
+            untoldWorkMicros = 0;
         }
     }
 

@@ -32,7 +32,8 @@ public final class CommandCounters {
         return micros();
     }
 
-    int micros() {
+    /** Returns a time in microseconds, of which only differences count. Any thread may call this. */
+    public int micros() {
         return (int) TimeUnit.NANOSECONDS.toMicros(clock.getAsLong());
     }
 

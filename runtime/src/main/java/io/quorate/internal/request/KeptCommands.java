@@ -62,9 +62,7 @@ final class KeptCommands {
         for (long first = open.first(); !underWay.isEmpty() && underWay.peek().sequence < first; ) {
             Pending ended = underWay.remove();
             if (ended.exposed && ended.deadline > now) {
-                pressure.answered(Integer.toUnsignedLong(micros - ended.released), before);
-            } else if (ended.exposed) {
-                pressure.timedOut();
+                pressure.answered(Integer.toUnsignedLong(micros - ended.released), ended.workMicros, before);
             }
         }
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {
@@ -95,10 +93,8 @@ final class KeptCommands {
             shed(now);
         }
         // Commands with later deadlines may have passed these.
-        for (Pending command : underWay) {
-            if (command.deadline > now) {
-                break;
-            }
+        while (!underWay.isEmpty() && underWay.peek().deadline <= now) {
+            Pending command = underWay.remove();
             open.settle(command.sequence, expired.apply(command));
         }
     }

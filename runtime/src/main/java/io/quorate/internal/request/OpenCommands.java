@@ -115,6 +115,14 @@ public final class OpenCommands {
         }
     }
 
+    /** Notes the time for which the state machine has worked on a command. Called on the applier's lane, before its result. */
+    public synchronized void worked(long sequence, long micros) {
+        Pending command = find(sequence);
+        if (command != null) {
+            command.workMicros += micros;
+        }
+    }
+
     /** Ends a command that the leader has refused. It has no effect, and may be repeated. Called on the applier's lane. */
     public void refused(long sequence) {
         settleEach(

@@ -28,6 +28,8 @@ abstract class Pending {
     Class<?> kind = Pending.class;
     /** The time at which it has left them. */
     int released;
+    /** The time for which the state machine has worked on the commands. The applier's lane adds to it while they are open. */
+    long workMicros;
 
     long deadline;
     /** The position of the first command among those of this replica. The loop assigns it. */

@@ -438,9 +438,14 @@ public final class Proposals {
     public void bar(Optional<String> reason) {
         barred = reason;
         if (reason.isPresent()) {
-            kept.releaseAll();
-            open.settleAll(reason.get());
+            endAll(reason.get());
         }
+    }
+
+    /** Ends the commands that wait now. */
+    public void endAll(String reason) {
+        kept.releaseAll();
+        open.settleAll(reason);
     }
 
     /** Keeps commands at this replica, or lets them go again. They still end at their deadlines. */
@@ -474,8 +479,7 @@ public final class Proposals {
      */
     public void close(String reason) {
         closed = Optional.of(reason);
-        kept.releaseAll();
-        open.settleAll(reason);
+        endAll(reason);
         loop.execute(arrived::endGathering); // Later, because a client may answer each refusal with a new command.
     }
 

@@ -15,6 +15,9 @@ import java.nio.ByteBuffer;
 public final class RelayedCommands extends Pending {
     /** Gets the end of each command, by its position in the run. Called on the applier's lane or on the loop. */
     public interface Answers {
+        /** Notes the time for which the state machine has worked on the command that ends next. */
+        default void worked(long micros) {}
+
         /** Handles the verdict on a decided entry. */
         void judged(int position, SessionVerdict verdict);
 
@@ -76,6 +79,10 @@ public final class RelayedCommands extends Pending {
 
     @Override
     void judged(long at, long index, SessionVerdict verdict) {
+        if (workMicros > 0) {
+            answers.worked(workMicros);
+            workMicros = 0;
+        }
         answers.judged(position(at), verdict);
     }
 

@@ -63,6 +63,7 @@ public final class Applier {
     private final Withheld withheld;
     private final Optional<AppliedResults> results;
     private final Executions executions;
+    private final WorkMeter meter;
     private Runnable atCheck = () -> {};
     private Runnable aroundMigration = () -> {};
 
@@ -116,6 +117,7 @@ public final class Applier {
         this.withheld = context.withheld;
         this.changes = new PositionChanges(application, sessions, context);
         this.open = open;
+        this.meter = new WorkMeter(open, context.timers);
         this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();
         this.executions = new Executions(application, context, changes, results, withheld);
     }
@@ -370,7 +372,7 @@ public final class Applier {
         } else if (executions.isRefused(origin, 0)) {
             refuse(sequence);
         } else {
-            answer(sequence, execute(command(payload)));
+            answer(sequence, execute(command(payload), sequence));
         }
     }
 
@@ -408,7 +410,9 @@ public final class Applier {
         } else if (entry instanceof SystemEntry.Due due) {
             context.timers.take(due.number(), context.time.time()).ifPresent(command -> {
                 except(Optional.of(command));
+                meter.begin();
                 executions.asTimer(() -> execute(ofTimer(due.number(), command)));
+                meter.endTimer();
             });
         } else if (entry instanceof SystemEntry.Switch next) {
             executions.switchTo(next.version());
@@ -448,6 +452,17 @@ public final class Applier {
                 && origin.start() == start
                 && origin.node().equals(self)
                 && origins.isMember(self, incarnation);
+    }
+
+    /** Applies the command of a client. Only its origin measures the time, for the client's backpressure. */
+    private Object execute(Command<?, ?> command, long sequence) {
+        if (!isOwn()) {
+            return execute(command);
+        }
+        meter.begin();
+        Object result = execute(command);
+        meter.endCommand(sequence);
+        return result;
     }
 
     private Object execute(Command<?, ?> command) {
@@ -529,7 +544,7 @@ public final class Applier {
             return;
         }
         Command<?, ?> command = command(bytes);
-        Object result = execute(command);
+        Object result = execute(command, sequence);
         if (result instanceof CommandFailure failed) {
             report(sequence, sessions.keepFailure(asked, context.index, failed.reason()));
             return;

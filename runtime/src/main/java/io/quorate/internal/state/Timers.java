@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 
 /**
@@ -135,6 +136,7 @@ public final class Timers {
     /** All timers, in the order of their numbers. Some may be gone. */
     private List<Timer> all = new ArrayList<>();
 
+    private final AtomicLong workMicros = new AtomicLong();
     private final PriorityQueue<Timer> running = new PriorityQueue<>(BY_TIME);
     private final PriorityQueue<Timer> calendar = new PriorityQueue<>(BY_TIME);
     private int count;
@@ -238,6 +240,16 @@ public final class Timers {
                 : new ClusterTime(
                         running.isEmpty() ? Long.MAX_VALUE : running.peek().due,
                         calendar.isEmpty() ? Long.MAX_VALUE : calendar.peek().due);
+    }
+
+    /** Adds to {@link #workMicros()}. */
+    public void worked(long micros) {
+        workMicros.addAndGet(micros);
+    }
+
+    /** Returns the time for which this process has applied timers. It is no part of the state, and any thread may call this. */
+    public long workMicros() {
+        return workMicros.get();
     }
 
     /**

@@ -198,7 +198,7 @@ public final class VerdictExchange {
                 || (replica.application().failsAlone(replica.versions().inForce())
                         && epoch.noMoreResultsReason(feeder.decided()).isPresent());
         if (hasLeft) {
-            replica.requests().proposals().open().settleAll("this node was removed from the cluster");
+            replica.requests().proposals().endAll("this node was removed from the cluster");
             isStopped = true;
         }
     }

@@ -114,11 +114,11 @@ class DueTimersTest {
         tick();
         timers.applied(last - 1, table.timers().nextDue());
         tick();
-        assertThat(offered).map(List::size).containsExactly(16);
+        assertThat(offered).map(List::size).containsExactly(8);
         for (int i = 0; i < 6; i++) {
             applyLastBatch();
         }
-        assertThat(offered).map(List::size).containsExactly(16, 32, 64, 128, 256, 512, 1_024);
+        assertThat(offered).map(List::size).containsExactly(8, 16, 32, 64, 128, 256, 512);
     }
 
     private void applyLastBatch() {
@@ -136,10 +136,8 @@ class DueTimersTest {
         tick();
         applyLastBatch();
         applyLastBatch();
-        for (int i = 0; i < 20; i++) {
-            tick();
-        }
+        table.timers().worked(32 * 50_000);
         applyLastBatch();
-        assertThat(offered).map(List::size).containsExactly(16, 32, 64, 32);
+        assertThat(offered).map(List::size).containsExactly(8, 16, 32, 5);
     }
 }

@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
+import io.quorate.coordination.Lease;
+import io.quorate.testkit.sim.BusyCluster.Plan;
 import io.quorate.testkit.sim.BusyCluster.Shape;
 import io.quorate.testkit.sim.BusyCluster.Work;
+import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,6 +86,73 @@ class BusyButNotOverloadedTest {
 
             assertAllDecided(new Calls(cluster.sim).burst(1, () -> client.propose(new Work(2_000_000))));
             assertAllDecided(new Calls(cluster.sim).burst(500, () -> client.propose(new Work(1_000))));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false", "raft, true"})
+    void aBurstThatBeginsWithSlowCommandsIsDecided(String protocol, boolean isRemote) {
+        try (BusyCluster cluster = start(protocol, Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.leader(), isRemote);
+            assertAllDecided(new Calls(cluster.sim)
+                    .burst(430, () -> client.propose(new Work(10_000)))
+                    .burst(1_000, () -> client.propose(new Work(0))));
+            assertAllDecided(new Calls(cluster.sim)
+                    .burst(1, () -> client.propose(new Work(2_700_000)))
+                    .burst(1_000, () -> client.propose(new Work(100))));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false, 2200", "raft, true, 600", "raft, true, 2200"})
+    void theSlowCommandsOfAnotherClientCostNoFastOne(String protocol, boolean isRemote, int slowMillis) {
+        try (BusyCluster cluster = start(protocol, Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.leader(), isRemote);
+            Client<Shop> other = cluster.client(cluster.leader(), true);
+            Calls fast = new Calls(cluster.sim).every(10_000, () -> client.propose(new Work(100)));
+            cluster.sim.runFor(1_000);
+            Calls slow = new Calls(cluster.sim).keepOpen(1, () -> other.propose(new Work(1_000 * slowMillis)));
+            cluster.sim.runFor(10_000);
+            assertAllDecided(fast);
+            assertAllDecided(slow);
+        }
+    }
+
+    @Test
+    void workThatHasWaitedThroughAnOutageIsNotRefused() {
+        try (BusyCluster cluster = start("raft", new Shape(false, false, 40))) {
+            String node = cluster.follower();
+            Client<Shop> client = cluster.client(node, false);
+            cluster.sim.isolate(node);
+            Calls calls = new Calls(cluster.sim).every(2_000, () -> client.propose(new Work(100)));
+            cluster.sim.runFor(5_500);
+            cluster.sim.heal();
+            cluster.sim.runFor(2_000);
+            assertThat(calls.finish().count(Outcome.Overloaded.class)).isZero();
+            assertThat(calls.count(Outcome.Decided.class)).isGreaterThan(2_500);
+        }
+    }
+
+    @Test
+    void manyLeasesOfOneClientSurviveTheSlowCommandsOfAnother() {
+        try (BusyCluster cluster = start("raft", Shape.PLAIN)) {
+            List<Lease> leases = cluster.leases(cluster.client(cluster.leader(), true), 200, Duration.ofSeconds(10));
+            Client<Shop> other = cluster.client(cluster.leader(), true);
+            Calls slow = new Calls(cluster.sim).keepOpen(1, () -> other.propose(new Work(1_000_000)));
+            cluster.sim.runFor(20_000);
+            assertThat(leases).allMatch(Lease::held);
+            assertAllDecided(slow);
+        }
+    }
+
+    @Test
+    void aWaveOfVerySlowTimersCostsNoCommand() {
+        try (BusyCluster cluster = start("omnipaxos", Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.leader(), true);
+            Calls calls = new Calls(cluster.sim).every(200_000, () -> client.propose(new Work(100)));
+            cluster.await(client.propose(new Plan(100, 200_000))).orThrow();
+            cluster.sim.runFor(22_000);
+            assertAllDecided(calls);
         }
     }
 

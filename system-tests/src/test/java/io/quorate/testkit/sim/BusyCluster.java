@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 
 /** A serving cluster whose commands, timers and queries take virtual time on the applier of each node. */
 final class BusyCluster implements AutoCloseable {
@@ -128,9 +129,15 @@ final class BusyCluster implements AutoCloseable {
 
     /** Takes a lock, whose lease the client renews from now on. */
     Lease lease(Client<Shop> client, Duration duration) {
-        return await(Coordination.of(UserProcess.offeredBy(client, sim, () -> ++processes, () -> true))
-                .lock("billing")
-                .request(duration));
+        return leases(client, 1, duration).get(0);
+    }
+
+    /** Takes several locks in one process. */
+    List<Lease> leases(Client<Shop> client, int count, Duration duration) {
+        Coordination locks = Coordination.of(UserProcess.offeredBy(client, sim, () -> ++processes, () -> true));
+        return IntStream.range(0, count)
+                .mapToObj(i -> await(locks.lock("billing " + i).request(duration)))
+                .toList();
     }
 
     <T> T await(CompletableFuture<T> future) {

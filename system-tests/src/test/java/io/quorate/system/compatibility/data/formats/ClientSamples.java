@@ -75,6 +75,7 @@ final class ClientSamples {
                 new RemoteAnswer.InEra(300, new Era(4, -6, 7)),
                 new RemoteAnswer.Lent(300, 6, 4, 5),
                 new RemoteAnswer.Room(300, 70_000),
-                new RemoteAnswer.Descent(300, "orders", 4, List.of(-5L, 6L)));
+                new RemoteAnswer.Descent(300, "orders", 4, List.of(-5L, 6L)),
+                new RemoteAnswer.Load(300, 2_500, true));
     }
 }
