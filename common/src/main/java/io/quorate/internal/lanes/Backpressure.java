@@ -130,7 +130,7 @@ public final class Backpressure {
     /** Advances time by one tick. {@code kept} is the number of commands that wait for the window. */
     public void tick(int kept) {
         now++;
-        if (kept == 0) {
+        if (kept == 0 || micros(now - answeredAt) > SECOND_MICROS + nextMicros) { // An outage ends an overload, too.
             isOverloaded = false;
             steadyTicks = 0;
         } else if (now - answeredAt <= PAUSE_TICKS) {

@@ -90,6 +90,15 @@ class BackpressureTest {
     }
 
     @Test
+    void anOutageEndsAnOverload() {
+        busyTicks(400);
+        assertThat(pressure.sheds(30, DEADLINE_TICKS)).isTrue();
+        silentTicks(150, 1_000);
+        assertThat(pressure.sheds(30, DEADLINE_TICKS)).isFalse();
+        assertThat(pressure.refuses(1_000_000)).isFalse();
+    }
+
+    @Test
     void anOverloadedSourceKeepsASecondOfWorkUntilItHasCaughtUp() {
         busyTicks(400);
         assertThat(pressure.sheds(30, DEADLINE_TICKS)).isTrue();

@@ -51,6 +51,10 @@ public final class HealthMonitor implements Component {
 
     private long goalSince;
     private long goalSetAt;
+    /** The time that the last goal has taken. The backlog is no shorter until the next goal shows that. */
+    private long lastGoalTicks;
+
+    private boolean awaitsVerdict;
     private volatile long backlogTicks;
     /** False until this replica first knows the progress of its leader. */
     private boolean knowsLeader;
@@ -163,17 +167,28 @@ public final class HealthMonitor implements Component {
         boolean inTime = now - goalSince <= LATE_TICKS;
         if (applied >= goal) {
             late = !inTime;
+            lastGoalTicks = now - goalSetAt;
             aim(known);
         } else if (!inTime) {
             late = true;
         }
-        backlogTicks = applied >= Math.min(goal, decided) ? 0 : now - goalSetAt;
+        if (applied >= Math.min(goal, decided) || awaitsVerdict) {
+            lastGoalTicks = 0;
+            backlogTicks = 0;
+        } else {
+            backlogTicks = Math.max(lastGoalTicks, now - goalSetAt);
+        }
     }
 
     private boolean hasAnotherApplied(Configuration configuration) {
         return configuration.members().stream()
                 .flatMap(member -> reports.standing(member).stream())
                 .anyMatch(other -> other.applied() >= goal);
+    }
+
+    /** Notes if the next entry waits for a leader's verdict, which is no backlog of the state machine. */
+    public void awaitsVerdict(boolean awaits) {
+        awaitsVerdict = awaits;
     }
 
     /** Returns the time for which decided entries have waited for the state machine. Any thread may call this. */

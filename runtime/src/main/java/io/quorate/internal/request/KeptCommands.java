@@ -2,6 +2,7 @@ package io.quorate.internal.request;
 
 import io.quorate.api.Outcome;
 import io.quorate.internal.lanes.Backpressure;
+import io.quorate.spi.support.Ticks;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -14,10 +15,13 @@ import java.util.function.Function;
  * the commands of remote clients pass them. Owned by the loop.
  */
 final class KeptCommands {
+    private static final int SECOND_TICKS = Ticks.ofMillis(1_000);
+
     final Backpressure pressure = Backpressure.ofCommands();
     private final OpenCommands open;
     private final int deadlineTicks;
     private final Deque<Pending> kept = new ArrayDeque<>();
+    /** The recent commands of each class that have found the window full. The numbers halve each second. */
     private final Map<Class<?>, Integer> counts = new HashMap<>();
 
     /** The commands that were let go, until all before them have an outcome, too. */
@@ -36,11 +40,13 @@ final class KeptCommands {
     void add(Pending command) {
         if (kept.isEmpty() && underWay.size() < pressure.window()) {
             letGo(command, command.began);
-        } else if (pressure.refuses(kept.size()) && isHeavy(command)) {
+            return;
+        }
+        counts.merge(command.kind, 1, Integer::sum);
+        if (pressure.refuses(kept.size()) && isHeavy(command)) {
             open.end(command, 0, overloaded());
         } else {
             kept.add(command);
-            counts.merge(command.kind, 1, Integer::sum);
         }
     }
 
@@ -48,11 +54,6 @@ final class KeptCommands {
     private boolean isHeavy(Pending command) {
         return !command.isOfSession()
                 && counts.values().stream().allMatch(count -> count <= counts.getOrDefault(command.kind, 0));
-    }
-
-    private Pending uncounted(Pending command) {
-        counts.computeIfPresent(command.kind, (kind, count) -> count == 1 ? null : count - 1);
-        return command;
     }
 
     /** Lets go as many commands as the window has room for. */
@@ -66,7 +67,7 @@ final class KeptCommands {
             }
         }
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {
-            letGo(uncounted(kept.remove()), micros);
+            letGo(kept.remove(), micros);
         }
     }
 
@@ -79,15 +80,18 @@ final class KeptCommands {
     /** Lets all commands go, because they are about to end. */
     void releaseAll() {
         while (!kept.isEmpty()) {
-            open.add(uncounted(kept.remove()));
+            open.add(kept.remove());
         }
     }
 
     /** Ends the commands that have waited too long. */
     void tick(long now, Function<Pending, Outcome<Object>> expired) {
         pressure.tick(kept.size());
+        if (now % SECOND_TICKS == 0) {
+            counts.replaceAll((kind, count) -> count / 2);
+        }
         while (!kept.isEmpty() && kept.peek().deadline <= now) {
-            open.end(kept.peek(), 0, expired.apply(uncounted(kept.remove())));
+            open.end(kept.peek(), 0, expired.apply(kept.remove()));
         }
         if (!kept.isEmpty()) {
             shed(now);
@@ -103,7 +107,7 @@ final class KeptCommands {
         Deque<Pending> spared = new ArrayDeque<>();
         while (!kept.isEmpty() && pressure.sheds(kept.peek().deadline - now, deadlineTicks)) {
             if (isHeavy(kept.peek())) {
-                open.end(uncounted(kept.remove()), 0, overloaded());
+                open.end(kept.remove(), 0, overloaded());
             } else {
                 spared.push(kept.remove());
             }

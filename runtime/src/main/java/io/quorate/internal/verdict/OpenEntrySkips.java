@@ -20,6 +20,7 @@ final class OpenEntrySkips {
     private final Surroundings replica;
     private final LoggedVerdicts log;
     private final Trials trials;
+    private long ticksWithLeader;
 
     /** The operators who wait for the verdict on each entry. */
     private final TreeMap<Long, CompletableFuture<Long>> orders = new TreeMap<>();
@@ -49,9 +50,9 @@ final class OpenEntrySkips {
         return waits ? note().or(() -> busy) : busy;
     }
 
+    /** A new leader first gets its chance. */
     private boolean hasLeader() {
-        return trials.waitedTicks() >= LONG_TICKS
-                && replica.epoch().get().requests().leadership().leader().isPresent();
+        return trials.waitedTicks() >= LONG_TICKS && ticksWithLeader >= Trials.PATIENCE_TICKS;
     }
 
     /** Describes a long wait for a verdict. */
@@ -112,6 +113,7 @@ final class OpenEntrySkips {
     }
 
     void tick() {
+        ticksWithLeader = replica.epoch().get().requests().leadership().leader().isPresent() ? ticksWithLeader + 1 : 0;
         while (!orders.isEmpty() && !trials.isOpen(orders.firstKey())) {
             Map.Entry<Long, CompletableFuture<Long>> order = orders.pollFirstEntry();
             if (log.hasFailed(order.getKey())) {

@@ -8,6 +8,7 @@ import io.quorate.api.Outcome;
 import io.quorate.coordination.Lease;
 import io.quorate.testkit.sim.BusyCluster.Plan;
 import io.quorate.testkit.sim.BusyCluster.Shape;
+import io.quorate.testkit.sim.BusyCluster.Touch;
 import io.quorate.testkit.sim.BusyCluster.Work;
 import java.time.Duration;
 import java.util.List;
@@ -130,6 +131,18 @@ class BusyButNotOverloadedTest {
             cluster.sim.runFor(2_000);
             assertThat(calls.finish().count(Outcome.Overloaded.class)).isZero();
             assertThat(calls.count(Outcome.Decided.class)).isGreaterThan(2_500);
+        }
+    }
+
+    @Test
+    void aRareClassOfCommandsIsNotRefusedBesideAnImporterOfTheSameReplica() {
+        try (BusyCluster cluster = start("raft", Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.follower(), false);
+            Calls imports = new Calls(cluster.sim).every(2_000, () -> client.propose(new Work(20_000)));
+            Calls payments = new Calls(cluster.sim).every(50_000, () -> client.propose(new Touch()));
+            cluster.sim.runFor(15_000);
+            assertThat(imports.finish().count(Outcome.Overloaded.class)).isPositive();
+            assertAllDecided(payments);
         }
     }
 

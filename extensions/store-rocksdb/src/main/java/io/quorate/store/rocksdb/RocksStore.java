@@ -22,7 +22,8 @@ import org.rocksdb.WriteBatchWithIndex;
  * buffers. The changes since the last commit are in native memory, too. It keeps up to 512 files open.
  */
 public final class RocksStore implements Store<KeyValues> {
-    private static final String INTERRUPTED = "the replica has interrupted this command or migration";
+    private static final String INTERRUPTED =
+            "the replica has interrupted this command or migration, or the caller of this report has given up";
 
     /** Guards the native objects, because a call on a closed one would crash the JVM. */
     private final Object lock = new Object();

@@ -32,7 +32,8 @@ final class Transaction {
     private static final String LARGEST_ROW_ID = "the row id " + Long.MAX_VALUE + " is refused, because SQLite would"
             + " choose the next ones at random: declare the table WITHOUT ROWID";
 
-    private static final String INTERRUPTED = "the replica has interrupted this command or migration";
+    private static final String INTERRUPTED =
+            "the replica has interrupted this command or migration, or the caller of this report has given up";
 
     /** The errors that a statement causes on every replica. All others are failures of this database. */
     private static final Set<Integer> MISTAKES =
@@ -257,7 +258,7 @@ final class Transaction {
     synchronized <T> T run(boolean isRead, String sql, Object[] values, Reader<T> reader) {
         if (isClosed) {
             throw new IllegalStateException(
-                    "the SQLite database is closed. Use Sql only within a command, a query or a read");
+                    "the SQLite database is closed. Use Sql only within a command, a query or a read. A report also ends like this when its caller gives up");
         }
         try {
             check();
