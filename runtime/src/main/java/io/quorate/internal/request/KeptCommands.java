@@ -27,6 +27,9 @@ final class KeptCommands {
     /** The commands that were let go, until all before them have an outcome, too. */
     private final Queue<Pending> underWay = new ArrayDeque<>();
 
+    /** The time of the last answer, in microseconds. */
+    private int answeredAt;
+
     KeptCommands(OpenCommands open, int deadlineTicks) {
         this.open = open;
         this.deadlineTicks = deadlineTicks;
@@ -63,7 +66,10 @@ final class KeptCommands {
         for (long first = open.first(); !underWay.isEmpty() && underWay.peek().sequence < first; ) {
             Pending ended = underWay.remove();
             if (ended.exposed && ended.deadline > now) {
-                pressure.answered(Integer.toUnsignedLong(micros - ended.released), ended.workMicros, before);
+                long took = Integer.toUnsignedLong(micros - ended.released);
+                long sinceLast = Integer.toUnsignedLong(micros - answeredAt);
+                pressure.answered(took, ended.hasFailed ? Math.min(took, sinceLast) : ended.workMicros, before);
+                answeredAt = micros;
             }
         }
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {

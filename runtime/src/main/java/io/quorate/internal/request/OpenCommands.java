@@ -6,6 +6,7 @@ import io.quorate.internal.session.SessionVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -107,6 +108,9 @@ public final class OpenCommands {
      * @param result the result of the state machine, or the {@link CommandFailure} of a skipped command
      */
     public void applied(long sequence, long index, Object result) {
+        if (result instanceof CommandFailure) {
+            Optional.ofNullable(get(sequence)).ifPresent(failed -> failed.hasFailed = true);
+        }
         Pending command = decided(sequence, index);
         if (command instanceof PendingCommand single && result instanceof CommandFailure failure) {
             single.future.fail(failure.exception());

@@ -30,6 +30,8 @@ abstract class Pending {
     int released;
     /** The time for which the state machine has worked on the commands. The applier's lane adds to it while they are open. */
     long workMicros;
+    /** True if the command has failed alone. Its verdict and the undo then count as its work. */
+    boolean hasFailed;
 
     long deadline;
     /** The position of the first command among those of this replica. The loop assigns it. */

@@ -353,11 +353,29 @@ class LeaderVerdictTest {
     }
 
     @Test
+    void aLocalFloodOfBadRequestsEndsAsOverloaded() {
+        List<CompletableFuture<Outcome<Integer>>> crowded = flood(3_000);
+        sim.runFor(20);
+        put(follower, "good");
+
+        crowded.forEach(cluster::done);
+        assertThat(crowded)
+                .filteredOn(one -> !one.isCompletedExceptionally())
+                .isNotEmpty()
+                .allMatch(one -> one.join() instanceof Outcome.Overloaded);
+    }
+
+    @Test
     void aLocalCallerWithBadRequestsIsRefusedOnlyWhileOthersWait() {
         List<CompletableFuture<Outcome<Integer>>> lonely = flood(700);
         cluster.done(lonely.get(lonely.size() - 1));
         assertThat(lonely).allMatch(CompletableFuture::isCompletedExceptionally);
 
+        // Good commands widen the caller's window, so that the whole flood enters the log.
+        IntStream.range(0, 6_000)
+                .mapToObj(i -> cluster.replica(third).part(Shop.TILL).propose(new Shop.Pay(1)))
+                .toList()
+                .forEach(cluster::done);
         List<CompletableFuture<Outcome<Integer>>> crowded = flood(3_000);
         sim.runFor(20);
         put(follower, "good");
