@@ -125,7 +125,7 @@ public enum Metric {
     FAILURE_TOLERANCE(
             Kind.GAUGE,
             "quorate_failure_tolerance",
-            "Voters that may fail now without the loss of the quorum, as far as this node hears them"),
+            "Voters that may fail now without the loss of the quorum, as far as this node can use them"),
 
     APPLICATION_VERSION(
             Kind.GAUGE,

@@ -11,6 +11,7 @@ import io.quorate.internal.component.Routes;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.peers.Usability;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.wire.Outbox;
 import io.quorate.internal.wire.RuntimeMessage.Profile;
@@ -50,6 +51,7 @@ public final class Autopilot implements Pilot {
             AutopilotSettings settings,
             CurrentEpoch epoch,
             PeerReports reports,
+            Usability usability,
             ConfigurationChanges changes,
             Outbox outbox,
             BooleanSupplier hasJustReported) {
@@ -60,14 +62,15 @@ public final class Autopilot implements Pilot {
         this.reports = reports;
         this.changes = changes;
         this.outbox = outbox;
-        this.watch = new MemberWatch(me, settings, reports, profiles);
-        this.readiness = new Readiness(me.node(), settings, watch);
+        this.watch = new MemberWatch(me, settings, reports, usability, profiles);
+        this.readiness = new Readiness(me.node(), settings, usability, reports, profiles);
     }
 
     @Override
     public void tick() {
         now++;
         profiles.tick();
+        readiness.tick(serves);
         if (epoch.running().isEmpty()) {
             return;
         }

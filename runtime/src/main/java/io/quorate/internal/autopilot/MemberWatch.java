@@ -7,46 +7,34 @@ import io.quorate.internal.autopilot.Situation.Condition;
 import io.quorate.internal.autopilot.Situation.Node;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.peers.Usability;
+import io.quorate.internal.peers.Usability.Use;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.wire.RuntimeMessage.Profile;
 import io.quorate.spi.Hello;
-import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Judges the members. Every member does, so that a new leader need not begin again. Only time in which this node serves
- * counts: after a partition or a power cut, the first leader must not evict the nodes that return a little later.
- *
- * <p>Only silence kills. A degraded node still reports, and the command that broke it would break its successor, too. Owned by
- * the loop.
+ * Judges the members over time, by their {@link Usability}. Every member does, so that a new leader need not begin again. Only time in
+ * which this node serves counts: after a partition or a power cut, the first leader must not evict the nodes that return a little later.
+ * Owned by the loop.
  */
 final class MemberWatch {
-    static final long STEADY_TICKS = Ticks.ofMillis(10_000);
-    /** A member that runs reports twice within this time. */
-    static final long REPORT_TICKS = Ticks.ofMillis(1_000);
-
-    /**
-     * @param silent the time since the last report
-     * @param fit rises while the member is fit, and falls twice as fast otherwise. So one that is often unfit never gets
-     *     steady, but the election after the death of a leader does not delay its replacement
-     */
-    private record Counters(long silent, long fit) {
-        static final Counters NEW = new Counters(0, 0);
-    }
-
     private final Hello me;
     private final AutopilotSettings settings;
     private final PeerReports reports;
+    private final Usability usability;
     private final Profiles profiles;
-    private Map<DirectoryId, Counters> counters = Map.of();
+    private Map<DirectoryId, MemberRecord> records = Map.of();
 
-    MemberWatch(Hello me, AutopilotSettings settings, PeerReports reports, Profiles profiles) {
+    MemberWatch(Hello me, AutopilotSettings settings, PeerReports reports, Usability usability, Profiles profiles) {
         this.me = me;
         this.settings = settings;
         this.reports = reports;
+        this.usability = usability;
         this.profiles = profiles;
     }
 
@@ -59,7 +47,7 @@ final class MemberWatch {
     }
 
     private boolean hears(Member member) {
-        return reports.hasReported(member, 2 * REPORT_TICKS);
+        return reports.hasReported(member, 2 * Usability.REPORT_TICKS);
     }
 
     private boolean isMe(Member member) {
@@ -69,32 +57,38 @@ final class MemberWatch {
     /** Lets time pass. It is 0 while this node does not serve, and then only reports count. */
     void count(Configuration configuration, long ticks) {
         List<NodeId> links = links(configuration);
-        Map<DirectoryId, Counters> next = new TreeMap<>();
+        // The command that has broken or stopped a voter may do the same to all standbys.
+        boolean worksElsewhere = configuration.learners().stream().anyMatch(usability::isUsable);
+        Map<DirectoryId, MemberRecord> next = new TreeMap<>();
         for (Member member : configuration.members()) {
-            Counters last = counters(member);
-            boolean isHeard = isMe(member) || reports.hasReported(member, REPORT_TICKS);
-            long silent = isHeard ? 0 : Math.max(last.silent + ticks, Math.min(ticks, 1) * REPORT_TICKS);
-            long fit = last.fit + (isFit(member, links) ? ticks : -2 * ticks);
-            next.put(DirectoryId.of(member), new Counters(silent, Math.max(0, Math.min(fit, 2 * STEADY_TICKS))));
+            Use use = usability.of(member);
+            MemberRecord record = of(member);
+            record.count(use, isFit(member, links), use != Use.STUCK || worksElsewhere, ticks, mostUselessTicks());
+            next.put(DirectoryId.of(member), record);
         }
-        counters = next;
+        records = next;
     }
 
-    private Counters counters(Member member) {
-        return counters.getOrDefault(DirectoryId.of(member), Counters.NEW);
+    /** A process that ends is of no use a moment before it is silent. It must count as dead, and not as useless. */
+    long mostUselessTicks() {
+        return settings.replaceAfterTicks() + Usability.REPORT_TICKS;
+    }
+
+    MemberRecord of(Member member) {
+        return records.getOrDefault(DirectoryId.of(member), new MemberRecord());
+    }
+
+    Use use(Member member) {
+        return usability.of(member);
     }
 
     private boolean isFit(Member member, List<NodeId> links) {
         return isMe(member)
-                || profiles.of(member)
-                        .filter(profile ->
-                                profile.isCaughtUp() && profile.links().containsAll(links))
-                        .isPresent();
-    }
-
-    /** Returns the time for which a member has been silent; 0 if it reports. */
-    long silentTicks(Member member) {
-        return counters(member).silent;
+                || (usability.isUsable(member)
+                        && profiles.of(member)
+                                .filter(profile ->
+                                        profile.isCaughtUp() && profile.links().containsAll(links))
+                                .isPresent());
     }
 
     Situation situation(Configuration configuration, NodeId leader) {
@@ -117,13 +111,18 @@ final class MemberWatch {
     }
 
     private Condition condition(Member member, List<NodeId> links) {
-        Counters counted = counters(member);
-        if (counted.silent >= settings.replaceAfterTicks()) {
+        MemberRecord record = of(member);
+        Use use = usability.of(member);
+        if (record.silentTicks() >= settings.replaceAfterTicks()) {
             return Condition.DEAD;
-        } else if (counted.silent > 0 || !isFit(member, links)) {
+        } else if (record.uselessTicks() >= mostUselessTicks() && use != Use.USABLE && use != Use.RECOVERING) {
+            return Condition.USELESS;
+        } else if (!isFit(member, links)) {
             return Condition.UNFIT;
+        } else if (!record.isSteady()) {
+            return Condition.FIT;
         }
-        return counted.fit >= STEADY_TICKS ? Condition.STEADY : Condition.FIT;
+        return record.isProven() ? Condition.STEADY : Condition.SHAKY;
     }
 
     private Node node(Member member, Condition condition) {
@@ -134,6 +133,9 @@ final class MemberWatch {
                         member,
                         told.map(Profile::zone).orElse(""),
                         told.map(Profile::priority).orElse(0),
-                        condition);
+                        condition,
+                        reports.address(member)
+                                .filter(says -> !says.equals(member.address())
+                                        && of(member).staysUp()));
     }
 }

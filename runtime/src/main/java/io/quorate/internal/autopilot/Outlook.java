@@ -4,6 +4,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.autopilot.Situation.Condition;
 import io.quorate.internal.autopilot.Situation.Node;
+import io.quorate.internal.peers.Usability.Use;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,16 +31,21 @@ record Outlook(
         List<String> lines = new ArrayList<>();
         Rules.steps(now).stream().limit(1).forEach(step -> lines.add(next(step)));
         Stream.concat(now.voters().stream(), now.standbys().stream())
-                .filter(member -> watch.silentTicks(member.member()) > 0)
-                .forEach(member -> lines.add(ofSilent(member)));
+                .filter(this::isOfNoUse)
+                .forEach(member -> lines.add(ofUseless(member)));
         if (lines.isEmpty() && now.voters().size() < now.wanted()) {
-            lines.add("there are only " + now.voters().size() + " of " + now.wanted() + " voters, and " + noStandby());
+            lines.add(
+                    "there are only " + now.voters().size() + " of " + now.wanted() + " voters, and " + noPromotion());
         }
         now.standbys().stream()
-                .filter(standby -> standby.is(Condition.UNFIT) && watch.silentTicks(standby.member()) == 0)
+                .filter(standby -> standby.is(Condition.UNFIT) && !isOfNoUse(standby))
                 .forEach(standby ->
                         lines.add(standby.id() + " cannot take a vote now, because it does not serve, does not"
                                 + " reach all voters, or lacks the autopilot; ask for its status"));
+        now.voters().stream()
+                .filter(voter -> voter.is(Condition.SHAKY) && isPreferred(voter))
+                .forEach(voter -> lines.add(voter.id()
+                        + " has failed several times, so it gets the lead only after a longer time without a failure"));
         waiting.forEach(node -> obstacle(node, lines));
         if (!now.hasMajorities()) {
             lines.add("it changes no voters, because the quorums are no majorities");
@@ -54,18 +60,49 @@ record Outlook(
                 .orElse(leads ? "it now " + step : "it " + step + "; the status of the leader says if that is refused");
     }
 
-    private String ofSilent(Node member) {
-        long silent = watch.silentTicks(member.member());
-        String fact = member.id() + " has been silent for " + seconds(silent);
+    private boolean isPreferred(Node voter) {
+        return now.voters().stream()
+                .anyMatch(leader -> leader.id().equals(now.leader()) && leader.priority() < voter.priority());
+    }
+
+    private boolean isOfNoUse(Node member) {
+        Use use = watch.use(member.member());
+        return use != Use.USABLE && use != Use.RECOVERING;
+    }
+
+    private String ofUseless(Node member) {
+        MemberRecord record = watch.of(member.member());
+        Use use = watch.use(member.member());
+        long untilDead = replaceAfterTicks - record.silentTicks();
+        long untilUseless = watch.mostUselessTicks() - record.uselessTicks();
+        boolean isSilent = use == Use.SILENT && untilDead <= untilUseless;
+        String fact = member.id()
+                + (isSilent
+                        ? " has been silent for " + seconds(record.silentTicks())
+                        : use == Use.SILENT ? " is silent again and again" : " is of no use, because " + use.reason());
         List<String> anyway = Rules.steps(now).stream().map(Step::action).toList();
-        if (member.is(Condition.DEAD)) {
-            return anyway.isEmpty() ? fact + ", and " + noStandby() : fact;
+        String otherwise = now.voters().contains(member) ? fact + ", and " + noStandby() : fact;
+        if (member.isLost()) {
+            return anyway.isEmpty() ? otherwise : fact;
         }
-        return Rules.steps(now.withDead(member)).stream()
+        return Rules.steps(now.with(member, isSilent ? Condition.DEAD : Condition.USELESS)).stream()
                 .filter(step -> !anyway.contains(step.action()))
                 .findFirst()
-                .map(step -> fact + ": in " + seconds(replaceAfterTicks - silent) + ", the autopilot " + step.action())
-                .orElse(fact + ", and " + noStandby());
+                .map(step -> fact + ": in " + seconds(isSilent ? untilDead : untilUseless) + ", the autopilot "
+                        + step.action())
+                .orElse(otherwise);
+    }
+
+    private String noPromotion() {
+        long fit = now.standbys().stream()
+                .filter(standby -> standby.mayVote(Condition.FIT))
+                .count();
+        if (fit == 0) {
+            return noStandby() + (now.lacksOneVoter() ? "" : ". Two standbys are promoted together");
+        }
+        return fit == 1
+                ? "one more would tolerate no further fault: start another node, and both are promoted together"
+                : "the standbys would let one zone hold a majority: start a node in another zone";
     }
 
     private String noStandby() {
@@ -73,7 +110,7 @@ record Outlook(
         return unfit.isEmpty()
                 ? "there is no standby: start another node"
                 : "no standby is ready to vote: " + unfit + " need the autopilot, a priority above 0, and "
-                        + seconds(MemberWatch.STEADY_TICKS) + " in which they have caught up and reach all voters";
+                        + seconds(MemberRecord.STEADY_TICKS) + " in which they have caught up and reach all voters";
     }
 
     private void obstacle(Member node, List<String> lines) {

@@ -2,7 +2,10 @@ package io.quorate.internal.autopilot;
 
 import static io.quorate.internal.autopilot.Situation.Condition.DEAD;
 import static io.quorate.internal.autopilot.Situation.Condition.FIT;
+import static io.quorate.internal.autopilot.Situation.Condition.SHAKY;
 import static io.quorate.internal.autopilot.Situation.Condition.STEADY;
+import static io.quorate.internal.autopilot.Situation.Condition.UNFIT;
+import static io.quorate.internal.autopilot.Situation.Condition.USELESS;
 
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
@@ -13,9 +16,10 @@ import io.quorate.internal.change.ChangeRequest;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The seven rules, as a pure function of a situation. */
+/** The rules, as a pure function of a situation. */
 record Rules(Situation now) {
     static final int MOST_STANDBYS = 16;
 
@@ -25,37 +29,71 @@ record Rules(Situation now) {
         Stream<Stream<Step>> inOrder = now.hasMajorities()
                 ? Stream.of(
                         rules.promote(),
-                        rules.replaceDeadVoter(),
+                        rules.replaceLostVoter(),
+                        rules.followMove(),
                         rules.removeDeadStandby(),
                         rules.admit(),
                         rules.replaceInPlace(),
+                        rules.freeAddress(),
                         rules.improve(),
                         rules.preferLeader())
-                : Stream.of(rules.removeDeadStandby(), rules.admit(), rules.preferLeader());
+                : Stream.of(rules.followMove(), rules.removeDeadStandby(), rules.admit(), rules.preferLeader());
         return inOrder.flatMap(Function.identity()).toList();
     }
 
-    /** 1. There are too few voters, and a standby is fit. There is no time to wait until it is steady. */
+    /**
+     * There are too few voters, and standbys are fit. There is no time to wait until they are steady. One more voter beside an odd
+     * number would enlarge the majority, and tolerate no further fault, so two come together.
+     */
     private Stream<Step> promote() {
-        return bestStandbys(FIT)
+        List<Node> fit = bestStandbys(FIT)
                 .filter(any -> now.voters().size() < now.wanted())
-                .map(standby -> new Step(
-                        voters(with(now.voters(), standby), false),
-                        "promotes " + standby.id(),
+                .toList();
+        Stream<List<Node>> groups = now.voters().size() % 2 == 0 ? fit.stream().map(List::of) : pairs(fit);
+        return groups.filter(group -> Tolerance.ofZones(with(now.voters(), group)) >= Tolerance.ofZones(now.voters()))
+                .sorted(Comparator.comparing((List<Node> group) -> Score.of(with(now.voters(), group)))
+                        .reversed())
+                .map(group -> new Step(
+                        voters(with(now.voters(), group), false),
+                        "promotes "
+                                + group.stream().map(node -> node.id().text()).collect(Collectors.joining(" and ")),
                         "there are only " + now.voters().size() + " of " + now.wanted() + " voters"));
     }
 
-    /** 2. A voter is dead, and a standby is steady. A dead learner would delay starts and versions, so the voter leaves. */
-    private Stream<Step> replaceDeadVoter() {
-        return dead(now.voters())
-                .flatMap(voter -> bestStandbys(STEADY)
-                        .map(standby -> new Step(
-                                voters(exchanged(voter, standby), false),
-                                "replaces " + voter.id() + " by " + standby.id(),
-                                voter.id() + " is dead")));
+    private static Stream<List<Node>> pairs(List<Node> nodes) {
+        return nodes.stream()
+                .flatMap(one -> nodes.stream().skip(nodes.indexOf(one) + 1L).map(other -> List.of(one, other)));
     }
 
-    /** 3. A standby is dead. */
+    /**
+     * A voter is lost, and a standby is steady. A dead learner would delay starts and versions, so a dead voter leaves. One that still
+     * runs stays as a standby, because it would be added again.
+     */
+    private Stream<Step> replaceLostVoter() {
+        return now.voters().stream()
+                .filter(Node::isLost)
+                .flatMap(voter -> bestStandbys(SHAKY)
+                        .map(standby -> new Step(
+                                voters(exchanged(voter, standby), !voter.is(DEAD)),
+                                "replaces " + voter.id() + " by " + standby.id(),
+                                voter.id() + (voter.is(DEAD) ? " is dead" : " has been of no use for too long"))));
+    }
+
+    /**
+     * A useless member speaks from another address. It might be a copy, but by now a quorum without it has served for
+     * {@code replace-after}, and has not heard the original.
+     */
+    private Stream<Step> followMove() {
+        return members()
+                .filter(member -> member.is(USELESS))
+                .flatMap(member -> member.movedTo().stream()
+                        .map(address -> new Step(
+                                new ChangeRequest.UpdateAddress(member.id(), address),
+                                "changes the address of " + member.id() + " to " + address,
+                                "it has moved there")));
+    }
+
+    /** A standby is dead. */
     private Stream<Step> removeDeadStandby() {
         return dead(now.standbys())
                 .map(standby -> new Step(
@@ -64,24 +102,22 @@ record Rules(Situation now) {
                         standby.id() + " is dead"));
     }
 
-    /** 4. A node waits, and no member has its name or its address. */
+    /** A node waits, and no member has its name or its address. */
     private Stream<Step> admit() {
-        List<Node> members =
-                Stream.concat(now.voters().stream(), now.standbys().stream()).toList();
         return now.waiting().stream()
-                .filter(node -> members.stream().noneMatch(node::collidesWith))
+                .filter(node -> members().noneMatch(node::collidesWith))
                 .filter(any -> now.standbys().size() < MOST_STANDBYS)
                 .map(node -> new Step(
                         standbys(with(now.standbys(), node)), "adds " + node.id() + " as a standby", "it runs"));
     }
 
     /**
-     * 5. A node waits under the name or the address of a dead voter, and no voter is missing. This change first removes the
-     * voter. If it ends there, rule 4 adds the node, and rule 1 promotes it if a voter is missing.
+     * A node waits under the name or the address of a dead voter. This change first removes the voter, which the living ones tolerate
+     * as well as before. If it ends there, the node is admitted, and promoted if a voter is missing.
      */
     private Stream<Step> replaceInPlace() {
         return dead(now.voters())
-                .filter(any -> now.voters().size() >= now.wanted())
+                .filter(any -> !awaitsPromotion())
                 .flatMap(
                         voter -> now.waiting().stream()
                                 .filter(node -> succeeds(node, voter))
@@ -92,17 +128,35 @@ record Rules(Situation now) {
                                                 "the old one is dead. If only a volume is missing, the cluster moves to another disk")));
     }
 
-    private boolean succeeds(Node waiting, Node voter) {
-        Stream<Node> others = Stream.concat(without(now.voters(), voter).stream(), now.standbys().stream());
-        return waiting.priority() > 0 && waiting.collidesWith(voter) && others.noneMatch(waiting::collidesWith);
+    /** True if a standby will soon fill the gap that an earlier replacement has left. Until then, no further voter leaves. */
+    private boolean awaitsPromotion() {
+        return now.lacksOneVoter() && now.standbys().stream().anyMatch(standby -> standby.mayVote(UNFIT));
     }
 
-    /** 6. All voters are steady, and one exchange gives a better score. An equal one would never end. */
+    private boolean succeeds(Node waiting, Node voter) {
+        return waiting.priority() > 0
+                && members().filter(waiting::collidesWith).toList().equals(List.of(voter));
+    }
+
+    /** A node waits under the name of one dead voter, and at the address of another. The second one leaves, so that it can replace the first. */
+    private Stream<Step> freeAddress() {
+        return now.waiting().stream()
+                .filter(node -> node.priority() > 0 && !awaitsPromotion())
+                .filter(node -> dead(now.voters()).filter(node::collidesWith).count() == 2)
+                .flatMap(node -> dead(now.voters())
+                        .filter(voter -> node.collidesWith(voter) && !voter.id().equals(node.id()))
+                        .map(voter -> new Step(
+                                voters(without(now.voters(), voter), false),
+                                "removes " + voter.id(),
+                                "it is dead, and the new directory of " + node.id() + " has its address")));
+    }
+
+    /** All voters are steady, and one exchange gives a better score. An equal one would never end. */
     private Stream<Step> improve() {
         record Exchange(Node voter, Node standby, Score score) {}
         Score present = Score.of(now.voters());
         return now.voters().stream()
-                .filter(any -> now.voters().stream().allMatch(voter -> voter.is(STEADY)))
+                .filter(any -> now.voters().stream().allMatch(voter -> voter.is(STEADY) || voter.is(SHAKY)))
                 .sorted(Comparator.comparing(voter -> voter.id().equals(now.leader()))) // The leader stays if it can.
                 .flatMap(voter -> bestStandbys(STEADY)
                         .map(standby -> new Exchange(voter, standby, Score.of(exchanged(voter, standby)))))
@@ -116,7 +170,7 @@ record Rules(Situation now) {
                                 : exchange.standby.id() + " has a higher priority"));
     }
 
-    /** 7. A steady voter has a higher priority than the leader. */
+    /** A steady voter has a higher priority than the leader. */
     private Stream<Step> preferLeader() {
         return now.voters().stream()
                 .filter(leader -> leader.id().equals(now.leader()))
@@ -136,6 +190,10 @@ record Rules(Situation now) {
                         .reversed());
     }
 
+    private Stream<Node> members() {
+        return Stream.concat(now.voters().stream(), now.standbys().stream());
+    }
+
     private static Stream<Node> dead(List<Node> nodes) {
         return nodes.stream().filter(node -> node.is(DEAD));
     }
@@ -145,7 +203,11 @@ record Rules(Situation now) {
     }
 
     private static List<Node> with(List<Node> nodes, Node more) {
-        return Stream.concat(nodes.stream(), Stream.of(more)).toList();
+        return with(nodes, List.of(more));
+    }
+
+    private static List<Node> with(List<Node> nodes, List<Node> more) {
+        return Stream.concat(nodes.stream(), more.stream()).toList();
     }
 
     private static List<Node> without(List<Node> nodes, Node less) {

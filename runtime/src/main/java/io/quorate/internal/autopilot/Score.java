@@ -1,6 +1,5 @@
 package io.quorate.internal.autopilot;
 
-import io.quorate.internal.autopilot.Situation.Condition;
 import io.quorate.internal.autopilot.Situation.Node;
 import java.util.Comparator;
 import java.util.List;
@@ -16,8 +15,7 @@ record Score(long crowding, long priorities) implements Comparable<Score> {
             Comparator.comparingLong(Score::crowding).reversed().thenComparingLong(Score::priorities);
 
     static Score of(List<Node> voters) {
-        List<Node> living =
-                voters.stream().filter(node -> !node.is(Condition.DEAD)).toList();
+        List<Node> living = voters.stream().filter(node -> !node.isLost()).toList();
         long crowding =
                 living.stream().collect(Collectors.groupingBy(Node::zone, Collectors.counting())).values().stream()
                         .mapToLong(count -> count * count)

@@ -5,6 +5,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * All that the {@link Rules} know.
@@ -26,15 +27,32 @@ record Situation(
     enum Condition {
         /** It has been silent for {@code replace-after}. */
         DEAD,
+        /** It is heard, at least now and then, but has been of no use for {@code replace-after}. */
+        USELESS,
         /** It is silent, lags, lacks a link to a voter, or runs without the autopilot. */
         UNFIT,
         FIT,
+        /** It has been fit for ten seconds, but has failed so often that it is not preferred to a member that works. */
+        SHAKY,
         /** It has been fit for ten seconds. */
         STEADY
     }
 
-    /** A node that has told no profile has no zone and the priority 0. */
-    record Node(Member member, String zone, int priority, Condition condition) {
+    /**
+     * A node that has told no profile has no zone and the priority 0.
+     *
+     * @param movedTo the address from which the member has spoken for a while, if that is not the one in the configuration
+     */
+    record Node(Member member, String zone, int priority, Condition condition, Optional<String> movedTo) {
+        Node(Member member, String zone, int priority, Condition condition) {
+            this(member, zone, priority, condition, Optional.empty());
+        }
+
+        /** True if no quorum should count on it any more. */
+        boolean isLost() {
+            return condition == Condition.DEAD || condition == Condition.USELESS;
+        }
+
         NodeId id() {
             return member.id();
         }
@@ -58,14 +76,22 @@ record Situation(
         return configuration.quorums().equals(Quorums.majority(voters.size()));
     }
 
-    /** Returns the situation after a member has stayed silent. */
-    Situation withDead(Node dead) {
-        return new Situation(configuration, leader, wanted, withDead(voters, dead), withDead(standbys, dead), waiting);
+    /** True if the voters are too few, and one more would raise the tolerance. */
+    boolean lacksOneVoter() {
+        return voters.size() < wanted && voters.size() % 2 == 0;
     }
 
-    private static List<Node> withDead(List<Node> nodes, Node dead) {
+    /** Returns the situation after a member has got worse. */
+    Situation with(Node member, Condition worse) {
+        return new Situation(
+                configuration, leader, wanted, with(voters, member, worse), with(standbys, member, worse), waiting);
+    }
+
+    private static List<Node> with(List<Node> nodes, Node member, Condition worse) {
         return nodes.stream()
-                .map(node -> node.equals(dead) ? new Node(node.member, node.zone, node.priority, Condition.DEAD) : node)
+                .map(node -> node.equals(member)
+                        ? new Node(node.member, node.zone, node.priority, worse, node.movedTo)
+                        : node)
                 .toList();
     }
 }

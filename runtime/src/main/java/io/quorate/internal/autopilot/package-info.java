@@ -4,7 +4,7 @@
  * <table>
  * <caption>The parts</caption>
  * <tr><td>{@code Profiles}<td>tells the zone, the priority and the links of this node, and keeps those of the others
- * <tr><td>{@code MemberWatch}<td>counts for how long each member has been silent or well, and makes a {@code Situation} of that
+ * <tr><td>{@code MemberWatch}<td>counts for how long each member has been usable or not, and makes a {@code Situation} of that
  * <tr><td>{@code Rules}<td>the pure function from a situation to the next steps. Begin here
  * <tr><td>{@code Autopilot}<td>takes the first step on the leader, and pauses one that was refused
  * <tr><td>{@code Readiness}<td>keeps a new node from being ready before the cluster can lose another voter
@@ -15,10 +15,9 @@
  *
  * <ol>
  *   <li>Each step is an ordinary change, which the planner and the policy judge. Safety never depends on the counters.
- *   <li>Only a successor that waits reduces the voters, and to one below the setting at worst. The setting is odd, so the
- *       majority stays the same.
+ *   <li>No step lowers the number of nodes or zones that may fail. Only a successor that waits reduces the voters, by a dead one.
  *   <li>It acts only with a quorum. It never forms, recovers or restores a cluster.
- *   <li>When faults end, it reaches the wanted number of living voters if enough nodes run, and then rests.
+ *   <li>When faults end, it reaches the wanted number of usable voters if enough nodes work, and then rests.
  *   <li>No plan is stored. Each step is useful alone, so the next leader continues from the configuration.
  * </ol>
  */

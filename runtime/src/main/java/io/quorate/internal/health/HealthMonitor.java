@@ -224,6 +224,11 @@ public final class HealthMonitor implements Component {
         contradicts = differs;
     }
 
+    /** Returns the state of the last judgement. */
+    public State state() {
+        return health.state();
+    }
+
     /** Returns the leader, if this replica is in contact with it. */
     Optional<NodeId> reachedLeader() {
         return cutOff ? Optional.empty() : leader;

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /**
  * Tells the other members the present values of some {@link Fact}s, and keeps theirs. A change leaves with the next tick. Values
  * other than 0 are repeated, and expire when their sender falls silent. Releases before 0.4.0 would count the message as
- * unknown, so tell nothing while a member may run one. Owned by the loop.
+ * unknown, so only members that are known to run a later one get it. Owned by the loop.
  */
 public final class PeerFacts implements Component {
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
@@ -23,13 +23,15 @@ public final class PeerFacts implements Component {
     private record Heard(Map<Fact, Long> values, long at) {}
 
     private final CurrentEpoch epoch;
+    private final PeerReleases releases;
     private final Map<Fact, Long> own = new EnumMap<>(Fact.class);
     private final Map<NodeId, Heard> heard = new TreeMap<>();
     private boolean hasChanged;
     private long now;
 
-    public PeerFacts(CurrentEpoch epoch) {
+    public PeerFacts(CurrentEpoch epoch, PeerReleases releases) {
         this.epoch = epoch;
+        this.releases = releases;
     }
 
     @Override
@@ -67,7 +69,10 @@ public final class PeerFacts implements Component {
         }
         if (hasChanged || (!own.isEmpty() && now % REPEAT_TICKS == 0)) {
             hasChanged = false;
-            epoch.get().tellOthersSinceFormatTwo(new Facts(new EnumMap<>(own)));
+            Facts values = new Facts(new EnumMap<>(own));
+            epoch.get().configuration().members().stream()
+                    .filter(releases::knowsMarker)
+                    .forEach(member -> epoch.get().tell(member.id(), values));
         }
     }
 

@@ -21,7 +21,10 @@ public enum Fact {
     SKIP(3),
 
     /** The entry that has thrown in the trial of the sender, perhaps only because of its installation. */
-    DOUBTED(4);
+    DOUBTED(4),
+
+    /** 1 while the sender catches up or migrates, and 2 while it does not serve for another reason. */
+    UNUSABLE(5);
 
     private final int tag;
 

@@ -116,6 +116,10 @@ class RulesTest {
         return nodes.stream().filter(node -> !node.is(Condition.DEAD)).toList();
     }
 
+    private static int spare(Situation now) {
+        return living(now.voters()).size() - (now.voters().size() / 2 + 1);
+    }
+
     private static boolean hasQuorum(Situation now) {
         return living(now.voters()).size() > now.voters().size() / 2;
     }
@@ -126,6 +130,7 @@ class RulesTest {
             boolean keepsVoters = next.voters().size() >= Math.min(now.voters().size(), WANTED - 1);
             boolean keepsLiving =
                     living(next.voters()).size() >= living(now.voters()).size();
+            assertThat(spare(next)).as("%s in %s", step, now).isGreaterThanOrEqualTo(spare(now));
             assertThat(keepsVoters && keepsLiving && hasQuorum(next))
                     .as("%s in %s", step, now)
                     .isTrue();
@@ -145,9 +150,9 @@ class RulesTest {
         List<Node> voters = living(now.voters());
         boolean areSpread =
                 voters.size() < now.voters().size() || zones(voters) == Math.min(voters.size(), zones(running));
-        assertThat(voters.size() >= Math.min(WANTED, running.size())
-                        && now.waiting().isEmpty()
-                        && areSpread)
+        // A second voter would only get a veto.
+        int best = running.size() == 2 && now.voters().size() == 1 ? 1 : Math.min(WANTED, running.size());
+        assertThat(voters.size() >= best && now.waiting().isEmpty() && areSpread)
                 .as("%s ends as %s", first, now)
                 .isTrue();
     }
@@ -209,6 +214,43 @@ class RulesTest {
                 .isEmpty();
         assertThat(actions(voters(Condition.DEAD), List.of(), List.of(node(2, 2, "b", 0, Condition.UNFIT))))
                 .isEmpty();
+    }
+
+    private static List<String> actionsForFive(List<Node> voters, List<Node> standbys, List<Node> waiting) {
+        Situation three = situation(NodeId.of("n0"), voters, standbys, waiting);
+        return Rules.steps(new Situation(three.configuration(), three.leader(), 5, voters, standbys, waiting)).stream()
+                .map(Step::action)
+                .toList();
+    }
+
+    @Test
+    void twoStandbysArePromotedTogetherUnlessOneZoneWouldHoldAMajority() {
+        List<Node> spread = List.of(
+                node(0, 1, "a", 1, Condition.STEADY),
+                node(1, 1, "b", 1, Condition.STEADY),
+                node(2, 1, "c", 1, Condition.STEADY));
+        Node first = node(3, 1, "a", 1, Condition.FIT);
+        Node second = node(4, 1, "a", 1, Condition.FIT);
+        Node third = node(5, 1, "b", 1, Condition.FIT);
+
+        assertThat(actionsForFive(spread, List.of(first), List.of())).isEmpty();
+        assertThat(actionsForFive(spread, List.of(first, second), List.of())).isEmpty();
+        assertThat(actionsForFive(spread, List.of(first, second, third), List.of()))
+                .containsExactly("promotes n3 and n5", "promotes n4 and n5");
+    }
+
+    @Test
+    void aWipedNodeReplacesItselfBelowTheSetting() {
+        assertThat(actionsForFive(voters(Condition.DEAD), List.of(), List.of(node(2, 2, "a", 1, Condition.UNFIT))))
+                .containsExactly("replaces n2 by the new directory of n2");
+    }
+
+    @Test
+    void aShakyNodeReplacesALostVoterButIsNotPreferredToOneThatWorks() {
+        List<Node> shaky = List.of(node(3, 1, "b", 2, Condition.SHAKY));
+
+        assertThat(actions(voters(Condition.STEADY), shaky, List.of())).isEmpty();
+        assertThat(actions(voters(Condition.USELESS), shaky, List.of())).containsExactly("replaces n2 by n3");
     }
 
     @Test

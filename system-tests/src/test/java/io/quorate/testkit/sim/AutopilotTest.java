@@ -290,6 +290,7 @@ class AutopilotTest {
         fleet.start("n5");
 
         within(2_000, () -> fleet.standbys().size() == 2);
+        cluster.runFor(2_000); // The step needs both standbys.
         assertThat(fleet.voters()).hasSize(3);
         assertThat(status(leader())).contains("tries again", "promotes n4", "The answer was: ");
     }
@@ -310,7 +311,7 @@ class AutopilotTest {
 
     private List<Long> wakeUps(String protocol) {
         start(protocol, 3);
-        cluster.runFor(2_000);
+        cluster.runFor(5_000 - cluster.nowMillis()); // The same moment, although readiness may come later.
         long begin = cluster.traffic().wakeUps();
         cluster.runFor(20_000);
         long idle = cluster.traffic().wakeUps();
@@ -335,6 +336,40 @@ class AutopilotTest {
         cluster.runFor(LATE_MILLIS);
 
         assertThat(status(leader())).contains(victim + " cannot replace a voter, because it has the priority 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aSecondNodeIsAReadyStandbyUntilAThirdOneComes(String protocol) {
+        start(protocol, 1, "n2");
+        assertThat(fleet.voters()).containsExactly("n1");
+
+        fleet.start("n3");
+
+        within(5_000, () -> fleet.isWhole(3));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, 2", "raft, 4"})
+    void anEvenNumberOfVotersStays(String protocol, int voters) {
+        start(protocol, voters, voters == 2 ? new String[0] : new String[] {"n5"});
+
+        cluster.runFor(LATE_MILLIS);
+
+        assertThat(fleet.voters()).hasSize(voters);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aVoterThatDoesNotHearIsNamedAndGivesUpItsVote(String protocol) throws IOException {
+        start(protocol, 3, "n4");
+        String deaf = follower();
+        cluster.others(deaf).forEach(other -> cluster.cutOneWay(other, deaf));
+
+        cluster.runFor(4_000);
+        assertThat(tolerance(leader())).isZero();
+        assertThat(status(leader())).contains("the autopilot replaces " + deaf + " by n4");
+        within(LATE_MILLIS, () -> !fleet.voters().contains(deaf) && tolerance(leader()) == 1);
     }
 
     @Test

@@ -1,0 +1,135 @@
+package io.quorate.internal.peers;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.wire.Fact;
+import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
+import java.util.List;
+
+/**
+ * Decides if a member is <em>usable</em>: if it could take the place of any other voter in a quorum, and serve clients. The autopilot,
+ * the failure tolerance, readiness and the status all ask this class.
+ *
+ * <p>This node judges its own links to the member. The member judges its own state, and tells it as a {@link Fact}. Releases
+ * before 0.4.0 tell nothing, so only their links count. Owned by the loop.
+ */
+public final class Usability implements Component {
+    /** A member that runs reports twice within this time. */
+    public static final long REPORT_TICKS = Ticks.ofMillis(1_000);
+
+    private static final int PERIOD_TICKS = Ticks.ofMillis(100);
+
+    /** What a member is good for. */
+    public enum Use {
+        USABLE(0, "it works"),
+        /** It will be usable by itself, however long that takes. */
+        RECOVERING(1, "it catches up, or runs a migration"),
+        STUCK(2, "it does not serve, and makes no progress; its own status says why"),
+        SILENT(-1, "it is silent"),
+        UNREACHED(-1, "it is heard, but this node cannot connect to its address"),
+        DEAF(-1, "it is heard, but does not hear this node");
+
+        /** The value of {@link Fact#UNUSABLE}; negative if no member can say this of itself. */
+        private final int told;
+
+        private final String reason;
+
+        Use(int told, String reason) {
+            this.told = told;
+            this.reason = reason;
+        }
+
+        /** Returns the words that follow "because". */
+        public String reason() {
+            return reason;
+        }
+    }
+
+    private final Hello me;
+    private final CurrentEpoch epoch;
+    private final PeerReports reports;
+    private final ConnectedNodes connected;
+    private final PeerFacts facts;
+    private Use own = Use.USABLE;
+    private volatile int tolerance;
+    private long now;
+
+    public Usability(Hello me, CurrentEpoch epoch, PeerReports reports, ConnectedNodes connected, PeerFacts facts) {
+        this.me = me;
+        this.epoch = epoch;
+        this.reports = reports;
+        this.connected = connected;
+        this.facts = facts;
+    }
+
+    /** Sets the state of this node, which the other members hear of. */
+    public void own(Use next) {
+        if (next != own) {
+            own = next;
+            facts.tell(Fact.UNUSABLE, next.told);
+        }
+    }
+
+    public Use of(Member member) {
+        if (member.id().equals(me.node()) && member.incarnation().equals(me.incarnation())) {
+            return own;
+        } else if (!reports.hasReported(member, REPORT_TICKS)) {
+            return Use.SILENT;
+        } else if (!connectsTo(member)) {
+            return Use.UNREACHED;
+        } else if (reports.isUnheardBy(member)) {
+            return Use.DEAF;
+        }
+        long told = facts.of(member.id(), Fact.UNUSABLE);
+        return told == Use.USABLE.told ? Use.USABLE : told == Use.RECOVERING.told ? Use.RECOVERING : Use.STUCK;
+    }
+
+    /** True if this node has a connection to the address of a member. */
+    public boolean connectsTo(Member member) {
+        return connected.reaches(member);
+    }
+
+    public boolean isUsable(Member member) {
+        return of(member) == Use.USABLE;
+    }
+
+    @Override
+    public void tick() {
+        if (now++ % PERIOD_TICKS == 0) {
+            tolerance =
+                    epoch.running().map(run -> tolerance(run.configuration())).orElse(0);
+        }
+    }
+
+    /** Returns the number of voters that may fail now, whichever they are. Any thread may call this. */
+    public int tolerance() {
+        return tolerance;
+    }
+
+    /** An election needs the larger quorum, and a joint configuration needs the old voters, too. */
+    private int tolerance(Configuration now) {
+        int spare = usable(now.voters())
+                - Math.max(now.quorums().prepare(), now.quorums().accept());
+        int ofLeaving = now.isJoint() ? usable(now.leaving()) - (now.leaving().size() / 2 + 1) : spare;
+        return Math.max(0, Math.min(spare, ofLeaving));
+    }
+
+    private int usable(List<Member> voters) {
+        return (int) voters.stream().filter(this::isUsable).count();
+    }
+
+    /** Describes the other voters that are heard, and still do not count for the tolerance. The status shows the silent ones anyway. */
+    public List<String> notes() {
+        return epoch.running().stream()
+                .flatMap(run -> run.configuration().voters().stream())
+                .filter(voter -> !voter.id().equals(me.node()))
+                .filter(voter ->
+                        !List.of(Use.USABLE, Use.RECOVERING, Use.SILENT).contains(of(voter)))
+                .map(voter -> voter.id() + " does not count for the failure tolerance, because "
+                        + of(voter).reason())
+                .toList();
+    }
+}
