@@ -9,13 +9,17 @@ import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.plugin.SettingException;
 import io.quorate.spi.plugin.Settings;
+import io.quorate.spi.support.HostPort;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads {@code join} and the section {@code autopilot}.
@@ -33,6 +37,8 @@ record MembershipSection(Config config, SectionReader reader, Problems problems)
     private static final int MOST_VOTERS = 99;
     /** Each address is probed twice a second. */
     private static final int MOST_ADDRESSES = 32;
+    /** An IPv6 address has colons, and may name its interface after a percent sign. */
+    private static final Pattern NOT_IN_A_HOST = Pattern.compile("[^\\p{L}\\p{N}._:%-]|\\.\\.");
 
     /** Returns the settings; empty if one is wrong. */
     Optional<MemberSettings> read() {
@@ -139,6 +145,9 @@ record MembershipSection(Config config, SectionReader reader, Problems problems)
      */
     List<Problem> idleSettings(InitialCluster plan) {
         List<Problem> idle = new ArrayList<>();
+        join(config)
+                .forEach(address ->
+                        impossibleHost(address).ifPresent(text -> idle.add(problems.problem(key(JOIN), text))));
         if (!config.hasPath(VOTERS)) {
             for (String setting : List.of(REPLACE_AFTER, ZONE, PRIORITY)) {
                 if (problems.isGiven(key(setting))
@@ -164,6 +173,17 @@ record MembershipSection(Config config, SectionReader reader, Problems problems)
                             + " remove this setting"));
         }
         return idle;
+    }
+
+    /** Explains an address that cannot be looked up. A node with its directory, or with another address, works all the same. */
+    private static Optional<String> impossibleHost(String address) {
+        Matcher foreign = NOT_IN_A_HOST.matcher(HostPort.parse(address).host());
+        return foreign.find()
+                ? Optional.of(
+                        "'" + ForeignText.cut(address) + "' leads to no node, because a host name cannot contain '"
+                                + foreign.group() + "'; write only host:port, without the name of a node, for instance"
+                                + " join = [\"orders.internal:7400\"]")
+                : Optional.empty();
     }
 
     private static String key(String key) {

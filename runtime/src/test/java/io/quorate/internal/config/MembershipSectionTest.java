@@ -111,6 +111,38 @@ class MembershipSectionTest extends ConfCase {
                 .startsWith(problem);
     }
 
+    /** A node with its directory serves without any address of join, so the file must start. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "n1=a:7400",
+                "n1@a:7400",
+                "n1/a:7400",
+                "//a:7400",
+                "${HOST}:7400",
+                "$(HOST):7400",
+                "*.kv:7400",
+                "kv..svc:7400",
+                "<host>:7400"
+            })
+    void anAddressOfJoinThatCannotBeLookedUpGetsAWarning(String address) {
+        for (String others : List.of("", ", \"b:7400\"")) {
+            String file = JOINS + "quorate.join = [\"" + address + "\"" + others + "]";
+            assertThat(mistakes(file)).isEmpty();
+            assertThat(warnings(file))
+                    .singleElement()
+                    .asString()
+                    .startsWith("join: '" + address + "' leads to no node")
+                    .contains("write only host:port");
+        }
+    }
+
+    @Test
+    void unusualHostsOfJoinGetNoWarning() {
+        assertThat(warnings(JOINS + "quorate.join = \"kv_1:1, kv-0.kv.svc.:1, [fe80::1%eth0]:1, 10.0.0.1:1\""))
+                .isEmpty();
+    }
+
     @Test
     void anEmptyJoinIsNone() {
         assertThat(membership("join = \"\"")).isEqualTo(MemberSettings.BY_HAND);
