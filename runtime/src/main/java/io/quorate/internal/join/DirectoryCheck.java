@@ -9,7 +9,6 @@ import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.epoch.CurrentEpoch;
-import io.quorate.internal.epoch.KnownNodes;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
@@ -118,7 +117,7 @@ public final class DirectoryCheck implements Component {
         List<Member> newest = inForce.get(0).members();
         List<Member> earlier =
                 inForce.stream().skip(1).flatMap(one -> one.members().stream()).toList();
-        connections.dial(new KnownNodes(List.of(), newest, earlier, true));
+        connections.begin(inForce.get(0), earlier);
         guard.waits(true);
         admission.begin(newest.stream()
                 .map(Member::id)

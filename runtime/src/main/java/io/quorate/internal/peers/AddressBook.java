@@ -46,6 +46,7 @@ import java.util.stream.Stream;
  * in the settings                      | all nodes have moved, and the operator has changed their files
  * in the last entry of this node's log | the change may be decided, although this node does not know it
  * in an entry that the member has sent | the same, and this node lacks the entry
+ * its own, if join leads to it         | half of the voters or more have restarted at new addresses
  * </pre>
  *
  * <p>An operator has named each of these. The address from which a member merely speaks never counts: it may be that of a
@@ -167,7 +168,7 @@ final class AddressBook {
     void answered(Member member, String address) {
         if (address.equals(member.address())) {
             found.remove(member);
-        } else if (isNamed(member)) {
+        } else if (isNamed(member) && !address.equals(found.get(member))) {
             LOG.info("{} answers at {}, and not at {}", member.id(), address, member.address());
             found.put(member, address);
         }

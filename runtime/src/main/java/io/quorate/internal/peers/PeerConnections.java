@@ -39,26 +39,31 @@ public final class PeerConnections implements Component {
     /** False while this node has no cluster. */
     private boolean knowsMembers;
 
+    /** The newest configuration on disk at the start. */
+    private Optional<Configuration> stored = Optional.empty();
+
     private int ticks;
 
     /** Creates the connections of a node that dials nobody yet. The settings name the addresses of some members. */
     public PeerConnections(
-            NodeId self,
+            Hello me,
             Map<NodeId, String> settings,
+            List<String> join,
             Transport transport,
             Executor loop,
             CurrentEpoch epoch,
             PeerReports reports,
+            PeerFacts facts,
             ConnectedNodes connected,
             EntryServer entryServer) {
-        this.self = self;
+        this.self = me.node();
         this.transport = transport;
         this.loop = loop;
         this.epoch = epoch;
         this.reports = reports;
         this.entryServer = entryServer;
         this.book = new AddressBook(self, settings, reports.waiting());
-        this.search = new AddressSearch(book, connected, this::probe, this::redial);
+        this.search = new AddressSearch(me, join, book, connected, facts, this::probe, this::redial);
     }
 
     /** Connects a node without a cluster to whichever directories listen at some addresses. Ends other connections. */
@@ -70,6 +75,12 @@ public final class PeerConnections implements Component {
             entryServer.only(others.keySet());
             transport.dial(others);
         }
+    }
+
+    /** Connects a node that does not take part yet to the members of its newest configuration, and to earlier ones. */
+    public void begin(Configuration newest, List<Member> earlier) {
+        stored = Optional.of(newest);
+        dial(new KnownNodes(List.of(), newest.members(), earlier, true));
     }
 
     /** Connects to the nodes of the known configurations, and to the nodes that wait. Ends other connections. */
@@ -116,8 +127,12 @@ public final class PeerConnections implements Component {
     public void tick() {
         if (knowsMembers && ++ticks % PERIOD_TICKS == 0) {
             redial();
-            search.attempt(epoch.running().map(EpochRun::lastConfiguration));
+            search.attempt(last());
         }
+    }
+
+    private Optional<Configuration> last() {
+        return epoch.running().map(EpochRun::lastConfiguration).or(() -> stored);
     }
 
     /** True if the name of a process stands for another directory here, so that only replies reach that process. */
@@ -134,7 +149,7 @@ public final class PeerConnections implements Component {
 
     /** Returns the addresses of the members that have answered elsewhere than their configuration says. */
     public Map<NodeId, String> moved() {
-        return book.moved();
+        return search.moved(last());
     }
 
     /** Handles a node with a new directory. If it is not a member, it waits to become one. */

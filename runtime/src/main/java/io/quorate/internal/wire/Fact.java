@@ -24,7 +24,10 @@ public enum Fact {
     DOUBTED(4),
 
     /** 1 while the sender catches up or migrates, and 2 while it does not serve for another reason. */
-    UNUSABLE(5);
+    UNUSABLE(5),
+
+    /** The members that the sender misses, and has found at other addresses: one bit for each, by its position modulo 63. */
+    MOVED(6);
 
     private final int tag;
 

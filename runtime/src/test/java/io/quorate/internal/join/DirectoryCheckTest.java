@@ -15,6 +15,8 @@ import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
+import io.quorate.internal.peers.PeerFacts;
+import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.internal.setup.ReplicaControl;
@@ -76,8 +78,17 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
 
     private DirectoryCheck check() {
         EntryServer entries = new EntryServer(null, 1_000, null, outbox::tell, lagging -> {});
-        PeerConnections connections =
-                new PeerConnections(N1.node(), Map.of(), this, loop, epoch, new PeerReports(), connected, entries);
+        PeerConnections connections = new PeerConnections(
+                N1,
+                Map.of(),
+                List.of(),
+                this,
+                loop,
+                epoch,
+                new PeerReports(),
+                new PeerFacts(epoch, new PeerReleases(new PeerReports())),
+                connected,
+                entries);
         return new DirectoryCheck(
                 N1, Map.of(), List.of(), epoch, outbox, writer, connections, connected, types, this, joined::add);
     }

@@ -66,14 +66,19 @@ final class Machines implements AutoCloseable {
     }
 
     void start(String node, Path file) throws IOException {
-        List<String> nodes = new ArrayList<>(List.of(node));
+        start(node, node, file);
+    }
+
+    /** Starts a node with its directory on a machine of another name. The other methods take the name of the machine. */
+    void start(String machine, String node, Path file) throws IOException {
+        List<String> nodes = new ArrayList<>(List.of(machine));
         nodes.addAll(running.keySet());
         Path hosts = root.resolve("hosts");
         String lines = nodes.stream().map(one -> ip(one) + " kv.test\n").collect(Collectors.joining());
         Files.move(Files.writeString(root.resolve("hosts.next"), lines), hosts, StandardCopyOption.ATOMIC_MOVE);
         Map<String, String> variables = Map.of(
                 "NODE", node,
-                "IP", ip(node),
+                "IP", ip(machine),
                 "DISK", root.resolve(node).toString(),
                 "TRANSPORT", Integer.toString(transport),
                 "REDIS", Integer.toString(redis),
@@ -81,7 +86,8 @@ final class Machines implements AutoCloseable {
         List<String> options = new ArrayList<>(KvJvm.options());
         options.add("-Djdk.net.hosts.file=" + hosts);
         running.put(
-                node, KvJvm.node(file, new KvHost(root, ip(node), transport, redis, List.of(), variables), options));
+                machine,
+                KvJvm.node(file, new KvHost(root, ip(machine), transport, redis, List.of(), variables), options));
     }
 
     List<String> names() {

@@ -12,10 +12,13 @@ import io.quorate.spi.plugin.Dialer;
 import io.quorate.testkit.history.Linearizability;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -97,6 +100,36 @@ class SelfRepairTest {
         }
         assertThat(admin().check().isEqual()).as("all replicas are equal").isTrue();
         assertThat(repairs).allSatisfy(time -> assertThat(time).isLessThan(LONGEST_REPAIR));
+    }
+
+    /** Nobody is replaced meanwhile, because {@code replace-after} has its default. */
+    @Test
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    void aVoterThatRestartsAtAnotherAddressVotesAgain() throws IOException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
+        for (Path file : List.of(withMembers, withJoin)) {
+            Files.writeString(file, "quorate.autopilot.replace-after = 5m\n", StandardOpenOption.APPEND);
+        }
+        Files.writeString(
+                withMembers, "quorate.join = \"kv.test:" + machines.transport + "\"\n", StandardOpenOption.APPEND);
+        for (String node : NODES.subList(0, 3)) {
+            machines.start(node, withMembers);
+        }
+        machines.names().forEach(node -> waitUntil(node + " is ready", () -> machines.admitIfReady(node)));
+
+        machines.kill("n3");
+        machines.start("n13", "n3", withJoin);
+
+        waitUntil("n3 is ready at its new address", () -> machines.admitIfReady("n13"));
+        assertThat(configuration().voters()).anyMatch(voter -> voter.address().equals(machines.address("n13")));
+        machines.kill("n2");
+        waitUntil(
+                "n1 and n3 decide a change",
+                () -> admin().change(
+                                        new ChangeRequest.Reconfigure(
+                                                configuration().withMetadata(Map.of("moved", "n3"))),
+                                        step -> {})
+                        instanceof Change.Result.Done);
     }
 
     /** The killed node returns with its directory, and becomes a standby. */
