@@ -40,7 +40,7 @@ spec:
   replicas: 3
   # The first start needs all members. With the default, kv-1 would start only when kv-0 is ready, which never happens.
   podManagementPolicy: Parallel
-  # Replaces one pod at a time, and waits until it is ready. No additional pod starts beside the old one.
+  # Replaces one pod at a time, the highest first, and waits until it is ready. No additional pod starts beside the old one.
   updateStrategy: { type: RollingUpdate }
   selector:
     matchLabels: { app: kv }
@@ -76,7 +76,8 @@ spec:
             failureThreshold: 60
           livenessProbe:
             httpGet: { path: /health/live, port: monitoring }
-          # A pod with a new volume is not ready while a voter is missing, so a roll-out never costs the quorum.
+          # A roll-out waits until the replaced pod can vote, or is not needed for that. It does not wait for a lower pod that
+          # is down, so start one only while all pods are ready.
           readinessProbe:
             httpGet: { path: /health/ready, port: monitoring }
             periodSeconds: 5
