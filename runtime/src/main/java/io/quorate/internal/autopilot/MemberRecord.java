@@ -32,8 +32,22 @@ final class MemberRecord {
     /** The time since it was last of no use. */
     private long good;
 
+    /** The time for which its present process has caught up without having served since. */
+    private long recovering;
+
+    private long start;
+
     /** How often it has failed after it had been steady. */
     private int relapses;
+
+    /** Notes which process runs. One that has ended while it caught up has been of no use. */
+    void runs(long next) {
+        if (next != start) {
+            start = next;
+            useless += recovering;
+            recovering = 0;
+        }
+    }
 
     /**
      * Lets time pass.
@@ -45,11 +59,15 @@ final class MemberRecord {
         boolean isSilent = use == Use.SILENT;
         silent = isSilent ? Math.max(silent + ticks, Math.min(ticks, 1) * Usability.REPORT_TICKS) : 0;
         heard = isSilent ? 0 : heard + ticks;
-        if (use == Use.USABLE) {
+        useless = Math.min(most, useless);
+        if (use == Use.RECOVERING) {
+            recovering += ticks;
+        } else if (use == Use.USABLE) {
+            recovering = 0;
             useless = Math.max(0, useless - 2 * ticks);
             good += ticks;
             relapses = good > 2 * (STEADY_TICKS << MOST_DOUBLINGS) ? 0 : relapses;
-        } else if (use != Use.RECOVERING) {
+        } else {
             useless = Math.min(most, Math.max(silent, useless + (isBlamed ? ticks : 0)));
             if (isSilent || ticks > 0) { // An election makes all members look stuck for a moment.
                 relapse();

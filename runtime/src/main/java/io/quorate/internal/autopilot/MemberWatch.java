@@ -63,6 +63,7 @@ final class MemberWatch {
         for (Member member : configuration.members()) {
             Use use = usability.of(member);
             MemberRecord record = of(member);
+            record.runs(usability.startOf(member));
             record.count(use, isFit(member, links), use != Use.STUCK || worksElsewhere, ticks, mostUselessTicks());
             next.put(DirectoryId.of(member), record);
         }
@@ -116,7 +117,7 @@ final class MemberWatch {
         if (record.silentTicks() >= settings.replaceAfterTicks()) {
             return Condition.DEAD;
         } else if (record.uselessTicks() >= mostUselessTicks() && use != Use.USABLE && use != Use.RECOVERING) {
-            return Condition.USELESS;
+            return use == Use.STUCK ? Condition.STUCK : Condition.USELESS;
         } else if (!isFit(member, links)) {
             return Condition.UNFIT;
         } else if (!record.isSteady()) {

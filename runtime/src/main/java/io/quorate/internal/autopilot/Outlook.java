@@ -85,7 +85,9 @@ record Outlook(
         if (member.isLost()) {
             return anyway.isEmpty() ? otherwise : fact;
         }
-        return Rules.steps(now.with(member, isSilent ? Condition.DEAD : Condition.USELESS)).stream()
+        return Rules.steps(now.with(
+                        member, isSilent ? Condition.DEAD : use == Use.STUCK ? Condition.STUCK : Condition.USELESS))
+                .stream()
                 .filter(step -> !anyway.contains(step.action()))
                 .findFirst()
                 .map(step -> fact + ": in " + seconds(isSilent ? untilDead : untilUseless) + ", the autopilot "
@@ -106,6 +108,9 @@ record Outlook(
     }
 
     private String noStandby() {
+        if (now.standbys().stream().anyMatch(standby -> standby.mayVote(Condition.SHAKY)) && now.hasMajorities()) {
+            return "each standby would let one zone hold a majority: start a node in another zone";
+        }
         List<NodeId> unfit = now.standbys().stream().map(Node::id).toList();
         return unfit.isEmpty()
                 ? "there is no standby: start another node"

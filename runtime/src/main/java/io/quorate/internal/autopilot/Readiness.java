@@ -63,7 +63,8 @@ final class Readiness {
         boolean canBePromoted = settings.priority() > 0
                 && now.quorums().equals(Quorums.majority(now.voters().size()));
         if (now.isVoter(self)) {
-            return unreached(now, epoch.status().leader());
+            // The first members of a new cluster have just reached each other.
+            return epoch.status().decided() == 0 ? Optional.empty() : unreached(now, epoch.status().leader());
         }
         return canBePromoted ? missingVoters(now) : Optional.empty();
     }
@@ -83,14 +84,18 @@ final class Readiness {
                 .filter(text -> !late.isEmpty() && servedTicks < DIALLED_TICKS);
     }
 
-    /** Beside an odd number of voters, a standby waits for a second one, which a roll-out starts only when this one is ready. */
+    /**
+     * A voter that is only stuck still votes, and this node may bring the correction. Beside an odd number of voters, a standby waits for a
+     * second one, which a roll-out starts only when this one is ready.
+     */
     private Optional<String> missingVoters(Configuration now) {
         List<NodeId> missing = now.voters().stream()
-                .filter(voter -> !usability.isUsable(voter))
+                .filter(voter -> !usability.of(voter).isConnected())
                 .map(Member::id)
                 .toList();
         if (!missing.isEmpty()) {
-            return Optional.of("the voters " + missing + " are of no use, and no standby has replaced them");
+            return Optional.of("it does not hear the voters " + missing
+                    + ", or they do not hear it, and no standby has replaced them");
         }
         int voters = now.voters().size();
         return Optional.of("there are only " + voters + " of " + settings.voters() + " voters")

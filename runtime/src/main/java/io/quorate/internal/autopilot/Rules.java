@@ -73,6 +73,8 @@ record Rules(Situation now) {
         return now.voters().stream()
                 .filter(Node::isLost)
                 .flatMap(voter -> bestStandbys(SHAKY)
+                        .filter(standby ->
+                                Tolerance.ofZones(exchanged(voter, standby)) >= Tolerance.ofZones(now.voters()))
                         .map(standby -> new Step(
                                 voters(exchanged(voter, standby), !voter.is(DEAD)),
                                 "replaces " + voter.id() + " by " + standby.id(),

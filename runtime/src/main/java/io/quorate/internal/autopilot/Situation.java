@@ -29,6 +29,8 @@ record Situation(
         DEAD,
         /** It is heard, at least now and then, but has been of no use for {@code replace-after}. */
         USELESS,
+        /** The same, but only because of its state machine, so it still votes. */
+        STUCK,
         /** It is silent, lags, lacks a link to a voter, or runs without the autopilot. */
         UNFIT,
         FIT,
@@ -48,9 +50,9 @@ record Situation(
             this(member, zone, priority, condition, Optional.empty());
         }
 
-        /** True if no quorum should count on it any more. */
+        /** True if it has not served for {@code replace-after}. */
         boolean isLost() {
-            return condition == Condition.DEAD || condition == Condition.USELESS;
+            return condition.compareTo(Condition.STUCK) <= 0;
         }
 
         NodeId id() {

@@ -1,5 +1,6 @@
 package io.quorate.internal.autopilot;
 
+import io.quorate.internal.autopilot.Situation.Condition;
 import io.quorate.internal.autopilot.Situation.Node;
 import java.util.Comparator;
 import java.util.List;
@@ -9,10 +10,10 @@ import java.util.stream.Collectors;
 final class Tolerance {
     private Tolerance() {}
 
-    /** Returns the number of zones that may fail, whichever they are. Voters that are lost do not help. */
+    /** Returns the number of zones that may fail, whichever they are. A stuck voter counts, because it still votes. */
     static int ofZones(List<Node> voters) {
         List<Long> sizes = voters.stream()
-                .filter(voter -> !voter.isLost())
+                .filter(voter -> !voter.isLost() || voter.is(Condition.STUCK))
                 .collect(Collectors.groupingBy(Node::zone, Collectors.counting()))
                 .values()
                 .stream()

@@ -11,21 +11,37 @@ public final class OwnUse {
 
     private long lastProgress;
     private long stillTicks;
+    private boolean hasServed;
+
+    /** The last state in which the state machine has answered. */
+    private State beforeBusy = State.CATCHING_UP;
 
     /**
      * Advances time by one tick, and judges this replica.
      *
      * @param progress a number that changes while entries are applied or a snapshot arrives
+     * @param isInEntry true while the state machine applies an entry
      * @param hasLongTask true during work that shows no progress and may take any time, such as a migration
      */
-    public Use tick(State state, long progress, boolean hasLongTask) {
-        boolean catchesUp = state == State.CATCHING_UP || state == State.FETCHING_SNAPSHOT;
-        stillTicks = catchesUp && progress == lastProgress && !hasLongTask ? stillTicks + 1 : 0;
+    public Use tick(State state, long progress, boolean isInEntry, boolean hasLongTask) {
+        boolean isBusy = state == State.STATE_MACHINE_BUSY;
+        beforeBusy = isBusy ? beforeBusy : state;
+        hasServed |= state == State.SERVING;
+        boolean catchesUp = beforeBusy == State.CATCHING_UP || beforeBusy == State.FETCHING_SNAPSHOT;
+        boolean loadsSnapshot = isBusy && !isInEntry;
+        stillTicks = catchesUp && progress == lastProgress && !hasLongTask && !loadsSnapshot ? stillTicks + 1 : 0;
         lastProgress = progress;
+        return catchesUp ? whileCatchingUp() : otherwise(state, isBusy && hasLongTask);
+    }
+
+    private Use whileCatchingUp() {
+        return stillTicks < PATIENCE_TICKS ? Use.RECOVERING : Use.STUCK;
+    }
+
+    private Use otherwise(State state, boolean isInLongTask) {
         if (state == State.SERVING || state == State.NO_LEADER) {
-            return Use.USABLE;
+            return hasServed ? Use.USABLE : Use.RECOVERING;
         }
-        boolean recovers = catchesUp ? stillTicks < PATIENCE_TICKS : state == State.STATE_MACHINE_BUSY && hasLongTask;
-        return recovers ? Use.RECOVERING : Use.STUCK;
+        return isInLongTask ? Use.RECOVERING : Use.STUCK;
     }
 }

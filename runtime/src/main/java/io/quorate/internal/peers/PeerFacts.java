@@ -18,6 +18,7 @@ import java.util.TreeMap;
  */
 public final class PeerFacts implements Component {
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
+    private static final int CALM_REPEAT_TICKS = Ticks.ofMillis(300);
     private static final int FRESH_TICKS = Ticks.ofMillis(1_000);
 
     private record Heard(Map<Fact, Long> values, long at) {}
@@ -67,17 +68,22 @@ public final class PeerFacts implements Component {
         if (!heard.isEmpty()) {
             heard.values().removeIf(one -> now - one.at > FRESH_TICKS);
         }
-        if (hasChanged || (!own.isEmpty() && now % REPEAT_TICKS == 0)) {
+        if (hasChanged || (!own.isEmpty() && now % (isUrgent() ? REPEAT_TICKS : CALM_REPEAT_TICKS) == 0)) {
             hasChanged = false;
             Facts values = new Facts(new EnumMap<>(own));
-            epoch.get().configuration().members().stream()
-                    .filter(releases::knowsMarker)
-                    .forEach(member -> epoch.get().tell(member.id(), values));
+            epoch.get().others().stream()
+                    .filter(releases::knowsFacts)
+                    .forEach(other -> epoch.get().tell(other, values));
         }
+    }
+
+    /** A member may be unusable for days. Others wait for all other facts. */
+    private boolean isUrgent() {
+        return own.size() > (own.containsKey(Fact.UNUSABLE) ? 1 : 0);
     }
 
     @Override
     public boolean isIdle() {
-        return own.isEmpty() && !hasChanged;
+        return !isUrgent() && !hasChanged;
     }
 }

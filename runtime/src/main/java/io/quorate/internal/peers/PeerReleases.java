@@ -1,6 +1,7 @@
 package io.quorate.internal.peers;
 
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Hello;
@@ -8,6 +9,7 @@ import io.quorate.spi.support.Ticks;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Finds out which release of Quorate the other members run. Owned by the loop.
@@ -28,6 +30,8 @@ public final class PeerReleases {
     private static final long WITHOUT_TYPES_TICKS = Ticks.ofMillis(25_000);
     /** Any program can invent node names. */
     private static final int MOST_NODES = 256;
+
+    private static final Pattern BEFORE_FACTS = Pattern.compile("0\\.[123]\\..*");
 
     private final PeerReports reports;
     private final Map<DirectoryId, Evidence> nodes = new TreeMap<>();
@@ -106,10 +110,19 @@ public final class PeerReleases {
 
     /** True if the last start of a member that this node has heard runs 0.4.0 or a later release. */
     public boolean knowsMarker(Member member) {
-        return Optional.ofNullable(nodes.get(DirectoryId.of(member)))
-                .flatMap(evidence -> evidence.release)
-                .filter(release -> !release.matches("0\\.[123]\\..*"))
-                .isPresent();
+        return isRecent(nodes.get(DirectoryId.of(member)));
+    }
+
+    /** The same for any directory with a name. */
+    boolean knowsFacts(NodeId node) {
+        return nodes.entrySet().stream().anyMatch(one -> one.getKey().node().equals(node) && isRecent(one.getValue()));
+    }
+
+    private static boolean isRecent(Evidence evidence) {
+        return evidence != null
+                && evidence.release
+                        .filter(release -> !BEFORE_FACTS.matcher(release).matches())
+                        .isPresent();
     }
 
     /** Returns the tick at which this node first heard the present start of a member; the highest number if it has not. */

@@ -42,6 +42,11 @@ public final class Usability implements Component {
             this.reason = reason;
         }
 
+        /** True if the connections to the member work, so that it keeps the log and votes. */
+        public boolean isConnected() {
+            return told >= 0;
+        }
+
         /** Returns the words that follow "because". */
         public String reason() {
             return reason;
@@ -53,16 +58,24 @@ public final class Usability implements Component {
     private final PeerReports reports;
     private final ConnectedNodes connected;
     private final PeerFacts facts;
+    private final PeerReleases releases;
     private Use own = Use.USABLE;
     private volatile int tolerance;
     private long now;
 
-    public Usability(Hello me, CurrentEpoch epoch, PeerReports reports, ConnectedNodes connected, PeerFacts facts) {
+    public Usability(
+            Hello me,
+            CurrentEpoch epoch,
+            PeerReports reports,
+            ConnectedNodes connected,
+            PeerFacts facts,
+            PeerReleases releases) {
         this.me = me;
         this.epoch = epoch;
         this.reports = reports;
         this.connected = connected;
         this.facts = facts;
+        this.releases = releases;
     }
 
     /** Sets the state of this node, which the other members hear of. */
@@ -83,8 +96,20 @@ public final class Usability implements Component {
         } else if (reports.isUnheardBy(member)) {
             return Use.DEAF;
         }
+        if (isNew(member)) {
+            return Use.RECOVERING; // A new process tells its state only when it has heard of this node's release.
+        }
         long told = facts.of(member.id(), Fact.UNUSABLE);
         return told == Use.USABLE.told ? Use.USABLE : told == Use.RECOVERING.told ? Use.RECOVERING : Use.STUCK;
+    }
+
+    private boolean isNew(Member member) {
+        return reports.now() - startOf(member) < REPORT_TICKS;
+    }
+
+    /** Returns the tick at which this node first heard the present process of a member. */
+    public long startOf(Member member) {
+        return releases.heardSince(member);
     }
 
     /** True if this node has a connection to the address of a member. */
@@ -126,8 +151,7 @@ public final class Usability implements Component {
         return epoch.running().stream()
                 .flatMap(run -> run.configuration().voters().stream())
                 .filter(voter -> !voter.id().equals(me.node()))
-                .filter(voter ->
-                        !List.of(Use.USABLE, Use.RECOVERING, Use.SILENT).contains(of(voter)))
+                .filter(voter -> of(voter) != Use.USABLE && of(voter) != Use.SILENT && !isNew(voter))
                 .map(voter -> voter.id() + " does not count for the failure tolerance, because "
                         + of(voter).reason())
                 .toList();

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -237,6 +238,19 @@ class RulesTest {
         assertThat(actionsForFive(spread, List.of(first, second), List.of())).isEmpty();
         assertThat(actionsForFive(spread, List.of(first, second, third), List.of()))
                 .containsExactly("promotes n3 and n5", "promotes n4 and n5");
+    }
+
+    @Test
+    void aVoterThatStillVotesIsNotReplacedAtTheCostOfAZone() {
+        Function<Condition, List<Node>> spread = third -> List.of(
+                node(0, 1, "a", 1, Condition.STEADY), node(1, 1, "b", 1, Condition.STEADY), node(2, 1, "c", 1, third));
+        List<Node> crowding = List.of(node(3, 1, "a", 1, Condition.STEADY));
+
+        assertThat(actions(spread.apply(Condition.STUCK), crowding, List.of())).isEmpty();
+        assertThat(actions(spread.apply(Condition.USELESS), crowding, List.of()))
+                .containsExactly("replaces n2 by n3");
+        assertThat(actions(spread.apply(Condition.STUCK), List.of(node(3, 1, "c", 1, Condition.STEADY)), List.of()))
+                .containsExactly("replaces n2 by n3");
     }
 
     @Test
