@@ -17,6 +17,7 @@ import io.quorate.spi.Status;
 import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +34,7 @@ public final class HealthMonitor implements Component {
     private final NodeId self;
     private final String address;
     private final PeerReports reports;
+    private final Predicate<Member> isConnected;
     private final ElectionWatch election;
     private Optional<NodeId> leader = Optional.empty();
     private long leaderSince;
@@ -80,7 +82,8 @@ public final class HealthMonitor implements Component {
             Optional<String> busy,
             Supplier<List<Note>> notes) {}
 
-    public HealthMonitor(Hello me, PeerReports reports) {
+    public HealthMonitor(Hello me, PeerReports reports, Predicate<Member> isConnected) {
+        this.isConnected = isConnected;
         this.self = me.node();
         this.address = me.address();
         this.reports = reports;
@@ -124,7 +127,9 @@ public final class HealthMonitor implements Component {
     private boolean isOutOfReach(Configuration configuration, NodeId from) {
         boolean isNew = now - leaderSince <= PeerReports.REACHABLE_TICKS;
         if (from.equals(self)) {
-            return !isNew && (reports.missingQuorum(configuration, self, true).isPresent() || standsStill());
+            return isNew
+                    ? !dialsQuorum(configuration)
+                    : reports.missingQuorum(configuration, self, true).isPresent() || standsStill();
         }
         return configuration
                 .member(from)
@@ -132,6 +137,14 @@ public final class HealthMonitor implements Component {
                         || reports.hasResigned(member)
                         || (!isNew && !isReachedBy(member, configuration)))
                 .isPresent();
+    }
+
+    /** A core may count a voter that has moved, because it hears that one. But no entry would reach it. */
+    private boolean dialsQuorum(Configuration configuration) {
+        return configuration.voters().stream()
+                        .filter(voter -> voter.id().equals(self) || isConnected.test(voter))
+                        .count()
+                >= configuration.quorums().accept();
     }
 
     /** A node that has moved gets replies on its own connections, but no entries while the leader dials its old address. */

@@ -32,7 +32,7 @@ class HealthMonitorTest {
             new Status(Role.FOLLOWER, Optional.of(LEADER.id()), Ballot.BOTTOM, Ballot.BOTTOM, GENESIS, 0, 0, 0);
 
     private final PeerReports reports = new PeerReports();
-    private final HealthMonitor monitor = new HealthMonitor(hello(SELF), reports);
+    private final HealthMonitor monitor = new HealthMonitor(hello(SELF), reports, member -> true);
     private EpochRun epoch = Epochs.withStatus(hello(SELF), FOLLOWING);
 
     private static Hello hello(Member member) {

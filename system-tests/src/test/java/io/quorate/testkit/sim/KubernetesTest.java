@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -126,9 +125,10 @@ class KubernetesTest {
     }
 
     /** The voter that stays cannot tell the new pod from a copy, so the cluster waits for the pod that is down. */
-    @Test
-    void withIpAddressesSuchARollOutStopsWritesUntilTheLowerPodReturns() {
-        statefulSet("raft", true);
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void withIpAddressesSuchARollOutStopsWritesUntilTheLowerPodReturns(String protocol) {
+        statefulSet(protocol, true);
         pods.kill("n1");
         pods.create("n1", revision, 40_000);
 
