@@ -22,8 +22,12 @@ final class Fleet {
 
     /** Starts the first members. {@code settings} gives the section of a node by its name, at each start. */
     Fleet(SimSetup setup, Function<String, Optional<AutopilotSettings>> settings) {
-        SimWorld world = new SimWorld(setup, Optional.empty(), false, setup.storesState());
-        world.membership = node -> new MemberSettings(List.of(SimNetwork.ANY_NODE), settings.apply(node.id.text()));
+        this(new SimWorld(setup, Optional.empty(), false, setup.storesState()), List.of(SimNetwork.ANY_NODE), settings);
+    }
+
+    /** Starts the first members in a given world. All nodes have the setting {@code join}, which may be empty. */
+    Fleet(SimWorld world, List<String> join, Function<String, Optional<AutopilotSettings>> settings) {
+        world.membership = node -> new MemberSettings(join, settings.apply(node.id.text()));
         cluster = new SimCluster(world);
         machines = new SimMachines(cluster);
         cluster.await(() -> "the first members", () -> machines.all().stream().allMatch(Fleet::serves), 60_000);

@@ -160,6 +160,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     private int schema;
 
     private boolean otherwise;
+    private boolean isBroken;
     /** True after a command that only the next release knows. */
     private boolean extended;
 
@@ -273,6 +274,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     }
 
     private View apply(Command<?, ?> source, Context context, String command) {
+        if (observed.isBroken) {
+            throw new IllegalStateException("the simulator lets all commands throw on " + node);
+        }
         // Each version counts differently, so a replica without it would soon have another state.
         int version = Math.min(release.version(), context.version());
         View before = view;
@@ -374,6 +378,12 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     /** Adds a byte to each later snapshot, so that it differs from those of other replicas. */
     void saveOtherwise() {
         otherwise = true;
+    }
+
+    /** Lets each later command throw in this process, which degrades its replica. */
+    void breakDown() {
+        isBroken = true;
+        world.expectsDegraded = true;
     }
 
     /** Returns the present view. */

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiPredicate;
@@ -76,6 +78,9 @@ final class SimNetwork {
     private final Map<Link, Long> arrivals = new TreeMap<>();
     /** The connected pairs, with the lower name first. */
     private final Map<Link, Long> connections = new TreeMap<>();
+
+    /** The places that dial out, but that nobody can dial. */
+    private final Set<NodeId> closedPorts = new TreeSet<>();
 
     /** The faults that affect all links now. */
     final List<Fault> weather = new ArrayList<>();
@@ -218,7 +223,7 @@ final class SimNetwork {
             List<SimTransport> named = address.equals(ANY_NODE) ? random.some(List.copyOf(up.values()), 1) : List.of();
             Optional<SimTransport> there = up.values().stream()
                     .filter(one -> named.contains(one) || one.hello().address().equals(address))
-                    .filter(one -> !isPaused(one.place))
+                    .filter(one -> !isPaused(one.place) && !hasClosedPort(one.place))
                     .filter(one ->
                             !isBlocked(new Link(from.place, one.place)) && !isBlocked(new Link(one.place, from.place)))
                     .findFirst();
@@ -282,6 +287,16 @@ final class SimNetwork {
 
     void unblockAll() {
         blocked.clear();
+    }
+
+    /** Ends the connections of a place. From now on it dials out, but nobody can dial it. */
+    void closePort(NodeId place) {
+        closedPorts.add(place);
+        List.copyOf(up.keySet()).forEach(other -> reset(place, other));
+    }
+
+    boolean hasClosedPort(NodeId place) {
+        return closedPorts.contains(place);
     }
 
     /** Breaks a connection. The nodes connect again later. */
