@@ -38,10 +38,11 @@ final class MemberWatch {
         this.profiles = profiles;
     }
 
-    /** Returns the voters that this node hears, and that hear it. */
+    /** Returns the voters that this node hears and reaches, and that hear it. */
     List<NodeId> links(Configuration configuration) {
         return configuration.voters().stream()
-                .filter(voter -> isMe(voter) || (hears(voter) && !reports.isUnheardBy(voter)))
+                .filter(voter ->
+                        isMe(voter) || (hears(voter) && usability.connectsTo(voter) && !reports.isUnheardBy(voter)))
                 .map(Member::id)
                 .toList();
     }

@@ -20,16 +20,14 @@ public final class OwnUse {
      * Advances time by one tick, and judges this replica.
      *
      * @param progress a number that changes while entries are applied or a snapshot arrives
-     * @param isInEntry true while the state machine applies an entry
-     * @param hasLongTask true during work that shows no progress and may take any time, such as a migration
+     * @param hasLongTask true during work that shows no progress and may take any time, such as a migration or the load of a snapshot
      */
-    public Use tick(State state, long progress, boolean isInEntry, boolean hasLongTask) {
+    public Use tick(State state, long progress, boolean hasLongTask) {
         boolean isBusy = state == State.STATE_MACHINE_BUSY;
         beforeBusy = isBusy ? beforeBusy : state;
         hasServed |= state == State.SERVING;
         boolean catchesUp = beforeBusy == State.CATCHING_UP || beforeBusy == State.FETCHING_SNAPSHOT;
-        boolean loadsSnapshot = isBusy && !isInEntry;
-        stillTicks = catchesUp && progress == lastProgress && !hasLongTask && !loadsSnapshot ? stillTicks + 1 : 0;
+        stillTicks = catchesUp && progress == lastProgress && !hasLongTask ? stillTicks + 1 : 0;
         lastProgress = progress;
         return catchesUp ? whileCatchingUp() : otherwise(state, isBusy && hasLongTask);
     }

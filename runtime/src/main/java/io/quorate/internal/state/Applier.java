@@ -88,6 +88,7 @@ public final class Applier {
     private volatile boolean isStopped;
     private long beforeTrial;
     private volatile boolean isMigrating;
+    private volatile boolean isLoading;
     private volatile boolean isInterrupted;
     private volatile boolean isHurried;
 
@@ -230,6 +231,11 @@ public final class Applier {
     /** True while a migration runs. Any thread may call this. */
     public boolean isMigrating() {
         return isMigrating;
+    }
+
+    /** True while a snapshot is loaded. Any thread may call this. */
+    public boolean isLoading() {
+        return isLoading;
     }
 
     /**
@@ -592,11 +598,7 @@ public final class Applier {
         return origins.head(mark, log.newest(), context.time, context.version, executions.failures());
     }
 
-    /**
-     * Returns an immutable view of the state, if the state machine supports it.
-     *
-     * @return see {@link SnapshotFormat#freeze}
-     */
+    /** Returns an immutable view of the state, if the state machine supports {@link SnapshotFormat#freeze}. */
     public Optional<SnapshotFormat.Frozen> freeze() {
         return application.freeze();
     }
@@ -637,6 +639,7 @@ public final class Applier {
     private void replace(Mark mark, InputStream in, Optional<LaterChanges> ofPosition) {
         boolean isSnapshot = ofPosition.isEmpty();
         isUnprepared = false;
+        isLoading = true;
         SnapshotHead head;
         try {
             head = SnapshotHead.read(in, mark);
@@ -659,6 +662,8 @@ public final class Applier {
                             : ApplyFailure.ofSnapshot(mark.index(), e));
         } catch (Error e) {
             throw failed(ApplyFailure.thrown(mark.index(), e));
+        } finally {
+            isLoading = false;
         }
         continueAt(head);
         if (!executions.isReplaying() && isSnapshot && mark.index() != startIndex) {

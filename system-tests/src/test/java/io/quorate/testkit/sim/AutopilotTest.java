@@ -372,6 +372,38 @@ class AutopilotTest {
         within(LATE_MILLIS, () -> !fleet.voters().contains(deaf) && tolerance(leader()) == 1);
     }
 
+    /** The replica first lags, and is then busy outside of an entry, like one that loads a snapshot. */
+    @Test
+    void aVoterWhoseStateMachineHangsInAReadIsReplaced() {
+        start("raft", 3, "n4");
+        String victim = follower();
+
+        cluster.world.claims.stormBegins();
+        cluster.propose(leader(), "c" + ++commands);
+        cluster.runFor(1);
+        cluster.node(victim).hang(lanes -> List.of(lanes.applier()), 3_600_000_000L);
+        for (int i = 0; i < 50 && fleet.voters().contains(victim); i++) {
+            cluster.propose(leader(), "c" + ++commands);
+            cluster.runFor(500);
+        }
+
+        assertThat(fleet.voters()).contains("n4").doesNotContain(victim);
+    }
+
+    /** The voter hears the replies of the leader, but has no link to the standby. */
+    @Test
+    void aStandbyThatStartsLaterReplacesAVoterBehindAClosedPort() {
+        start("raft", 3);
+        String victim = follower();
+        cluster.world.network.closePort(NodeId.of(victim));
+        cluster.runFor(1_000);
+
+        fleet.start("n4");
+        cluster.cut("n4", victim);
+
+        within(STEADY_MILLIS + LATE_MILLIS, () -> !fleet.voters().contains(victim));
+    }
+
     @Test
     void aDeadStandbyIsRemoved() {
         start("omnipaxos", 3, "n4");

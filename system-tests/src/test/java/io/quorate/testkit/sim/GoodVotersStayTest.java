@@ -6,12 +6,16 @@ import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.system.sim.Level;
 import io.quorate.testkit.internal.engine.SlowTask;
 import io.quorate.testkit.sim.BusyCluster.Work;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,6 +153,32 @@ class GoodVotersStayTest {
         }
 
         assertThat(millisOfCatchUp(follower())).isGreaterThan(LONG_MILLIS);
+
+        assertSameMembers();
+    }
+
+    @Test
+    void aVoterLoadsItsSnapshotSlowly() {
+        startShop();
+        String voter = follower();
+        new Calls(cluster).burst(1, () -> shop(voter).propose(new Work(100))).finish();
+        within(5_000, cluster.snapshot(voter).toCompletableFuture()::isDone);
+        new Calls(cluster).burst(1, () -> shop(voter).propose(new Work(100))).finish();
+        SnapshotFormat<Shop> usual = Shop.format(Shop.Release.FIXED);
+        cluster.node(voter).install(SHOP.snapshots(new SnapshotFormat<>() {
+            @Override
+            public void save(Shop shop, OutputStream out) throws IOException {
+                usual.save(shop, out);
+            }
+
+            @Override
+            public Shop load(InputStream in) throws IOException {
+                SlowTask.spend(2_000 * LONG_MILLIS);
+                return usual.load(in);
+            }
+        }));
+
+        assertThat(millisOfCatchUp(voter)).isGreaterThan(LONG_MILLIS);
 
         assertSameMembers();
     }
