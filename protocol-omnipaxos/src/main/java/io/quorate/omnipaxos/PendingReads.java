@@ -5,9 +5,10 @@ import io.quorate.omnipaxos.PaxosMessage.Confirm;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.ReadPermit;
 import io.quorate.spi.support.ReadyBuilder;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.TreeSet;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Linearizable reads at a leader. Decisions of this ballot and of lower ballots are in this log, at or below the index
@@ -15,7 +16,7 @@ import java.util.TreeSet;
  * intersects all prepare quorums has a member with a higher promise. So the leader asks such a set after the read has
  * arrived.
  *
- * <p>Reads that arrive while a question is open share the next one.
+ * <p>The reads of one turn share a question. Questions overlap, and an answer also confirms all earlier ones.
  */
 final class PendingReads {
     private final Ballot ballot;
@@ -23,10 +24,15 @@ final class PendingReads {
     private final ReadyBuilder out;
     private final OmniPaxosSettings settings;
 
-    private List<ReadPermit> waiting = new ArrayList<>();
-    private List<ReadPermit> asked = new ArrayList<>();
+    /** A read, and the number of the first question that is asked after its arrival. */
+    private record Read(ReadPermit permit, long question) {}
+
+    private final Deque<Read> reads = new ArrayDeque<>();
+
+    /** The newest question that each voter has answered. */
+    private final Map<NodeId, Long> answered = new TreeMap<>();
+
     private long number;
-    private final TreeSet<NodeId> confirmed = new TreeSet<>();
     private int ticks;
 
     PendingReads(Ballot ballot, Voters voters, ReadyBuilder out, OmniPaxosSettings settings) {
@@ -37,45 +43,44 @@ final class PendingReads {
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty() && asked.isEmpty();
+        return reads.isEmpty();
     }
 
     boolean full() {
-        return waiting.size() + asked.size() >= settings.maxPendingReads();
+        return reads.size() >= settings.maxPendingReads();
     }
 
     void add(long request, long index) {
-        waiting.add(new ReadPermit(request, index));
+        reads.add(new Read(new ReadPermit(request, index), number + 1));
     }
 
-    void confirmed(NodeId from, long answered) {
-        if (answered == number) {
-            confirmed.add(from);
+    void confirmed(NodeId from, long question) {
+        if (question <= number) {
+            answered.merge(from, question, Math::max);
             grant();
         }
     }
 
+    private boolean hasAnswered(NodeId voter, long question) {
+        return answered.getOrDefault(voter, 0L) >= question;
+    }
+
     private void grant() {
-        if (voters.confirm().reached(confirmed::contains)) {
-            asked.forEach(out::answer);
-            asked.clear();
+        while (!reads.isEmpty() && voters.confirm().reached(voter -> hasAnswered(voter, reads.peek().question))) {
+            out.answer(reads.remove().permit);
         }
     }
 
     void tick() {
-        if (!asked.isEmpty() && ++ticks >= settings.retransmitTicks()) {
+        if (!reads.isEmpty() && ++ticks >= settings.retransmitTicks()) {
             ask();
         }
     }
 
-    /** Asks one question for all waiting reads, if no question is open. */
+    /** Asks one question for all reads that have arrived since the last one. */
     void drain() {
-        if (asked.isEmpty() && !waiting.isEmpty()) {
-            asked = waiting;
-            waiting = new ArrayList<>();
-            number++;
-            confirmed.clear();
-            confirmed.add(voters.self());
+        if (!reads.isEmpty() && reads.peekLast().question > number) {
+            answered.put(voters.self(), ++number);
             ask();
             grant();
         }
@@ -84,7 +89,7 @@ final class PendingReads {
     private void ask() {
         ticks = 0;
         for (NodeId peer : voters.peers()) {
-            if (!confirmed.contains(peer)) {
+            if (!hasAnswered(peer, number)) {
                 ask(peer);
             }
         }
@@ -96,9 +101,7 @@ final class PendingReads {
 
     /** Refuses all reads, because this node no longer leads. The next leader can answer them. */
     void refuse() {
-        asked.forEach(read -> out.answer(ReadPermit.refused(read.request())));
-        waiting.forEach(read -> out.answer(ReadPermit.refused(read.request())));
-        asked.clear();
-        waiting.clear();
+        reads.forEach(read -> out.answer(ReadPermit.refused(read.permit.request())));
+        reads.clear();
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 /**
  * Linearizable reads of one leadership (ReadIndex, thesis, section 6.4). A read waits for a round of heartbeats that
  * begins after the read. If a quorum answers, there was no later leader when the round began. So this leader knows all
- * entries that were decided until then. Reads that arrive during a round share the next one.
+ * entries that were decided until then. Rounds overlap, so no read waits for an earlier one.
  */
 final class ReadRounds {
     private record Round(long number, long index, List<Long> reads) {}
@@ -34,9 +34,9 @@ final class ReadRounds {
         return waiting.add(read);
     }
 
-    /** True if a round should begin now: reads wait, and no round is running. */
+    /** True if a round should begin now, because reads wait. */
     boolean due() {
-        return !waiting.isEmpty() && asked.isEmpty();
+        return !waiting.isEmpty();
     }
 
     /** True if reads wait for the answers to a round. */

@@ -50,6 +50,7 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
         return List.of(
                 experiment("No fault, 3 nodes", 3, cluster -> {}),
                 experiment("Leader crashes, 3 nodes", 3, atLeader(Kind.CRASH)),
+                experiment("Leader's machine dies, 3 nodes", 3, atLeader(Kind.DEAD_MACHINE)),
                 experiment("Leader is cut off, 5 nodes", 5, atLeader(Kind.ISOLATE)),
                 experiment("Leader hears nobody, 3 nodes", 3, atLeader(Kind.DEAF)),
                 experiment(

@@ -61,6 +61,7 @@ public final class LogWriter implements Component {
     private int ticksUnderWay;
     private boolean failed;
     private final DurationHistogram times = new DurationHistogram();
+    private volatile long slowWriteNanos;
     private final LongSupplier clock;
 
     /** The write under way. The loop sets it before it submits the task to the lane. */
@@ -124,6 +125,11 @@ public final class LogWriter implements Component {
      */
     public long lastWriteNanos() {
         return lastWriteNanos;
+    }
+
+    /** Returns about the longest of the recent {@link #times}. */
+    public long slowWriteNanos() {
+        return slowWriteNanos;
     }
 
     /**
@@ -279,6 +285,7 @@ public final class LogWriter implements Component {
         if (!current.isEmpty()) {
             storage.write(current);
             lastWriteNanos = clock.getAsLong() - submittedNanos;
+            slowWriteNanos = Math.max(lastWriteNanos, slowWriteNanos - slowWriteNanos / 8);
             times.record(lastWriteNanos);
         }
     }

@@ -114,7 +114,7 @@ public final class PeerReleases {
     }
 
     /** The same for any directory with a name. */
-    boolean knowsFacts(NodeId node) {
+    public boolean knowsFacts(NodeId node) {
         return nodes.entrySet().stream().anyMatch(one -> one.getKey().node().equals(node) && isRecent(one.getValue()));
     }
 

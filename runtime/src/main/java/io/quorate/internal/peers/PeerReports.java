@@ -376,7 +376,8 @@ public final class PeerReports implements Component {
         return hello(member).map(Hello::address);
     }
 
-    private Optional<Hello> hello(Member member) {
+    /** Returns the introduction of the process that has spoken for a node; empty if the node cannot be reached. */
+    public Optional<Hello> hello(Member member) {
         return fresh(member).map(Heard::hello).or(() -> waiting.hello(DirectoryId.of(member)));
     }
 

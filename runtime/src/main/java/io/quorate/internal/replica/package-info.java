@@ -8,6 +8,7 @@
  *   <li>{@code ReplicaLoop} orders the steps of each turn, and ends the replica.
  *   <li>{@code MessageRouter} passes the messages of other nodes to the components that have registered for them.
  *   <li>{@code Pacing} decides when work waits for a larger batch, and when a thread or a node is woken.
+ *   <li>{@code QuickFailover} hurries the election when the process of the leader has ended.
  * </ul>
  *
  * <p>A new component implements {@code Component}, and the assembly creates and lists it. That gives it ticks, messages, a note

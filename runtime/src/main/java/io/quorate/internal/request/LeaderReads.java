@@ -10,6 +10,9 @@ import java.util.function.LongFunction;
 
 /** Passes requests for a read index to the leader's protocol, and returns its answers. Owned by the loop. */
 public final class LeaderReads {
+    /** The most open requests of one replica. */
+    static final int MOST_OF_ONE = 64;
+
     /**
      * A request of a replica.
      *
@@ -33,8 +36,8 @@ public final class LeaderReads {
     }
 
     /**
-     * Handles a request. Each origin has at most one open request: a new one replaces it. A repeated one changes
-     * nothing.
+     * Handles a request. It replaces those of an earlier start of its origin, and the oldest one above the limit. A repeated one
+     * changes nothing.
      *
      * @param origin the node that asks
      * @param start the number of its start
@@ -46,7 +49,9 @@ public final class LeaderReads {
         if (open.containsValue(asked)) {
             return true;
         }
-        open.values().removeIf(question -> question.origin.equals(origin));
+        open.values()
+                .removeIf(question -> question.origin.equals(origin)
+                        && (question.start != start || question.request <= request - MOST_OF_ONE));
         open.put(++number, asked);
         if (readIndex.apply(number) == Admission.ACCEPTED) {
             return true;

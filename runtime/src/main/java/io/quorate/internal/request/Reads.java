@@ -19,8 +19,8 @@ import java.util.function.Supplier;
 
 /**
  * The linearizable reads that wait on this replica. All waiting reads share one request to the leader. Reads that
- * arrive during the request share the next one. They run when the index in the leader's answer is applied. Owned by the
- * loop.
+ * arrive during the request share the next one, which begins with the answer or with the next tick. They run when the index in the
+ * leader's answer is applied. Owned by the loop.
  */
 public final class Reads {
     /** The time after which a request without an answer is repeated. */
@@ -28,7 +28,10 @@ public final class Reads {
 
     private record Waiting(PendingRead<?> read, long deadline) {}
 
-    private record Granted(long index, Deque<Waiting> reads) {}
+    /** The reads that have arrived before a request was sent. */
+    private record Asked(long request, Deque<Waiting> reads) {}
+
+    private record Granted(long index, long request, Deque<Waiting> reads) {}
 
     /**
      * Reads on the applier's lane, in the order of their deadlines. The state machine may never return, so the loop ends
@@ -65,8 +68,10 @@ public final class Reads {
     private final ReplicaLimits limits;
     private final Executor applier;
     private final Predicate<NodeId> mayAsk;
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
-    private final PriorityQueue<Granted> granted = new PriorityQueue<>(Comparator.comparingLong(Granted::index));
+    private final Predicate<NodeId> keepsSeveral;
+    private Deque<Waiting> waiting = new ArrayDeque<>();
+    private final PriorityQueue<Granted> granted =
+            new PriorityQueue<>(Comparator.comparingLong(Granted::index).thenComparingLong(Granted::request));
     private final Deque<Passed> passed = new ArrayDeque<>();
     /** The number of reads without an outcome. The applier's lane changes it, too. */
     private final AtomicInteger open = new AtomicInteger();
@@ -76,8 +81,8 @@ public final class Reads {
 
     private Executor whenOpen = Runnable::run;
 
-    /** The reads of the open request. */
-    private Deque<Waiting> asked = new ArrayDeque<>();
+    /** The open requests, the oldest first. */
+    private final Deque<Asked> asked = new ArrayDeque<>();
 
     private KnownLeader leadership = KnownLeader.NONE;
     private Optional<String> closed = Optional.empty();
@@ -95,10 +100,17 @@ public final class Reads {
      * @param limits the limits; that on waiting reads includes local ones
      * @param applier runs the reads
      * @param mayAsk false for a leader that gets no requests from this replica
+     * @param keepsSeveral false for a leader that keeps only the newest request of each replica, as those before 0.4.0 do
      * @param earlier the number before the first request. Each directory of a node uses other numbers, so that a late
      *     answer to an earlier directory is ignored
      */
-    public Reads(ReplicaLimits limits, Executor applier, Predicate<NodeId> mayAsk, long earlier) {
+    public Reads(
+            ReplicaLimits limits,
+            Executor applier,
+            Predicate<NodeId> mayAsk,
+            Predicate<NodeId> keepsSeveral,
+            long earlier) {
+        this.keepsSeveral = keepsSeveral;
         this.limits = limits;
         this.applier = applier;
         this.mayAsk = mayAsk;
@@ -205,7 +217,9 @@ public final class Reads {
             expire(waiting, upTo, outside.get()::reason);
             expire(stateless, upTo, outside.get()::reason);
         }
-        expire(asked, now, this::expired);
+        while (!asked.isEmpty() && expire(asked.peek().reads, now, this::expired)) {
+            asked.remove();
+        }
         expire(waiting, now, this::expired);
         granted.removeIf(one -> expire(one.reads, now, () -> "this replica is lagging too far to answer in time"));
         passed.removeIf(reads -> reads.end(now, this::expireOnLane));
@@ -236,15 +250,15 @@ public final class Reads {
         return " within " + limits.deadlineTicks() / 100.0 + " s";
     }
 
-    /** Cancels the current request. Its reads wait again, before the newer ones. */
+    /** Cancels the open requests. Their reads wait again, before the newer ones. */
     private void askAgain() {
         while (!asked.isEmpty()) {
-            waiting.addFirst(asked.removeLast());
+            asked.removeLast().reads.descendingIterator().forEachRemaining(waiting::addFirst);
         }
     }
 
     /**
-     * Returns the request for a read index that the leader must get now. It is for all waiting reads. An open request is
+     * Returns the request for a read index that the leader must get now. It is for all waiting reads. The newest request is
      * repeated after some time, with its number, so that an answer to the first one counts. With a new number, no read
      * would end if the leader is further away than {@link #PATIENCE_TICKS}.
      *
@@ -254,35 +268,40 @@ public final class Reads {
         if (hold || leadership.leader().isEmpty()) {
             return OptionalLong.empty();
         }
-        boolean isDue = asked.isEmpty() ? begin(leadership.leader().get()) : now - askedAt > PATIENCE_TICKS;
+        NodeId leader = leadership.leader().get();
+        boolean isDue = (!waiting.isEmpty() && mayBegin(leader) && begin(leader))
+                || (!asked.isEmpty() && now - askedAt > PATIENCE_TICKS);
         askedAt = isDue ? now : askedAt;
         return isDue ? OptionalLong.of(request) : OptionalLong.empty();
     }
 
-    /** Begins a request for all waiting reads. Returns false if there are none. */
+    /** Over a distance, reads need not wait for earlier ones. A near leader answers within the tick, so its batches stay as large. */
+    private boolean mayBegin(NodeId leader) {
+        return asked.isEmpty()
+                || (now > askedAt && asked.size() < LeaderReads.MOST_OF_ONE && keepsSeveral.test(leader));
+    }
+
+    /** Begins a request for all waiting reads. Returns false if they must go to the leader themselves. */
     private boolean begin(NodeId leader) {
-        if (!waiting.isEmpty() && !mayAsk.test(leader)) {
+        if (!mayAsk.test(leader)) {
             open.addAndGet(-waiting.size());
             waiting.forEach(read -> read.read.notLeader(leader));
             waiting.clear();
-        }
-        if (waiting.isEmpty()) {
             return false;
         }
-        asked.addAll(waiting);
-        waiting.clear();
-        request++;
+        asked.add(new Asked(++request, waiting));
+        waiting = new ArrayDeque<>();
         return true;
     }
 
     /**
-     * Handles an answer of the leader.
+     * Handles an answer of the leader. It also holds for the reads of earlier requests, and never for those of later ones.
      *
      * @param toRequest the number of the request
      * @param index the reads may run when this index is applied; -1 to ask again
      */
     public void answer(long toRequest, long index) {
-        if (toRequest != request || asked.isEmpty()) {
+        if (asked.isEmpty() || toRequest < asked.peek().request || toRequest > request) {
             return;
         }
         if (index < 0) {
@@ -290,8 +309,11 @@ public final class Reads {
             askAgain();
             return;
         }
-        granted.add(new Granted(index, asked));
-        asked = new ArrayDeque<>();
+        Deque<Waiting> covered = asked.remove().reads;
+        while (!asked.isEmpty() && asked.peek().request <= toRequest) {
+            covered.addAll(asked.remove().reads);
+        }
+        granted.add(new Granted(index, toRequest, covered));
         applied(applied);
     }
 

@@ -233,6 +233,16 @@ public final class RuntimeCodec {
                             in.flag(),
                             in.list(in.remaining(), WireInput::node)))
             .add(111, RuntimeMessage.Facts.class, Fact::write, Fact::read)
+            .add(
+                    114,
+                    RuntimeMessage.Suspicion.class,
+                    (it, out) -> out.node(it.leader()).number(it.sentMicros()),
+                    in -> new RuntimeMessage.Suspicion(in.node(), number(in)))
+            .add(
+                    115,
+                    RuntimeMessage.Witness.class,
+                    (it, out) -> out.node(it.leader()).number(it.sentMicros()).number(it.syncMicros()),
+                    in -> new RuntimeMessage.Witness(in.node(), number(in), number(in)))
             .build();
 
     private RuntimeCodec() {}

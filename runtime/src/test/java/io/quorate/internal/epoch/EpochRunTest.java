@@ -70,7 +70,7 @@ class EpochRunTest {
     private final Tasks applier = new Tasks();
     private final Proposals proposals = Requests.proposals(
             N1.id(), OriginNumber.of(hello(N1)), new ReplicaLimits(true, 1_000, 1_000, 100, 1_000, 0, 0, 0), loop);
-    private final Reads reads = new Reads(ReplicaLimits.DEFAULT, applier, leader -> true, 0);
+    private final Reads reads = new Reads(ReplicaLimits.DEFAULT, applier, leader -> true, leader -> false, 0);
     private final ClientRequests<Texts> requests = new ClientRequests<>(
             proposals,
             reads,

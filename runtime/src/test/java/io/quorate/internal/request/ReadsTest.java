@@ -24,7 +24,8 @@ class ReadsTest {
     private final List<String> heard = new ArrayList<>();
     private boolean answers = true;
     private boolean open = true;
-    private final Reads reads = new Reads(new ReplicaLimits(true, 100, 0, 0, 0, 0, 0, 3), applier, leader -> open, 0);
+    private final Reads reads =
+            new Reads(new ReplicaLimits(true, 100, 0, 0, 0, 0, 0, 3), applier, leader -> open, leader -> false, 0);
 
     private void route() {
         reads.next().ifPresent(request -> {

@@ -404,6 +404,26 @@ class AutopilotTest {
         within(STEADY_MILLIS + LATE_MILLIS, () -> !fleet.voters().contains(victim));
     }
 
+    /** The leader has reached the restarted voter, but the third one has not, as behind a cached name. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aRestartedVoterIsReadyOnlyWhenTheOtherVotersReachIt(String protocol) {
+        start(protocol, 3);
+        String restarted = follower();
+        String late = cluster.others(restarted, leader()).get(0);
+        Operation first = cluster.propose(restarted, "first");
+        within(1_000, first::isDecided);
+        cluster.crash(restarted);
+        cluster.world.network.refuse(NodeId.of(restarted), NodeId.of(late), true);
+        cluster.restart(restarted);
+
+        cluster.runFor(10_000);
+        assertThat(cluster.replicaStatus(restarted).orElseThrow().health().detail())
+                .contains("[" + late + "] have not connected");
+        cluster.world.network.refuse(NodeId.of(restarted), NodeId.of(late), false);
+        within(3_000, () -> Fleet.serves(cluster.node(restarted)));
+    }
+
     @Test
     void aDeadStandbyIsRemoved() {
         start("omnipaxos", 3, "n4");

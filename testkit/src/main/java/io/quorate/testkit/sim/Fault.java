@@ -73,7 +73,14 @@ public record Fault(long atMillis, Kind kind, long forMillis, List<String> targe
          * The process pauses in the middle of a task, as in a garbage collection, until the end of the fault. The strength
          * tells after how many reads of its clocks this happens.
          */
-        PAUSE_AT_CLOCK;
+        PAUSE_AT_CLOCK,
+        /**
+         * The machine dies, and restarts at the end of the fault. Unlike after a {@link #CRASH}, its connections stay open and
+         * silent, so the other nodes must wait for their timeouts.
+         *
+         * @since 0.4.0
+         */
+        DEAD_MACHINE;
 
         /** Faults that need a real storage on a simulated disk, and HANG_DISK, which has tests of its own. */
         static final Set<Kind> OF_FILES = EnumSet.of(HANG_DISK, SYNC_FAILS, FULL_DISK, READ_FAILS, BIT_ROT);

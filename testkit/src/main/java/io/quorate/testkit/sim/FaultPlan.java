@@ -88,7 +88,7 @@ public final class FaultPlan {
     /** Selects crashes, one other kind, and a random part of the remaining kinds. */
     private List<Kind> selection() {
         List<Kind> others = new ArrayList<>(List.of(Kind.values()));
-        others.removeAll(List.of(Kind.CRASH, Kind.HANG_STATE_MACHINE, Kind.PAUSE_AT_CLOCK));
+        others.removeAll(List.of(Kind.CRASH, Kind.HANG_STATE_MACHINE, Kind.PAUSE_AT_CLOCK, Kind.DEAD_MACHINE));
         List<Kind> certain = new ArrayList<>(Kind.OF_FILES);
         if (!files) {
             others.removeAll(certain);
@@ -146,8 +146,16 @@ public final class FaultPlan {
 
     private List<String> targets(Kind kind) {
         return switch (kind) {
-            case CRASH, CRASH_AT_PROMISE, PAUSE, ISOLATE, DEAF, MUTE, SLOW_DISK, HANG_DISK, HANG_STATE_MACHINE ->
-                List.of(anyone());
+            case CRASH,
+                    DEAD_MACHINE,
+                    CRASH_AT_PROMISE,
+                    PAUSE,
+                    ISOLATE,
+                    DEAF,
+                    MUTE,
+                    SLOW_DISK,
+                    HANG_DISK,
+                    HANG_STATE_MACHINE -> List.of(anyone());
             case PAUSE_AT_CLOCK, SYNC_FAILS, FULL_DISK, READ_FAILS, BIT_ROT -> List.of(anyone());
             case CUT_LINK, CUT_ONE_WAY, RESET -> pair();
             case SPLIT -> random.some(nodes, nodes.size()).subList(0, (int) random.between(1, nodes.size() - 1));

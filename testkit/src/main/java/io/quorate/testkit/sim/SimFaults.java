@@ -40,6 +40,10 @@ final class SimFaults {
                 .toList();
         switch (fault.kind()) {
             case CRASH -> crash(targets, fault);
+            case DEAD_MACHINE -> {
+                targets.stream().filter(cluster::isUp).map(this::place).forEach(world.network::dies);
+                crash(targets, fault);
+            }
             case CRASH_AT_PROMISE -> crashAtPromise(targets.get(0), fault);
             case POWER_CUT -> crash(cluster.names(), fault);
             case PAUSE,

@@ -9,6 +9,7 @@ import io.quorate.testkit.internal.engine.SimScheduler;
 import io.quorate.testkit.internal.engine.SimTrace;
 import io.quorate.testkit.sim.Fault.Kind;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -66,6 +67,8 @@ final class SimNetwork {
     private final SimFrames texts;
     private final Randomness random;
     private final Map<NodeId, SimTransport> up = new TreeMap<>();
+    /** The places at which a process has ever run. */
+    private final Set<NodeId> known = new TreeSet<>();
     /** The times until which processes are paused. */
     private final Map<NodeId, Long> paused = new TreeMap<>();
     /** The times before which no frame leaves a place. */
@@ -81,6 +84,12 @@ final class SimNetwork {
 
     /** The places that dial out, but that nobody can dial. */
     private final Set<NodeId> closedPorts = new TreeSet<>();
+
+    /** The same for single links: the second place refuses the first one. */
+    private final Set<Link> refusing = new TreeSet<>();
+
+    /** The places whose machines are dead. They close no connection, and refuse none. */
+    private final Set<NodeId> dead = new TreeSet<>();
 
     /** The faults that affect all links now. */
     final List<Fault> weather = new ArrayList<>();
@@ -139,7 +148,11 @@ final class SimNetwork {
     // Processes and connections
 
     void came(SimTransport transport) {
+        if (dead.remove(transport.place)) {
+            went(transport.place);
+        }
         up.put(transport.place, transport);
+        known.add(transport.place);
         held.remove(transport.place);
     }
 
@@ -165,11 +178,16 @@ final class SimNetwork {
         return up.containsKey(place);
     }
 
-    /** Notes the end of a process. Its peers are disconnected. */
+    /** Lets the machine at a place be silent until its next process starts. */
+    void dies(NodeId place) {
+        dead.add(place);
+    }
+
+    /** Notes the end of a process. Its peers are disconnected, unless its machine has died. */
     void went(NodeId place) {
         up.remove(place);
         for (Link pair : List.copyOf(connections.keySet())) {
-            if (pair.from.equals(place) || pair.to.equals(place)) {
+            if (!dead.contains(place) && (pair.from.equals(place) || pair.to.equals(place))) {
                 disconnect(pair);
             }
         }
@@ -214,6 +232,11 @@ final class SimNetwork {
     /** Returns the introduction of the process at an address, if the link works in both directions. */
     CompletionStage<Hello> probe(SimTransport from, String address) {
         CompletableFuture<Hello> answer = new CompletableFuture<>();
+        if (refuses(from.place, address)) {
+            long trip = 2 * (WAY_MICROS + distance(from.place, SimTransport.place(address)));
+            scheduler.after(trip, () -> answer.completeExceptionally(new ConnectException("nobody answers")));
+            return answer;
+        }
         long handshake = HANDSHAKE_WAYS * distance(from.place, from.place);
         scheduler.after(1000 + random.below(DIAL_MICROS) + handshake, () -> {
             if (!names.test(from.place, address)) {
@@ -223,7 +246,7 @@ final class SimNetwork {
             List<SimTransport> named = address.equals(ANY_NODE) ? random.some(List.copyOf(up.values()), 1) : List.of();
             Optional<SimTransport> there = up.values().stream()
                     .filter(one -> named.contains(one) || one.hello().address().equals(address))
-                    .filter(one -> !isPaused(one.place) && !hasClosedPort(one.place))
+                    .filter(one -> !isPaused(one.place) && !hasClosedPort(one.place, from.place))
                     .filter(one ->
                             !isBlocked(new Link(from.place, one.place)) && !isBlocked(new Link(one.place, from.place)))
                     .findFirst();
@@ -232,6 +255,16 @@ final class SimNetwork {
                     () -> answer.completeExceptionally(new IOException("nobody answers")));
         });
         return answer;
+    }
+
+    /** True if a machine answers that nothing listens at an address. */
+    private boolean refuses(NodeId from, String address) {
+        Optional<NodeId> there =
+                known.stream().filter(place -> address.startsWith(place + ":")).findFirst();
+        return there.filter(place -> names.test(from, address) && !dead.contains(place))
+                .filter(place -> !isBlocked(from, place) && !isBlocked(place, from))
+                .filter(place -> !up.containsKey(place) || hasClosedPort(place, from))
+                .isPresent();
     }
 
     // Faults
@@ -295,8 +328,18 @@ final class SimNetwork {
         List.copyOf(up.keySet()).forEach(other -> reset(place, other));
     }
 
-    boolean hasClosedPort(NodeId place) {
-        return closedPorts.contains(place);
+    /** Lets a place refuse the connections of one other place, or ends that. Its own connection to that place works. */
+    void refuse(NodeId place, NodeId dialler, boolean refuses) {
+        if (refuses) {
+            refusing.add(new Link(dialler, place));
+            listener(dialler).ifPresent(one -> one.disconnected(place));
+        } else if (refusing.remove(new Link(dialler, place))) {
+            listener(dialler).ifPresent(one -> dialledAnew(one, place));
+        }
+    }
+
+    boolean hasClosedPort(NodeId place, NodeId dialler) {
+        return closedPorts.contains(place) || refusing.contains(new Link(dialler, place));
     }
 
     /** Breaks a connection. The nodes connect again later. */

@@ -155,7 +155,7 @@ final class SimTransport implements Transport {
     }
 
     void connected(SimTransport peer) {
-        if (dials(peer) && !network.hasClosedPort(peer.place) && open.add(peer.hello.node())) {
+        if (dials(peer) && !network.hasClosedPort(peer.place, place) && open.add(peer.hello.node())) {
             receiver.connected(peer.hello);
         }
     }

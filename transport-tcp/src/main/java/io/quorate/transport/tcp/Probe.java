@@ -7,6 +7,7 @@ import io.quorate.spi.support.HostPort;
 import io.quorate.transport.tcp.Handshake.Knock;
 import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -39,6 +40,7 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
         String why = "the name '" + ForeignText.cut(place.host()) + "' cannot be looked up";
         List<InetSocketAddress> shuffled = new ArrayList<>(addresses);
         Collections.shuffle(shuffled);
+        int closed = 0;
         for (InetSocketAddress address : shuffled) {
             try {
                 Hello hello = ask(address);
@@ -48,9 +50,12 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
                 why = "it refuses: " + ForeignText.cut(e.getMessage());
             } catch (IOException e) {
                 why = SocketError.reason(e);
+                closed += e instanceof ConnectException ? 1 : 0;
             }
         }
-        IOException failure = addresses.isEmpty() ? new UnknownHostException(why) : new IOException(why);
+        IOException failure = addresses.isEmpty()
+                ? new UnknownHostException(why)
+                : closed == addresses.size() ? new ConnectException(why) : new IOException(why);
         transport.loop().execute(() -> answer.completeExceptionally(failure));
     }
 

@@ -131,6 +131,8 @@ final class MessageSamples {
                 new RuntimeMessage.Stopped(299),
                 new RuntimeMessage.Facts(
                         new EnumMap<>(Map.of(Fact.VERDICT_LATE, 298L, Fact.TRIED, 299L, Fact.SKIP, 300L))),
+                new RuntimeMessage.Suspicion(NodeId.of("n1"), 300),
+                new RuntimeMessage.Witness(NodeId.of("n1"), 300, 2_500),
                 new RuntimeMessage.Library("SQLite 3.50.3"),
                 new RuntimeMessage.Profile("east", 2, true, List.of(NodeId.of("n1"))),
                 new RuntimeMessage.Moved(Values.CONFIGURATION),

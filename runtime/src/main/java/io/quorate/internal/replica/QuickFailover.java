@@ -1,0 +1,219 @@
+package io.quorate.internal.replica;
+
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Routes;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.epoch.EpochRun;
+import io.quorate.internal.peers.PeerConnections;
+import io.quorate.internal.peers.PeerReleases;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.wire.Outbox;
+import io.quorate.internal.wire.RuntimeMessage.Suspicion;
+import io.quorate.internal.wire.RuntimeMessage.Witness;
+import io.quorate.spi.Hello;
+import io.quorate.spi.support.Ticks;
+import java.net.ConnectException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+
+/**
+ * Lets the ticks of the core run faster for a moment when the process of its leader has ended. Safety never depends on ticks, so this
+ * works for every protocol. The cluster's clock, leases and deadlines keep their speed. Owned by the loop.
+ *
+ * <p>A closed connection is only a hint. The core hurries when all of this holds:
+ *
+ * <ol>
+ *   <li>The leader's address refuses a new connection, or another process answers there.
+ *   <li>A quorum of the voters has found the same. Their answers also measure the round trip and the syncs, which limit the speed.
+ *   <li>The leader has not answered on a connection that it has opened itself. It does if only its port is closed.
+ * </ol>
+ */
+final class QuickFailover implements Component {
+    /** The shortest default timeout of the built-in elections. Hurried, it must still hold some round trips with their syncs. */
+    private static final long TIMEOUT_MICROS = 450_000;
+
+    private static final int ROUND_TRIPS = 3;
+    private static final long TICK_MICROS = 1_000L * Ticks.MILLIS;
+
+    /** The most ticks of the core in one tick. The random timeouts of two voters must still end in different ticks. */
+    private static final int FASTEST = 20;
+
+    /** The ticks that a core gets in advance. They are enough for some attempts at an election. */
+    private static final int MOST_EXTRA_TICKS = Ticks.ofMillis(4_000);
+
+    /** An ending process may close its port a moment after its connections. */
+    private static final int PROBES = 3;
+
+    /** After this time, the usual timeouts do the work. */
+    private static final int LONGEST_TICKS = Ticks.ofMillis(2_000);
+
+    /** What the other parts of the replica know of the members. */
+    record Peers(PeerConnections connections, PeerReports reports, PeerReleases releases) {}
+
+    /** A leader to which the connection has ended. */
+    private static final class Suspect {
+        final Hello process;
+        final Set<NodeId> witnesses = new TreeSet<>();
+        int probes;
+        int ticks;
+        int extraTicks;
+
+        /** The time until which the leader may still answer; 0 while its address has not refused. */
+        long answersUntil;
+
+        /** The longest round trip to a witness, and the longest sync of these voters. */
+        long tripMicros;
+
+        long syncMicros;
+
+        Suspect(Hello process) {
+            this.process = process;
+        }
+    }
+
+    private final NodeId self;
+    private final CurrentEpoch epoch;
+    private final Peers peers;
+    private final Outbox outbox;
+    private final LongSupplier nanos;
+    private final LongSupplier syncNanos;
+    private final long origin;
+    private Optional<Suspect> suspect = Optional.empty();
+
+    QuickFailover(
+            NodeId self, CurrentEpoch epoch, Peers peers, Outbox outbox, LongSupplier nanos, LongSupplier syncNanos) {
+        this.self = self;
+        this.epoch = epoch;
+        this.peers = peers;
+        this.outbox = outbox;
+        this.nanos = nanos;
+        this.syncNanos = syncNanos;
+        this.origin = nanos.getAsLong();
+    }
+
+    @Override
+    public void register(Routes routes) {
+        routes.disconnections.on(this::disconnected);
+        routes.fromPeers.on(Suspicion.class, this::suspected);
+        routes.fromPeers.on(Witness.class, this::witnessed);
+    }
+
+    private long micros() {
+        return 1 + TimeUnit.NANOSECONDS.toMicros(nanos.getAsLong() - origin);
+    }
+
+    private void disconnected(NodeId peer) {
+        Optional<Member> leader = epoch.active()
+                .filter(run -> run.status().leader().equals(Optional.of(peer))
+                        && run.configuration().isVoter(self))
+                .flatMap(run -> run.configuration().member(peer));
+        if (suspect.isEmpty() && leader.filter(peers.releases::knowsMarker).isPresent()) {
+            suspect = peers.reports.hello(leader.get()).map(Suspect::new);
+            suspect.ifPresent(this::probe);
+        }
+    }
+
+    private void probe(Suspect leader) {
+        long began = micros();
+        leader.probes++;
+        peers.connections.probe(leader.process.address()).whenComplete((there, failure) -> {
+            if (!suspect.equals(Optional.of(leader))) {
+                return;
+            }
+            if (failure == null ? !there.isSameStart(leader.process) : failure instanceof ConnectException) {
+                refused(leader, micros() - began);
+            } else if (failure != null && leader.probes < PROBES) {
+                probe(leader);
+            } else {
+                suspect = Optional.empty();
+            }
+        });
+    }
+
+    private void refused(Suspect leader, long probeMicros) {
+        leader.answersUntil = micros() + Math.max(TICK_MICROS, probeMicros);
+        leader.syncMicros = ownSyncMicros();
+        outbox.reply(leader.process, suspicion(leader));
+        epoch.active()
+                .ifPresent(run -> run.configuration().voters().stream()
+                        .filter(peers.releases::knowsMarker)
+                        .forEach(voter -> outbox.tell(voter.id(), suspicion(leader))));
+    }
+
+    private Suspicion suspicion(Suspect leader) {
+        return new Suspicion(leader.process.node(), micros());
+    }
+
+    private long ownSyncMicros() {
+        return TimeUnit.NANOSECONDS.toMicros(syncNanos.getAsLong());
+    }
+
+    /** Answers if this node agrees, or is the suspect. A voter that does not agree yet asks by itself when it does. */
+    private void suspected(Hello from, Suspicion told) {
+        Optional<Suspect> same = refusing(told.leader());
+        if (same.isPresent() || told.leader().equals(self)) {
+            outbox.tell(from.node(), new Witness(told.leader(), told.sentMicros(), ownSyncMicros()));
+        }
+        same.filter(leader -> !leader.witnesses.contains(from.node()) && leader.ticks < LONGEST_TICKS)
+                .ifPresent(leader -> outbox.tell(from.node(), suspicion(leader)));
+    }
+
+    private Optional<Suspect> refusing(NodeId node) {
+        return suspect.filter(
+                leader -> leader.answersUntil > 0 && leader.process.node().equals(node));
+    }
+
+    private void witnessed(Hello from, Witness told) {
+        refusing(told.leader()).ifPresent(leader -> {
+            if (from.isSameStart(leader.process)) {
+                suspect = Optional.empty();
+            } else if (leader.witnesses.add(from.node())) {
+                leader.tripMicros = Math.max(leader.tripMicros, micros() - told.sentMicros());
+                leader.syncMicros = Math.max(leader.syncMicros, told.syncMicros());
+            }
+        });
+    }
+
+    @Override
+    public void tick() {
+        if (suspect.isEmpty()) {
+            return;
+        }
+        Suspect leader = suspect.get();
+        Optional<EpochRun> run = epoch.active().filter(now -> lacksSuccessor(now, leader));
+        if (run.isEmpty() || ++leader.ticks > LONGEST_TICKS || leader.extraTicks >= MOST_EXTRA_TICKS) {
+            suspect = Optional.empty();
+        } else if (isConfirmed(run.get(), leader)) {
+            long neededMicros = ROUND_TRIPS * (leader.tripMicros + leader.syncMicros) + TICK_MICROS;
+            long speed = Math.min(FASTEST, TIMEOUT_MICROS / neededMicros);
+            for (int i = 1; i < speed && lacksSuccessor(run.get(), leader); i++) {
+                run.get().protocol.tick();
+                leader.extraTicks++;
+            }
+        }
+    }
+
+    private static boolean lacksSuccessor(EpochRun run, Suspect leader) {
+        return run.status().leader().map(leader.process.node()::equals).orElse(true);
+    }
+
+    private boolean isConfirmed(EpochRun run, Suspect leader) {
+        Quorums quorums = run.configuration().quorums();
+        long agreeing = 1
+                + leader.witnesses.stream().filter(run.configuration()::isVoter).count();
+        return leader.answersUntil > 0
+                && micros() >= leader.answersUntil
+                && agreeing >= Math.max(quorums.prepare(), quorums.accept());
+    }
+
+    @Override
+    public boolean isIdle() {
+        return suspect.isEmpty();
+    }
+}

@@ -1,0 +1,144 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.NodeId;
+import io.quorate.testkit.sim.BusyCluster.Bills;
+import io.quorate.testkit.sim.BusyCluster.Shape;
+import io.quorate.testkit.sim.BusyCluster.Touch;
+import io.quorate.testkit.sim.Fault.Kind;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** All times are virtual. */
+@Tag("slow")
+class QuickFailoverTest {
+    private static final int SEEDS = 9;
+
+    private static SimSetup setup(String protocol, long seed) {
+        return SimSetup.of(Quorate.with().protocol(protocol), seed);
+    }
+
+    private static long median(LongUnaryOperator ofSeed) {
+        return LongStream.rangeClosed(1, SEEDS).map(ofSeed).sorted().toArray()[SEEDS / 2];
+    }
+
+    private static SimCluster serving(SimSetup setup, Consumer<SimCluster> prepare) {
+        SimCluster cluster = new SimCluster(setup);
+        prepare.accept(cluster);
+        cluster.await(() -> "a leader", () -> cluster.leader().isPresent(), 30_000);
+        cluster.names().forEach(node -> cluster.propose(node, "first of " + node));
+        cluster.runFor(3_000);
+        return cluster;
+    }
+
+    /** Returns the time from a fault of the leader to the next decision for a follower. */
+    private static long pause(SimSetup setup, Kind fault, Consumer<SimCluster> prepare) {
+        SimCluster cluster = serving(setup, prepare);
+        String leader = cluster.leader().orElseThrow();
+        long begin = cluster.nowMillis();
+        cluster.begin(new Fault(0, fault, 60_000, List.of(leader), 0));
+        Operation next = cluster.propose(cluster.others(leader).get(0), "next");
+        cluster.await(() -> "a decision", next::isDecided, 10_000);
+        cluster.checkHistory();
+        return cluster.nowMillis() - begin;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, 3", "raft, 3", "omnipaxos, 5", "raft, 5"})
+    void aCrashedLeaderIsReplacedAtOnceAndADeadMachineAfterTheTimeouts(String protocol, int nodes) {
+        long crashed = median(seed -> pause(setup(protocol, seed).withNodes(nodes), Kind.CRASH, cluster -> {}));
+        long silent = median(seed -> pause(setup(protocol, seed).withNodes(nodes), Kind.DEAD_MACHINE, cluster -> {}));
+
+        assertThat(crashed).isLessThan(150);
+        assertThat(silent).isGreaterThan(4 * crashed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "omnipaxos, 40, 1",
+        "raft, 40, 1",
+        "omnipaxos, 150, 1",
+        "raft, 150, 1",
+        "omnipaxos, 0, 50",
+        "raft, 0, 50"
+    })
+    void aLongLinkOrASlowDiskDelaysNoFailover(String protocol, int roundTripMillis, int slowness) {
+        Consumer<SimCluster> slow = cluster -> cluster.names().forEach(node -> {
+            cluster.world.network.roundTrip(NodeId.of(node), roundTripMillis);
+            cluster.node(node).disk.slowness(slowness);
+        });
+
+        assertThat(median(seed -> pause(setup(protocol, seed), Kind.CRASH, slow)))
+                .as("the pause, which differs by chance where the core does not hurry at all")
+                .isLessThan(median(seed -> pause(setup(protocol, seed), Kind.DEAD_MACHINE, slow)) * 11 / 10);
+    }
+
+    private static long pauseOf(String protocol, long seed, Function<Client<Shop>, CompletableFuture<?>> call) {
+        try (BusyCluster cluster = new BusyCluster(setup(protocol, seed), Shape.PLAIN)) {
+            String leader = cluster.leader();
+            Client<Shop> client = cluster.client(leader, true);
+            cluster.await(call.apply(client));
+            cluster.sim.runFor(3_000);
+            long begin = cluster.sim.nowMillis();
+            cluster.sim.crash(leader);
+            assertThat(cluster.await(call.apply(client))).asString().startsWith("Decided");
+            return cluster.sim.nowMillis() - begin;
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aRemoteClientOfTheLeaderFollowsAsQuickly(String protocol) {
+        assertThat(median(seed -> pauseOf(protocol, seed, client -> client.propose(new Touch()))))
+                .isLessThan(150);
+        assertThat(median(seed -> pauseOf(protocol, seed, client -> client.query(new Bills(0)))))
+                .isLessThan(150);
+    }
+
+    /** The port of the leader is closed for a moment, as when a proxy before it restarts. Its own connections stay. */
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, 1", "raft, 1", "omnipaxos, 2", "raft, 2"})
+    void aHealthyLeaderStaysAlthoughItsAddressRefuses(String protocol, int refused) {
+        SimCluster cluster = serving(setup(protocol, 1), any -> {});
+        String leader = cluster.leader().orElseThrow();
+        int before = cluster.leaderships();
+        List<NodeId> followers =
+                cluster.others(leader).stream().limit(refused).map(NodeId::of).toList();
+
+        for (int round = 0; round < 20; round++) {
+            followers.forEach(follower -> cluster.world.network.refuse(NodeId.of(leader), follower, true));
+            cluster.runFor(200);
+            followers.forEach(follower -> cluster.world.network.refuse(NodeId.of(leader), follower, false));
+            cluster.runFor(830);
+        }
+
+        assertThat(cluster.leaderships()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aHealthyLeaderStaysThroughResetsOfAllItsConnections(String protocol) {
+        SimCluster cluster = serving(setup(protocol, 1), any -> {});
+        String leader = cluster.leader().orElseThrow();
+        int before = cluster.leaderships();
+
+        for (int round = 0; round < 50; round++) {
+            cluster.others(leader)
+                    .forEach(other -> cluster.begin(new Fault(0, Kind.RESET, 1, List.of(leader, other), 0)));
+            cluster.runFor(370);
+        }
+
+        assertThat(cluster.leaderships()).isEqualTo(before);
+    }
+}
