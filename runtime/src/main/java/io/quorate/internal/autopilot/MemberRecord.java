@@ -1,5 +1,6 @@
 package io.quorate.internal.autopilot;
 
+import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.peers.Usability;
 import io.quorate.internal.peers.Usability.Use;
 import io.quorate.spi.support.Ticks;
@@ -93,7 +94,7 @@ final class MemberRecord {
 
     /** True if it has not been silent for a while, so it is in no quick loop of restarts. */
     boolean staysUp() {
-        return heard >= STEADY_TICKS;
+        return heard >= PeerReports.REACHABLE_TICKS;
     }
 
     boolean isSteady() {

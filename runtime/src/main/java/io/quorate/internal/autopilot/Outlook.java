@@ -40,7 +40,7 @@ record Outlook(
         now.standbys().stream()
                 .filter(standby -> standby.is(Condition.UNFIT) && !isOfNoUse(standby))
                 .forEach(standby ->
-                        lines.add(standby.id() + " cannot take a vote now, because it does not serve, does not"
+                        lines.add(standby.id() + " cannot take a vote now, because it still catches up, does not"
                                 + " reach all voters, or lacks the autopilot; ask for its status"));
         now.voters().stream()
                 .filter(voter -> voter.is(Condition.SHAKY) && isPreferred(voter))
