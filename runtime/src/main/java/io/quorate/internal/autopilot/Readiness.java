@@ -64,7 +64,9 @@ final class Readiness {
                 && now.quorums().equals(Quorums.majority(now.voters().size()));
         if (now.isVoter(self)) {
             // The first members of a new cluster have just reached each other.
-            return epoch.status().decided() == 0 ? Optional.empty() : unreached(now, epoch.status().leader());
+            return epoch.status().decided() == 0
+                    ? Optional.empty()
+                    : unreached(now, epoch.status().leader());
         }
         return canBePromoted ? missingVoters(now) : Optional.empty();
     }
