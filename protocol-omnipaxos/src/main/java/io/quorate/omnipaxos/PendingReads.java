@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * intersects all prepare quorums has a member with a higher promise. So the leader asks such a set after the read has
  * arrived.
  *
- * <p>The reads of one turn share a question. Questions overlap, and an answer also confirms all earlier ones.
+ * <p>Reads that arrive while a question is open share the next one. Over a distance, questions overlap instead, and an answer also confirms all earlier ones.
  */
 final class PendingReads {
     private final Ballot ballot;
@@ -24,8 +24,8 @@ final class PendingReads {
     private final ReadyBuilder out;
     private final OmniPaxosSettings settings;
 
-    /** A read, and the number of the first question that is asked after its arrival. */
-    private record Read(ReadPermit permit, long question) {}
+    /** A read, the tick of its arrival, and the number of the first question that is asked after it. */
+    private record Read(ReadPermit permit, long since, long question) {}
 
     private final Deque<Read> reads = new ArrayDeque<>();
 
@@ -33,6 +33,7 @@ final class PendingReads {
     private final Map<NodeId, Long> answered = new TreeMap<>();
 
     private long number;
+    private long now;
     private int ticks;
 
     PendingReads(Ballot ballot, Voters voters, ReadyBuilder out, OmniPaxosSettings settings) {
@@ -51,7 +52,7 @@ final class PendingReads {
     }
 
     void add(long request, long index) {
-        reads.add(new Read(new ReadPermit(request, index), number + 1));
+        reads.add(new Read(new ReadPermit(request, index), now, number + 1));
     }
 
     void confirmed(NodeId from, long question) {
@@ -72,14 +73,16 @@ final class PendingReads {
     }
 
     void tick() {
+        now++;
         if (!reads.isEmpty() && ++ticks >= settings.retransmitTicks()) {
             ask();
         }
     }
 
-    /** Asks one question for all reads that have arrived since the last one. */
+    /** Asks one question for all reads that have arrived since the last one, unless an answer is probably near. */
     void drain() {
-        if (!reads.isEmpty() && reads.peekLast().question > number) {
+        boolean isWanted = !reads.isEmpty() && reads.peekLast().question > number;
+        if (isWanted && (reads.peek().question > number || now - reads.peek().since > 1)) {
             answered.put(voters.self(), ++number);
             ask();
             grant();

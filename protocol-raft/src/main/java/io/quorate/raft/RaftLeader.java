@@ -389,7 +389,7 @@ final class RaftLeader extends RaftRole {
     @Override
     void flush() {
         confirmReads();
-        if (reads.due() && mayAnswerReads()) {
+        if (reads.due(server.now()) && mayAnswerReads()) {
             heartbeat();
             confirmReads();
         }
@@ -424,7 +424,7 @@ final class RaftLeader extends RaftRole {
     /** Sends a heartbeat to all peers. Each heartbeat also begins a round of reads. */
     private void heartbeat() {
         if (mayAnswerReads()) {
-            reads.begin(server.decided());
+            reads.begin(server.decided(), server.now());
         } else {
             reads.begin();
         }

@@ -10,10 +10,10 @@ import java.util.List;
 /**
  * Linearizable reads of one leadership (ReadIndex, thesis, section 6.4). A read waits for a round of heartbeats that
  * begins after the read. If a quorum answers, there was no later leader when the round began. So this leader knows all
- * entries that were decided until then. Rounds overlap, so no read waits for an earlier one.
+ * entries that were decided until then. Reads that arrive during a round share the next one. Over a distance, rounds overlap instead.
  */
 final class ReadRounds {
-    private record Round(long number, long index, List<Long> reads) {}
+    private record Round(long number, long began, long index, List<Long> reads) {}
 
     private final Deque<Round> asked = new ArrayDeque<>();
     private final int limit;
@@ -34,9 +34,9 @@ final class ReadRounds {
         return waiting.add(read);
     }
 
-    /** True if a round should begin now, because reads wait. */
-    boolean due() {
-        return !waiting.isEmpty();
+    /** True if a round should begin now: reads wait, and no round is running, or the oldest one has taken a whole tick. */
+    boolean due(long now) {
+        return !waiting.isEmpty() && (asked.isEmpty() || now - asked.peek().began() > 1);
     }
 
     /** True if reads wait for the answers to a round. */
@@ -60,10 +60,10 @@ final class ReadRounds {
      * @param decided the leader's decided index, which must include an entry of its own term; these reads must see all
      *     entries up to it
      */
-    void begin(long decided) {
+    void begin(long decided, long now) {
         begin();
         if (!waiting.isEmpty()) {
-            asked.add(new Round(number, decided, waiting));
+            asked.add(new Round(number, now, decided, waiting));
             waiting = new ArrayList<>();
         }
     }

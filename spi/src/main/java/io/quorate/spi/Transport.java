@@ -87,7 +87,7 @@ public interface Transport extends AutoCloseable {
      * @return the introduction of the node at that address, which may be this node. Fails with an {@link IOException}
      *     if no node of this cluster answers in time; its message gives the reason. If the name cannot be looked up, the
      *     exception or a cause should be a {@link java.net.UnknownHostException}, because the JVM caches that answer.
-     *     If the machine answers that nothing listens, it should be a {@link java.net.ConnectException}: only then does
+     *     If the machine answers that nothing listens, one of them should be a {@link java.net.ConnectException}: only then does
      *     a cluster replace a crashed leader before its timeouts.
      *     Never completes if the transport is closed meanwhile. A thread of the transport completes it, possibly before
      *     this method returns

@@ -96,7 +96,8 @@
  *       its log.
  *   <li>A tick is 10 ms. The runtime handles received frames before a tick. It repeats late ticks, but after a pause of
  *       100 ms or more, all missed ticks count as one. Heartbeats never wait for the log writer, but the
- *       runtime stops the core while the disk hangs.
+ *       runtime stops the core while the disk hangs. After the process of its leader has ended, a core gets up to 20 ticks
+ *       at once for a moment. So safety must never depend on ticks.
  * </ul>
  */
 package io.quorate.spi;

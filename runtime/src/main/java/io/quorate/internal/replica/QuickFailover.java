@@ -16,11 +16,13 @@ import io.quorate.internal.wire.RuntimeMessage.Witness;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import java.net.ConnectException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
  * Lets the ticks of the core run faster for a moment when the process of its leader has ended. Safety never depends on ticks, so this
@@ -31,12 +33,15 @@ import java.util.function.LongSupplier;
  * <ol>
  *   <li>The leader's address refuses a new connection, or another process answers there.
  *   <li>A quorum of the voters has found the same. Their answers also measure the round trip and the syncs, which limit the speed.
- *   <li>The leader has not answered on a connection that it has opened itself. It does if only its port is closed.
+ *   <li>The leader has not answered, neither on a connection that it has opened itself nor on a new one. It does if only its port is closed.
  * </ol>
  */
 final class QuickFailover implements Component {
-    /** The shortest default timeout of the built-in elections. Hurried, it must still hold some round trips with their syncs. */
-    private static final long TIMEOUT_MICROS = 450_000;
+    /** The shortest default timeout of the built-in elections. A hurried timeout must still hold some round trips with their syncs. */
+    private static final int USUAL_TIMEOUT_TICKS = Ticks.ofMillis(450);
+
+    /** A core that names no idle ticks may have shorter timeouts, and then decides nothing while it hurries. So that ends soon. */
+    private static final int BLIND_TICKS = Ticks.ofMillis(250);
 
     private static final int ROUND_TRIPS = 3;
     private static final long TICK_MICROS = 1_000L * Ticks.MILLIS;
@@ -86,6 +91,11 @@ final class QuickFailover implements Component {
     private final long origin;
     private Optional<Suspect> suspect = Optional.empty();
 
+    /** The longest time for which the core has needed no tick. Its timeouts are no shorter. */
+    private int idleTicks;
+
+    private long epochNumber;
+
     QuickFailover(
             NodeId self, CurrentEpoch epoch, Peers peers, Outbox outbox, LongSupplier nanos, LongSupplier syncNanos) {
         this.self = self;
@@ -100,6 +110,8 @@ final class QuickFailover implements Component {
     @Override
     public void register(Routes routes) {
         routes.disconnections.on(this::disconnected);
+        routes.connections.on(this::runs);
+        routes.frames.on(this::heard);
         routes.fromPeers.on(Suspicion.class, this::suspected);
         routes.fromPeers.on(Witness.class, this::witnessed);
     }
@@ -119,6 +131,17 @@ final class QuickFailover implements Component {
         }
     }
 
+    /** Frames that the leader has sent before its end may arrive a moment later. */
+    private void heard(Hello from) {
+        if (suspect.isPresent() && suspect.get().answersUntil > 0 && micros() >= suspect.get().answersUntil) {
+            runs(from);
+        }
+    }
+
+    private void runs(Hello process) {
+        suspect = suspect.filter(leader -> !leader.process.isSameStart(process));
+    }
+
     private void probe(Suspect leader) {
         long began = micros();
         leader.probes++;
@@ -126,7 +149,7 @@ final class QuickFailover implements Component {
             if (!suspect.equals(Optional.of(leader))) {
                 return;
             }
-            if (failure == null ? !there.isSameStart(leader.process) : failure instanceof ConnectException) {
+            if (failure == null ? !there.isSameStart(leader.process) : isRefusal(failure)) {
                 refused(leader, micros() - began);
             } else if (failure != null && leader.probes < PROBES) {
                 probe(leader);
@@ -134,6 +157,11 @@ final class QuickFailover implements Component {
                 suspect = Optional.empty();
             }
         });
+    }
+
+    private static boolean isRefusal(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .anyMatch(ConnectException.class::isInstance);
     }
 
     private void refused(Suspect leader, long probeMicros) {
@@ -182,16 +210,33 @@ final class QuickFailover implements Component {
 
     @Override
     public void tick() {
-        if (suspect.isEmpty()) {
-            return;
+        if (suspect.isPresent()) {
+            hurry(suspect.get());
+        } else if (epoch.active().isPresent()) {
+            noteTimeouts(epoch.get());
         }
-        Suspect leader = suspect.get();
+    }
+
+    private void noteTimeouts(EpochRun run) {
+        idleTicks = run.number == epochNumber ? idleTicks : 0;
+        epochNumber = run.number;
+        if (idleTicks < USUAL_TIMEOUT_TICKS) {
+            idleTicks = Math.min(USUAL_TIMEOUT_TICKS, Math.max(idleTicks, run.protocol.idleTicks()));
+        }
+    }
+
+    private long speed(Suspect leader) {
+        int timeoutTicks = idleTicks > 0 ? idleTicks + 1 : leader.ticks <= BLIND_TICKS ? USUAL_TIMEOUT_TICKS : 0;
+        long neededMicros = ROUND_TRIPS * (leader.tripMicros + leader.syncMicros) + TICK_MICROS;
+        return Math.min(FASTEST, timeoutTicks * TICK_MICROS / neededMicros);
+    }
+
+    private void hurry(Suspect leader) {
         Optional<EpochRun> run = epoch.active().filter(now -> lacksSuccessor(now, leader));
         if (run.isEmpty() || ++leader.ticks > LONGEST_TICKS || leader.extraTicks >= MOST_EXTRA_TICKS) {
             suspect = Optional.empty();
         } else if (isConfirmed(run.get(), leader)) {
-            long neededMicros = ROUND_TRIPS * (leader.tripMicros + leader.syncMicros) + TICK_MICROS;
-            long speed = Math.min(FASTEST, TIMEOUT_MICROS / neededMicros);
+            long speed = speed(leader);
             for (int i = 1; i < speed && lacksSuccessor(run.get(), leader); i++) {
                 run.get().protocol.tick();
                 leader.extraTicks++;

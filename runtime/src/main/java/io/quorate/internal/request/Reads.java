@@ -252,7 +252,11 @@ public final class Reads {
 
     /** Cancels the open requests. Their reads wait again, before the newer ones. */
     private void askAgain() {
-        while (!asked.isEmpty()) {
+        askAgain(Long.MIN_VALUE);
+    }
+
+    private void askAgain(long fromRequest) {
+        while (!asked.isEmpty() && asked.peekLast().request >= fromRequest) {
             asked.removeLast().reads.descendingIterator().forEachRemaining(waiting::addFirst);
         }
     }
@@ -306,7 +310,7 @@ public final class Reads {
         }
         if (index < 0) {
             hold = true;
-            askAgain();
+            askAgain(toRequest); // A leader with too many reads may still grant the earlier ones.
             return;
         }
         Deque<Waiting> covered = asked.remove().reads;

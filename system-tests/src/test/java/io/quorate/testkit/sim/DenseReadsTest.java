@@ -4,9 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.api.NodeId;
+import io.quorate.raft.RaftFactory;
+import io.quorate.raft.RaftSettings;
+import io.quorate.spi.ProtocolFactory;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -14,7 +18,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class DenseReadsTest {
     private static SimCluster start(String protocol) {
-        SimCluster cluster = new SimCluster(SimSetup.of(Quorate.with().protocol(protocol), 1));
+        return start(Quorate.with().protocol(protocol));
+    }
+
+    private static SimCluster start(ProtocolFactory protocol) {
+        SimCluster cluster = new SimCluster(SimSetup.of(protocol, 1));
         cluster.names().forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), 40));
         cluster.await(() -> "a leader", () -> cluster.leader().isPresent(), 30_000);
         cluster.runFor(2_000);
@@ -41,6 +49,15 @@ class DenseReadsTest {
         String follower = cluster.others(cluster.leader().orElseThrow()).get(0);
 
         assertThat(meanMicros(cluster, follower, 300, 2)).isLessThan(1.15 * meanMicros(cluster, follower, 5, 200));
+    }
+
+    @Test
+    void readsEndAlthoughTheLeaderRefusesSomeRequests() {
+        int mostReads = 3;
+        SimCluster cluster = start(
+                new RaftFactory(new RaftSettings(75, 10, 1 << 20, 1 << 14, 16 << 20, 256, 64 << 20, mostReads, 1_000)));
+
+        assertThat(meanMicros(cluster, cluster.leader().orElseThrow(), 300, 5)).isLessThan(100_000);
     }
 
     /** A leader that is cut off has open requests, while its successor decides commands. */

@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.NodeId;
+import io.quorate.ble.BleFactory;
+import io.quorate.ble.BleSettings;
+import io.quorate.omnipaxos.OmniPaxosFactory;
+import io.quorate.omnipaxos.OmniPaxosSettings;
+import io.quorate.spi.ProtocolFactory;
 import io.quorate.testkit.sim.BusyCluster.Bills;
 import io.quorate.testkit.sim.BusyCluster.Shape;
 import io.quorate.testkit.sim.BusyCluster.Touch;
@@ -124,6 +129,39 @@ class QuickFailoverTest {
         }
 
         assertThat(cluster.leaderships()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aHealthyLeaderStaysThroughAResetWhileItsAddressRefuses(String protocol) {
+        SimCluster cluster = serving(setup(protocol, 1), any -> {});
+        NodeId leader = NodeId.of(cluster.leader().orElseThrow());
+        int before = cluster.leaderships();
+        List<NodeId> followers =
+                cluster.others(leader.text()).stream().map(NodeId::of).toList();
+
+        for (int round = 0; round < 20; round++) {
+            followers.forEach(follower -> cluster.world.network.refuse(leader, follower, true));
+            followers.forEach(follower -> cluster.world.network.reset(leader, follower));
+            cluster.runFor(2);
+            followers.forEach(follower -> cluster.world.network.refuse(leader, follower, false));
+            cluster.runFor(1_030);
+        }
+
+        assertThat(cluster.leaderships()).isEqualTo(before);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {20, 40})
+    void shortTimeoutsAreNotHurriedBelowTheRoundTrip(int roundTripMillis) {
+        ProtocolFactory quick =
+                new OmniPaxosFactory(OmniPaxosSettings.DEFAULTS, new BleFactory(new BleSettings(10, 0)));
+        Consumer<SimCluster> far = cluster ->
+                cluster.names().forEach(node -> cluster.world.network.roundTrip(NodeId.of(node), roundTripMillis));
+
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(pause(SimSetup.of(quick, seed), Kind.CRASH, far)).isLessThan(600);
+        }
     }
 
     @ParameterizedTest

@@ -55,7 +55,7 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
         }
         IOException failure = addresses.isEmpty()
                 ? new UnknownHostException(why)
-                : closed == addresses.size() ? new ConnectException(why) : new IOException(why);
+                : new IOException(why, closed == addresses.size() ? new ConnectException(why) : null);
         transport.loop().execute(() -> answer.completeExceptionally(failure));
     }
 

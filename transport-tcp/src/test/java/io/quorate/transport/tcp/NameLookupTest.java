@@ -9,6 +9,7 @@ import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.UnknownHostException;
@@ -112,6 +113,15 @@ final class NameLookupTest extends TcpCase {
         names.put("two", new InetAddress[] {address(1)});
         assertThatThrownBy(Probe.of(transport, named()).toCompletableFuture()::join)
                 .hasCauseExactlyInstanceOf(IOException.class);
+    }
+
+    /** Only a refusal shows that the process of a leader has ended. */
+    @Test
+    void aProbeTellsThatNothingListens() throws IOException {
+        other.close();
+        names.put("two", new InetAddress[] {address(1)});
+        assertThatThrownBy(Probe.of(transport, named()).toCompletableFuture()::join)
+                .hasRootCauseInstanceOf(ConnectException.class);
     }
 
     /** The first address may be that of the asking node. Chance fails this test once in 2^63 runs. */
