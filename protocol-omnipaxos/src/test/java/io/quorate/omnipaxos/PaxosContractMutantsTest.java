@@ -216,12 +216,16 @@ final class PaxosContractMutantsTest {
                         "PaxosLeader",
                         "Math.max(acceptor.decided(), syncEnd)",
                         "acceptor.decided()"),
-                bug("confirms reads with earlier answers", "PendingReads", "if (answered == number) {", "if (true) {"),
-                bug("keeps the answers for the next reads", "PendingReads", "            confirmed.clear();\n", ""),
+                bug(
+                        "confirms reads with earlier answers",
+                        "PendingReads",
+                        "answered.merge(from, question,",
+                        "answered.merge(from, number,"),
+                bug("keeps the answers for the next reads", "PendingReads", "0L) >= question", "0L) > 0"),
                 bug(
                         "confirms reads by itself",
                         "PendingReads",
-                        "voters.confirm().reached(confirmed::contains)",
+                        "voters.confirm().reached(voter -> hasAnswered(voter, reads.peek().question))",
                         "true"),
                 bug(
                         "reads with too few nodes",

@@ -120,8 +120,12 @@ final class RaftFollower extends RaftRole {
         boolean agrees = holds(previous);
         Invariant.check(
                 agrees || previous.index() > server.decided(),
-                () -> "the leader has entry " + previous + ", but here term " + server.log.round(previous.index())
-                        + " is decided");
+                () -> "the decided log of " + server.self
+                        + " contradicts that of its leader, and is different at index "
+                        + previous.index() + ": the leader has entry " + previous + ", but here term "
+                        + server.log.round(previous.index())
+                        + " is decided. Keep this directory, because it may have the only copy of"
+                        + " acknowledged writes: quorate log entries DIR --from " + previous.index() + " shows them");
         return agrees;
     }
 

@@ -37,7 +37,13 @@ public final class Backpressure {
     private static final int STEADY_TICKS = Ticks.ofMillis(500);
 
     private final int firstWindow;
+    /** The growth for each answer while the source has hardly used the state machine. All of it together fits into one share. */
+    private final int quickGrowth;
+
     private double window;
+    /** The work of the source's commands. It halves each second. */
+    private long recentWorkMicros;
+
     private boolean hasLeases;
 
     /** The shortest time of an answer without the work of its command, which stands for the distance. */
@@ -50,6 +56,7 @@ public final class Backpressure {
     private int answers;
 
     private int lastAnswers;
+    private int kept;
     private long now;
     private long answeredAt;
 
@@ -58,18 +65,19 @@ public final class Backpressure {
 
     private boolean isOverloaded;
 
-    private Backpressure(int window) {
+    private Backpressure(int window, int quickGrowth) {
+        this.quickGrowth = quickGrowth;
         this.firstWindow = window;
         this.window = window;
     }
 
     public static Backpressure ofCommands() {
-        return new Backpressure(USUAL);
+        return new Backpressure(USUAL, 16);
     }
 
     /** Timers have no deadline, so they begin slowly. */
     public static Backpressure ofTimers() {
-        return new Backpressure(8);
+        return new Backpressure(8, 1);
     }
 
     /** Returns the most commands that may be under way, at least 1. */
@@ -100,7 +108,10 @@ public final class Backpressure {
                     window, Math.max(underWay, fitting)); // What is not in use yet need not shrink step by step.
             window *= 1 - Math.min(MOST_OF_ONE, 1 / fitting);
         }
-        window += window < USUAL || 2 * underWay >= window ? 1 : 0;
+        recentWorkMicros += workMicros;
+        if (window < USUAL || 2L * underWay + kept >= window) {
+            window += quickGrowth * recentWorkMicros < SHARE_MICROS ? quickGrowth : 1;
+        }
         if (hasLeases) {
             window = Math.min(window, USUAL * Math.max(1.0, (double) (fastestMicros - NEAR_MICROS) / USUAL_MICROS));
         }
@@ -129,6 +140,7 @@ public final class Backpressure {
 
     /** Advances time by one tick. {@code kept} is the number of commands that wait for the window. */
     public void tick(int kept) {
+        this.kept = kept;
         now++;
         if (kept == 0 || micros(now - answeredAt) > SECOND_MICROS + nextMicros) { // An outage ends an overload, too.
             isOverloaded = false;
@@ -140,6 +152,7 @@ public final class Backpressure {
             if (answers < window && window > firstWindow) { // An unused window says nothing about the next burst.
                 window = Math.max(firstWindow, window / 2);
             }
+            recentWorkMicros /= 2;
             lastAnswers = answers;
             answers = 0;
         }

@@ -35,8 +35,9 @@ class BackpressureTest {
 
     @Test
     void withoutLeasesAWindowGrowsWhileItIsUsedAndShrinksWhileItIsNot() {
-        rounds(5, 1, 0);
-        assertThat(pressure.window()).isEqualTo(32 * 384);
+        pressure.tick(1_000_000);
+        rounds(1, 1, 0);
+        assertThat(pressure.window()).isEqualTo(17 * 384);
         silentTicks(1_000, 0);
         assertThat(pressure.window()).isEqualTo(384);
     }
@@ -62,7 +63,7 @@ class BackpressureTest {
 
     @Test
     void theSlowCommandsOfOthersDoNotNarrowTheWindow() {
-        rounds(1, 1, 0);
+        pressure.answered(1_000, 0, 1);
         rounds(3, 2_200, 100);
         assertThat(pressure.window()).isGreaterThan(768);
     }

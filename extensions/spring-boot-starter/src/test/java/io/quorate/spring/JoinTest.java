@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.typesafe.config.ConfigFactory;
 import io.quorate.Quorate;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.coordination.Coordination;
@@ -62,7 +63,7 @@ class JoinTest extends StarterCase {
     }
 
     @Test
-    void anApplicationThatJoinsIsReadyOnlyAsAVoter() throws IOException {
+    void anApplicationThatJoinsIsReadyOnlyAsAMember() throws IOException {
         PropertySource<?> yaml = new YamlPropertySourceLoader()
                 .load("yaml", new ByteArrayResource(YAML.getBytes(StandardCharsets.UTF_8)))
                 .get(0);
@@ -87,7 +88,8 @@ class JoinTest extends StarterCase {
                         assertThat(replica.status()
                                         .configuration()
                                         .orElseThrow()
-                                        .voterIds())
+                                        .members())
+                                .map(Member::id)
                                 .containsExactlyInAnyOrder(member.status().node(), NodeId.of("n2"));
                     }
                 });

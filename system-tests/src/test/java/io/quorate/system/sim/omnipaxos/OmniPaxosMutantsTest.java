@@ -95,8 +95,8 @@ class OmniPaxosMutantsTest {
                 Mutant.of(
                         "reads without asking whether it still leads",
                         "PendingReads.java",
-                        "voters.confirm().reached(confirmed::contains)",
-                        "confirmed.contains(voters.self())"));
+                        "return answered.getOrDefault(voter, 0L)",
+                        "return answered.getOrDefault(voters.self(), 0L)"));
     }
 
     @Test

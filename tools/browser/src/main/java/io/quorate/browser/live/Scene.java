@@ -25,7 +25,7 @@ enum Scene {
     LOST_LEADER(
             "The leader fails",
             "do=4000:kill-leader",
-            "Now there are five nodes. When the leader is silent, clients must wait.",
+            "Now there are five nodes. The process of the leader ends. The others see its connections close, so clients hardly wait.",
             Map.of("omnipaxos", Outcome.ELECTION, "raft", Outcome.ELECTION, "toy", Outcome.FIXED_LEADER)),
     NO_MAJORITY(
             "No majority, no decisions",

@@ -43,7 +43,7 @@ class SceneTest {
                 run -> at(run, 8_000).forEach(cluster -> {
                     assertThat(withRole(cluster, "down")).containsExactly("n1");
                     assertThat(withRole(cluster, "leader")).hasSize(1);
-                    assertThat(cluster.service().outageMillis()).isBetween(500L, 3_000L);
+                    assertThat(cluster.service().outageMillis()).isLessThan(500L);
                 }));
     }
 
