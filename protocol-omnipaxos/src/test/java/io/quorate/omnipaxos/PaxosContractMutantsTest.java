@@ -236,12 +236,12 @@ final class PaxosContractMutantsTest {
                 bug(
                         "refuses only the reads that it has asked for",
                         "PendingReads",
-                        "        waiting.forEach(read -> out.answer(ReadPermit.refused(read.request())));\n",
-                        ""),
+                        "reads.forEach(",
+                        "reads.stream().filter(read -> read.question <= number).forEach("),
                 bug(
                         "asks once for a read",
                         "PendingReads",
-                        "if (!asked.isEmpty() && ++ticks >= settings.retransmitTicks()) {",
+                        "if (!reads.isEmpty() && ++ticks >= settings.retransmitTicks()) {",
                         "if (false) {"),
                 bug(
                         "an old leader's follower confirms its reads",

@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three voters are slow or briefly of no use, while a steady standby could take a vote. The members never change. */
-@Tag("slow")
+@Tag("search")
 @ParameterizedClass
 @MethodSource("protocols")
 class GoodVotersStayTest {

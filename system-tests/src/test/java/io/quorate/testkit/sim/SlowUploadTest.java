@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the advice of docs/coordination.md for a process that holds a lease while it uploads over a slow link. */
-@Tag("slow")
+@Tag("search")
 class SlowUploadTest {
     /** Two connections share 2 Mbit/s. */
     private static final long BYTES_PER_SECOND = 125_000;
