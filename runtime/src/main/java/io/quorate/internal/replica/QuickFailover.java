@@ -43,7 +43,7 @@ final class QuickFailover implements Component {
     /** A core that names no idle ticks may have shorter timeouts, and then decides nothing while it hurries. So that ends soon. */
     private static final int BLIND_TICKS = Ticks.ofMillis(250);
 
-    private static final int ROUND_TRIPS = 3;
+    private static final int ROUND_TRIPS = 2;
     private static final long TICK_MICROS = 1_000L * Ticks.MILLIS;
 
     /** The most ticks of the core in one tick. The random timeouts of two voters must still end in different ticks. */
