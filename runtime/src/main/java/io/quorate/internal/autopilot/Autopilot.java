@@ -82,6 +82,7 @@ public final class Autopilot implements Pilot {
             watch.count(run.configuration(), serves ? PERIOD_TICKS : 0);
             running.filter(change -> mustGiveWay(change, run)).ifPresent(Change::cancel);
             if (serves && run.isSettled() && changes.isIdle() && leads(run)) {
+                watch.hadVoters(run.configuration().voters().size(), false);
                 pauses.firstDue(Rules.steps(watch.situation(run.configuration(), me.node())), now)
                         .ifPresent(this::take);
             }
@@ -97,8 +98,8 @@ public final class Autopilot implements Pilot {
     }
 
     /**
-     * A large state takes long to catch up. That goes on while nothing else is to do, because no rule gives a vote back if
-     * enough voters are left.
+     * A large state takes long to catch up. That goes on while nothing else is to do, because the next leader would not give the vote
+     * back if enough voters are left.
      */
     private boolean mustGiveWay(Change change, EpochRun run) {
         return now - runningSince > PATIENCE_TICKS
@@ -118,6 +119,7 @@ public final class Autopilot implements Pilot {
         if (pauses.of(step).isEmpty()) {
             LOG.warn("{}: the autopilot {}", me.node(), step);
         }
+        watch.hadVoters(epoch.get().configuration().voters().size(), true);
         Change change = changes.begin(step.request());
         running = Optional.of(change);
         runningSince = now;

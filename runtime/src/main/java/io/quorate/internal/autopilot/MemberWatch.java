@@ -29,6 +29,7 @@ final class MemberWatch {
     private final Usability usability;
     private final Profiles profiles;
     private Map<DirectoryId, MemberRecord> records = Map.of();
+    private int votersBefore;
 
     MemberWatch(Hello me, AutopilotSettings settings, PeerReports reports, Usability usability, Profiles profiles) {
         this.me = me;
@@ -65,7 +66,12 @@ final class MemberWatch {
             Use use = usability.of(member);
             MemberRecord record = of(member);
             record.runs(usability.startOf(member));
-            record.count(use, isFit(member, links), use != Use.STUCK || worksElsewhere, ticks, mostUselessTicks());
+            record.count(
+                    use,
+                    isFit(member, links),
+                    use != Use.STUCK || worksElsewhere || !configuration.isVoter(member.id()),
+                    ticks,
+                    mostUselessTicks());
             next.put(DirectoryId.of(member), record);
         }
         records = next;
@@ -74,6 +80,16 @@ final class MemberWatch {
     /** A process that ends is of no use a moment before it is silent. It must count as dead, and not as useless. */
     long mostUselessTicks() {
         return settings.replaceAfterTicks() + Usability.REPORT_TICKS;
+    }
+
+    /**
+     * Notes the number of voters before a step of this leader, or at rest. If a step leaves one fewer, as a replacement that has had to
+     * give way, that vote is given back even above the setting.
+     */
+    void hadVoters(int voters, boolean beginsStep) {
+        if (voters != votersBefore - 1) {
+            votersBefore = beginsStep && voters % 2 == 1 ? voters : 0;
+        }
     }
 
     MemberRecord of(Member member) {
@@ -98,7 +114,9 @@ final class MemberWatch {
         return new Situation(
                 configuration,
                 leader,
-                settings.voters(),
+                configuration.voters().size() == votersBefore - 1
+                        ? Math.max(votersBefore, settings.voters())
+                        : settings.voters(),
                 configuration.voters().stream()
                         .map(one -> node(one, condition(one, links)))
                         .toList(),

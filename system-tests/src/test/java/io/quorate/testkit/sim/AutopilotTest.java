@@ -424,6 +424,36 @@ class AutopilotTest {
         within(3_000, () -> Fleet.serves(cluster.node(restarted)));
     }
 
+    private void swapWiped(String one, String other) {
+        List.of(one, other).forEach(node -> fleet.machines.lose(cluster.node(node)));
+        fleet.start(one, NodeId.of(other));
+        fleet.start(other, NodeId.of(one));
+    }
+
+    @Test
+    void twoWipedNodesThatExchangeTheirAddressesVoteAgainAlsoAboveTheSetting() {
+        start("raft", 5);
+        List<String> followers = cluster.others(leader());
+
+        swapWiped(followers.get(0), followers.get(1));
+
+        cluster.runFor(Fleet.REPLACE_AFTER_MILLIS);
+        within(20_000, () -> fleet.isWhole(5));
+    }
+
+    @Test
+    void aStandbyThatHangsKeepsNoWipedNodeWaiting() {
+        Stream.of("n1", "n2", "n3", "n4", "n5", "n6").forEach(node -> files.put(node, Fleet.settings(5, "", 1)));
+        start("raft", 5, "n6");
+        List<String> followers = cluster.others(leader(), "n6");
+        cluster.begin(new Fault(0, Fault.Kind.HANG_STATE_MACHINE, 100_000, List.of("n6"), 0));
+
+        swapWiped(followers.get(0), followers.get(1));
+
+        cluster.runFor(Fleet.REPLACE_AFTER_MILLIS);
+        within(30_000, () -> fleet.serving(fleet.latest().voters()).size() == 5);
+    }
+
     @Test
     void aDeadStandbyIsRemoved() {
         start("omnipaxos", 3, "n4");

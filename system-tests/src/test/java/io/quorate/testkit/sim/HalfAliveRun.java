@@ -206,6 +206,11 @@ final class HalfAliveRun {
             runUntil(
                     () -> claims().values().stream().allMatch(claim -> claim == least), ToleranceOracle.NOTICED_MILLIS);
         }
+        // Two nodes that have moved meet only after the change. Each then probes the other's old address for 3 s, and
+        // rightly omits it.
+        if (claims().values().stream().anyMatch(claim -> claim < least)) {
+            runUntil(() -> claims().values().stream().allMatch(claim -> claim >= least), 5_000);
+        }
         Map<String, Integer> claims = claims();
         if (claims.values().stream().anyMatch(claim -> claim < least)) {
             throw failure("the metric is " + claims + ", although " + least + " voters may fail");
