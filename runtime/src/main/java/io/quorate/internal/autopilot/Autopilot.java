@@ -44,6 +44,7 @@ public final class Autopilot implements Pilot {
     private Optional<Change> running = Optional.empty();
     private long runningSince;
     private boolean serves;
+    private boolean isStuck;
     private long now;
 
     public Autopilot(
@@ -79,14 +80,19 @@ public final class Autopilot implements Pilot {
             run.tellOthersSinceFormatTwo(profile(watch.links(run.configuration())));
         }
         if (now % PERIOD_TICKS == 0) {
-            watch.count(run.configuration(), serves ? PERIOD_TICKS : 0);
+            watch.count(run.configuration(), acts(run) ? PERIOD_TICKS : 0);
             running.filter(change -> mustGiveWay(change, run)).ifPresent(Change::cancel);
-            if (serves && run.isSettled() && changes.isIdle() && leads(run)) {
+            if (acts(run) && run.isSettled() && (isStuck ? changes.drivesNone() : changes.isIdle()) && leads(run)) {
                 watch.hadVoters(run.configuration().voters().size(), false);
                 pauses.firstDue(Rules.steps(watch.situation(run.configuration(), me.node())), now)
                         .ifPresent(this::take);
             }
         }
+    }
+
+    /** A leader whose state machine has failed stays only if no other voter works. It must then give a vote to a standby that does. */
+    private boolean acts(EpochRun run) {
+        return serves || (isStuck && leads(run) && watch.hasUsableStandby(run.configuration()));
     }
 
     private Profile profile(List<NodeId> links) {
@@ -154,6 +160,7 @@ public final class Autopilot implements Pilot {
     @Override
     public Health health(Health own, EpochRun run) {
         serves = own.state().canServe();
+        isStuck = own.state() == Health.State.DEGRADED || own.state() == Health.State.STATE_MACHINE_BUSY;
         return own.state() == Health.State.REMOVED
                 ? new Health(
                         own.state(),
@@ -176,7 +183,7 @@ public final class Autopilot implements Pilot {
 
     private String outlook(EpochRun run) {
         Optional<NodeId> leader = run.status().leader();
-        if (!serves || leader.isEmpty()) {
+        if (!acts(run) || leader.isEmpty()) {
             return "its clock stands still, because this node does not serve";
         } else if (!run.isSettled()) {
             return "waits for the present change";

@@ -37,9 +37,18 @@ final class MemberRecord {
     private long recovering;
 
     private long start;
+    private String address = "";
 
     /** How often it has failed after it had been steady. */
     private int relapses;
+
+    /** Notes the member's address in the configuration. It needs a moment until it works at a new one. */
+    void listensAt(String next) {
+        if (!next.equals(address)) {
+            address = next;
+            useless = Math.max(0, useless - PeerReports.REACHABLE_TICKS);
+        }
+    }
 
     /** Notes which process runs. One that has ended while it caught up has been of no use. */
     void runs(long next) {

@@ -60,11 +60,12 @@ final class MemberWatch {
     void count(Configuration configuration, long ticks) {
         List<NodeId> links = links(configuration);
         // The command that has broken or stopped a voter may do the same to all standbys.
-        boolean worksElsewhere = configuration.learners().stream().anyMatch(usability::isUsable);
+        boolean worksElsewhere = hasUsableStandby(configuration);
         Map<DirectoryId, MemberRecord> next = new TreeMap<>();
         for (Member member : configuration.members()) {
             Use use = usability.of(member);
             MemberRecord record = of(member);
+            record.listensAt(member.address());
             record.runs(usability.startOf(member));
             record.count(
                     use,
@@ -92,6 +93,10 @@ final class MemberWatch {
         }
     }
 
+    boolean hasUsableStandby(Configuration configuration) {
+        return configuration.learners().stream().anyMatch(usability::isUsable);
+    }
+
     MemberRecord of(Member member) {
         return records.getOrDefault(DirectoryId.of(member), new MemberRecord());
     }
@@ -101,9 +106,9 @@ final class MemberWatch {
     }
 
     private boolean isFit(Member member, List<NodeId> links) {
-        return isMe(member)
-                || (usability.isUsable(member)
-                        && profiles.of(member)
+        return usability.isUsable(member)
+                && (isMe(member)
+                        || profiles.of(member)
                                 .filter(profile ->
                                         profile.isCaughtUp() && profile.links().containsAll(links))
                                 .isPresent());

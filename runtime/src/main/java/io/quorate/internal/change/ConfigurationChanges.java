@@ -169,7 +169,12 @@ public final class ConfigurationChanges implements Component {
     /** True if this replica drives no change, and does not hand over leadership. */
     @Override
     public boolean isIdle() {
-        return driver.isIdle() && release.isIdle() && rollCall.isIdle();
+        return drivesNone() && release.isIdle();
+    }
+
+    /** True if this replica drives no change. It may still look for a voter that could lead instead. */
+    public boolean drivesNone() {
+        return driver.isIdle() && rollCall.isIdle();
     }
 
     /**

@@ -22,6 +22,8 @@ public final class Usability implements Component {
 
     private static final int PERIOD_TICKS = Ticks.ofMillis(100);
 
+    private static final int DUE_TICKS = Ticks.ofMillis(1_500);
+
     /** What a member is good for. */
     public enum Use {
         USABLE(0, "it works"),
@@ -61,6 +63,11 @@ public final class Usability implements Component {
     private final PeerReleases releases;
     private Use own = Use.USABLE;
     private volatile int tolerance;
+
+    /** A configuration that was decided so long ago that every member should have reported it, and the next such one. */
+    private long dueConfiguration;
+
+    private long nextConfiguration;
     private long now;
 
     public Usability(
@@ -100,7 +107,17 @@ public final class Usability implements Component {
             return Use.RECOVERING; // A new process tells its state only when it has heard of this node's release.
         }
         long told = facts.of(member.id(), Fact.UNUSABLE);
-        return told == Use.USABLE.told ? Use.USABLE : told == Use.RECOVERING.told ? Use.RECOVERING : Use.STUCK;
+        if (told == Use.USABLE.told) {
+            return lacksConfiguration(member) ? Use.RECOVERING : Use.USABLE;
+        }
+        return told == Use.RECOVERING.told ? Use.RECOVERING : Use.STUCK;
+    }
+
+    /** A member that has missed a change may not know this node, and then tells it nothing of its trouble. */
+    private boolean lacksConfiguration(Member member) {
+        return reports.standing(member)
+                .filter(told -> told.held() < dueConfiguration)
+                .isPresent();
     }
 
     private boolean isNew(Member member) {
@@ -123,6 +140,11 @@ public final class Usability implements Component {
 
     @Override
     public void tick() {
+        if (now % DUE_TICKS == 0) {
+            dueConfiguration = nextConfiguration;
+            nextConfiguration =
+                    epoch.running().map(run -> run.decidedConfiguration().id()).orElse(0L);
+        }
         if (now++ % PERIOD_TICKS == 0) {
             tolerance =
                     epoch.running().map(run -> tolerance(run.configuration())).orElse(0);

@@ -424,6 +424,16 @@ class AutopilotTest {
         within(3_000, () -> Fleet.serves(cluster.node(restarted)));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aSingleVoterThatHangsGivesItsVoteToAStandby(String protocol) {
+        start(protocol, 1, "n2");
+
+        cluster.begin(new Fault(0, Fault.Kind.HANG_STATE_MACHINE, 100_000, List.of("n1"), 0));
+
+        within(2 * LATE_MILLIS, () -> fleet.voters().equals(List.of("n2")));
+    }
+
     private void swapWiped(String one, String other) {
         List.of(one, other).forEach(node -> fleet.machines.lose(cluster.node(node)));
         fleet.start(one, NodeId.of(other));

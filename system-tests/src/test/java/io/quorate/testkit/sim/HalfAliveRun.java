@@ -225,8 +225,8 @@ final class HalfAliveRun {
                     .forEach(voter -> asked.add(cluster.propose(voter.id.text(), "c" + ++commands)));
             cluster.runUntil(() -> asked.stream().anyMatch(Operation::isDecided), COMMAND_MILLIS);
         }
-        if (asked.stream().noneMatch(Operation::isDecided)
-                || !fleet.latest().voters().equals(present.voters())) {
+        // A change of the voters cannot help, because the present ones would have to decide it.
+        if (asked.stream().noneMatch(Operation::isDecided)) {
             throw failure("the metric is too high: the other voters decide no command");
         }
     }
