@@ -21,7 +21,7 @@ groups:
         expr: increase(quorate_proposals_failed_total{outcome="overloaded"}[1m]) > 0
         annotations: { summary: "{{ $labels.instance }} refuses commands, because too many wait" }
       - alert: QuorateBacklog
-        expr: quorate_apply_backlog_seconds > 1
+        expr: quorate_apply_backlog_seconds > 1 and quorate_can_serve == 1
         for: 1m
         annotations: { summary: "the state machine of {{ $labels.instance }} is more than a second behind the log" }
       - alert: QuorateNodeDown

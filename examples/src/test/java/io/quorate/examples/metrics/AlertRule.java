@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * An alert for Prometheus. Evaluates the small part of its language that our alerts use: one comparison with a number, on
@@ -67,7 +68,12 @@ record AlertRule(String name, String expression, int samples) {
     private List<String> alarming(List<Map<String, Double>> history) {
         Matcher both = AND_COUNT.matcher(expression);
         if (!both.matches()) {
-            return compare(expression, history);
+            List<List<String>> parts = Stream.of(expression.split(" and "))
+                    .map(part -> compare(part, history))
+                    .toList();
+            return parts.get(0).stream()
+                    .filter(labels -> parts.stream().allMatch(part -> part.contains(labels)))
+                    .toList();
         }
         boolean hasEnoughSeries = term(both.group(2), history).size() > Integer.parseInt(both.group(3));
         return hasEnoughSeries ? compare(both.group(1), history) : List.of();

@@ -188,6 +188,21 @@ class FaultAlertsTest {
         assertThat(alerts()).containsExactly("QuorateMemberLags");
     }
 
+    /** Each state machine needs 2 s for the commands of a round, and the samples see the end of that time. */
+    @Test
+    void slowCommandsOnAllNodes() throws IOException {
+        start("omnipaxos");
+        for (int round = 0; round < 20; round++) {
+            cluster.names()
+                    .forEach(node -> cluster.begin(new Fault(0, Kind.HANG_STATE_MACHINE, 2_000, List.of(node), 0)));
+            propose("n1", "");
+            cluster.runFor(1_800);
+            cluster.names().forEach(this::scrape);
+            cluster.runFor(AlertRule.SECONDS * 1_000L - 1_800);
+        }
+        assertThat(alerts()).containsExactly("QuorateBacklog");
+    }
+
     @Test
     void aFullQueue() throws IOException {
         start("omnipaxos");
