@@ -91,7 +91,7 @@ final class RaftLeader extends RaftRole {
         boolean isBusy = transfer.isPresent()
                 || server.membership().configuration().isJoint()
                 || peers.any(peer -> peer.isProbed(server.now()) || peer.gathers(server.now()));
-        return isBusy ? server.now() : Math.min(nextHeartbeat, quorumEnd());
+        return Math.min(reads.overlapsAt(), isBusy ? server.now() : Math.min(nextHeartbeat, quorumEnd()));
     }
 
     @Override

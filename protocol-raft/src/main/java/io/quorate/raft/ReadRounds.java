@@ -36,7 +36,14 @@ final class ReadRounds {
 
     /** True if a round should begin now: reads wait, and no round is running, or the oldest one has taken a whole tick. */
     boolean due(long now) {
-        return !waiting.isEmpty() && (asked.isEmpty() || now - asked.peek().began() > 1);
+        return !waiting.isEmpty() && (asked.isEmpty() || now >= overlapsAt());
+    }
+
+    /** Returns the tick at which waiting reads get a round beside the running ones; the highest number if none waits for that. */
+    long overlapsAt() {
+        return waiting.isEmpty() || asked.isEmpty()
+                ? Long.MAX_VALUE
+                : asked.peek().began() + 2;
     }
 
     /** True if reads wait for the answers to a round. */

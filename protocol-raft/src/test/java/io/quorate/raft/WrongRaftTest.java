@@ -117,7 +117,7 @@ class WrongRaftTest {
                     "asked.peek().number() <= round",
                     "asked.peek().number() <= round + 1",
                     "earlierRound"),
-            reads("ReadRounds.java", "&& (asked.isEmpty() || now - asked.peek().began() > 1)", "", "batched"),
+            reads("ReadRounds.java", "&& (asked.isEmpty() || now >= overlapsAt())", "", "batched"),
             reads("ReadRounds.java", "pending >= limit", "false", "bounded"),
             reads("RaftLeader.java", "reads.refuseAll(server.out);", "", "refusedOnStepDown"),
             install("Server.java", "if (!holds) {", "if (false) {", "conflictingLogIsDropped"),
