@@ -49,7 +49,8 @@ import java.util.stream.Stream;
  * its own, if join leads to it         | half of the voters or more have restarted at new addresses
  * </pre>
  *
- * <p>An operator has named each of these. The address from which a member merely speaks never counts: it may be that of a
+ * <p>An operator has named each of these.
+ * The address from which a member merely speaks counts only through the log: it may be that of a
  * copy, which would then vote beside an original that is only cut off.
  */
 final class AddressBook {
