@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.jgroups.JChannel;
 import org.jgroups.protocols.FD_ALL3;
+import org.jgroups.protocols.FD_SOCK;
 import org.jgroups.protocols.FRAG4;
 import org.jgroups.protocols.MERGE3;
 import org.jgroups.protocols.MFC;
@@ -25,7 +26,7 @@ import org.jgroups.protocols.TCP;
 import org.jgroups.protocols.TCPPING;
 import org.jgroups.protocols.UFC;
 import org.jgroups.protocols.UNICAST3;
-import org.jgroups.protocols.VERIFY_SUSPECT2;
+import org.jgroups.protocols.VERIFY_SUSPECT;
 import org.jgroups.protocols.pbcast.GMS;
 import org.jgroups.protocols.pbcast.NAKACK2;
 import org.jgroups.protocols.pbcast.STABLE;
@@ -70,6 +71,7 @@ public final class JGroupsRaft implements Candidate {
     private static final class Member implements Node, StateMachine {
         private static final int MOST_WAITING = 1 << 16;
         private static final int CACHE_BYTES = 16 << 20;
+        private static final int VERIFY_MILLIS = 1500;
         private static final Options NO_RESULT = Options.create(true);
 
         private final HashState state = new HashState();
@@ -105,8 +107,10 @@ public final class JGroupsRaft implements Candidate {
                     tcp,
                     ping,
                     new MERGE3(),
+                    // The failure detection of conf/raft.xml of jgroups-raft.
+                    new FD_SOCK().setBindAddress(InetAddress.getLoopbackAddress()),
                     new FD_ALL3(),
-                    new VERIFY_SUSPECT2(),
+                    new VERIFY_SUSPECT().setTimeout(VERIFY_MILLIS),
                     new NAKACK2(),
                     new UNICAST3(),
                     new STABLE(),
@@ -120,6 +124,8 @@ public final class JGroupsRaft implements Candidate {
             }
             stack.addAll(List.of(new FRAG4(), new ELECTION(), protocol));
             channel = new JChannel(stack);
+            // Diagnostics would listen on a multicast address of every interface.
+            tcp.getDiagnosticsHandler().setEnabled(false);
             raft = new RaftHandle(channel, this);
             raft.raftId("n" + spec.number());
             channel.name("n" + spec.number());

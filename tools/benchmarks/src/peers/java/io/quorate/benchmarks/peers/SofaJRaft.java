@@ -13,6 +13,7 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import com.alipay.sofa.jraft.rpc.impl.BoltRpcServer;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import io.quorate.benchmarks.trial.Candidate;
@@ -73,7 +74,6 @@ public final class SofaJRaft implements Candidate {
         Member(NodeSpec spec, Payload payload) {
             NodeOptions options = new NodeOptions();
             options.setFsm(this);
-            options.setElectionTimeoutMs(1000);
             options.setLogUri(spec.directory().resolve("log").toString());
             options.setRaftMetaUri(spec.directory().resolve("meta").toString());
             options.getRaftOptions().setSync(spec.durable());
@@ -86,7 +86,9 @@ public final class SofaJRaft implements Candidate {
                 configuration.addPeer(PeerId.parsePeer(spec.address(number)));
             }
             options.setInitialConf(configuration);
-            RpcServer server = RaftRpcServerFactory.createRaftRpcServer(PeerId.parsePeer(spec.bindAddress()).getEndpoint());
+            // The server of RaftRpcServerFactory, except that it listens only on the loopback address.
+            RpcServer server = new BoltRpcServer(new com.alipay.remoting.rpc.RpcServer("127.0.0.1", spec.port(), true));
+            RaftRpcServerFactory.addRaftRequestProcessors(server);
             service = new RaftGroupService("bench", PeerId.parsePeer(spec.address(spec.number())), options, server);
             node = service.start();
         }
