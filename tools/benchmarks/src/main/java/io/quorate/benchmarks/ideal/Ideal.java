@@ -4,6 +4,7 @@ import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
 import java.io.IOException;
+import java.util.Optional;
 
 /** The {@code ideal} candidate, with which all others are compared. Node 1 always leads. */
 public final class Ideal implements Candidate {
@@ -13,6 +14,11 @@ public final class Ideal implements Candidate {
     @Override
     public String name() {
         return NAME;
+    }
+
+    @Override
+    public Optional<String> failoverObstacle() {
+        return Optional.of("it has no election");
     }
 
     @Override

@@ -27,6 +27,11 @@ public record RemoteCandidate(Candidate candidate, Function<NodeSpec, List<Strin
     }
 
     @Override
+    public Optional<Connection> connectToAll(NodeSpec leader, List<NodeSpec> all) {
+        return candidate.connectToAll(leader, all);
+    }
+
+    @Override
     public Node start(NodeSpec spec) throws IOException {
         return new RemoteNode(command.apply(spec));
     }

@@ -36,6 +36,7 @@ import picocli.CommandLine.Spec;
             StoredCommand.class,
             BusyCommand.class,
             CatchUpCommand.class,
+            FailoverCommand.class,
             MicroCommand.class
         })
 public final class BenchCommand implements Callable<Integer> {
@@ -138,16 +139,9 @@ public final class BenchCommand implements Callable<Integer> {
         Mistakes.checkSeconds(seconds());
         UsageException.check(warmup() >= 0, "--warmup must be 0 or more, not " + warmup);
         List<String> candidates = candidates();
-        try (Claim claim = claim()) {
+        try (Claim claim = Claim.demand(directory)) {
             return measure(candidates, claim.directory());
         }
-    }
-
-    private Claim claim() throws IOException {
-        return Claim.on(directory)
-                .orElseThrow(() -> new UsageException("another run measures in " + directory
-                        + ", and two runs at the same time would distort each other;"
-                        + " wait until it ends, or choose another --directory"));
     }
 
     private int measure(List<String> candidates, Path logs) throws IOException {

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.run;
 
+import io.quorate.cli.UsageException;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -32,6 +33,14 @@ record Claim(Path directory, FileChannel file) implements AutoCloseable {
         }
         file.close();
         return Optional.empty();
+    }
+
+    /** Locks a directory like {@link #on}, or refuses the run. */
+    static Claim demand(Path directory) throws IOException {
+        return on(directory)
+                .orElseThrow(() -> new UsageException("another run measures in " + directory
+                        + ", and two runs at the same time would distort each other;"
+                        + " wait until it ends, or choose another --directory"));
     }
 
     private static boolean isLocked(FileChannel file) throws IOException {

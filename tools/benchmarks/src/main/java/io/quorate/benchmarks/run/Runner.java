@@ -47,8 +47,12 @@ final class Runner {
     record Settings(int rounds, long millis, long warmupMillis, String heap, Path directory) {
         Watchdog.Limits limits(int loads) {
             Duration planned = Trial.duration(Duration.ofMillis(warmupMillis), Duration.ofMillis(millis), loads);
-            return new Watchdog.Limits(planned.plus(GRACE), FREE_BYTES, System::nanoTime);
+            return Runner.limits(planned);
         }
+    }
+
+    static Watchdog.Limits limits(Duration planned) {
+        return new Watchdog.Limits(planned.plus(GRACE), FREE_BYTES, System::nanoTime);
     }
 
     /** A cell and its loads. */

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.run;
 
+import io.quorate.benchmarks.failover.Failover;
+import io.quorate.benchmarks.failover.Fault;
 import io.quorate.benchmarks.process.NodeProcess;
 import io.quorate.benchmarks.process.RemoteCandidate;
 import io.quorate.benchmarks.trial.Candidate;
@@ -23,6 +25,7 @@ final class TrialCommand implements Callable<Integer> {
     static final String MEASURED = "measured";
     static final String DONE = "done";
     static final String COMMANDS = "commands";
+    static final String PAUSE = "pause";
     static final String VOID = "void";
     static final String STEP = "step";
     static final String PROCESS = "process";
@@ -75,6 +78,9 @@ final class TrialCommand implements Callable<Integer> {
     @Option(names = "--heap", defaultValue = "512m")
     private String heap;
 
+    @Option(names = "--fault", description = "measure a failover, for at most --millis")
+    private Fault fault;
+
     @Override
     public Integer call() {
         PrintStream out = System.out;
@@ -98,9 +104,29 @@ final class TrialCommand implements Callable<Integer> {
         if (node > 0) {
             NodeSpec spec = new NodeSpec(node, ports, directory, !memory, port, delay);
             NodeProcess.serve(sized().start(spec), out);
+        } else if (fault != null) {
+            failOver(out);
         } else {
             Thread.currentThread().setName("client");
             measure(out);
+        }
+    }
+
+    /** Closes no replica, because a stopped one cannot answer. {@link #call} kills them all. */
+    private void failOver(PrintStream out) throws Exception {
+        Candidate named = sized();
+        Failover failover = new Failover(
+                named.startsProcesses() ? named : new RemoteCandidate(named, this::nodeCommand),
+                NodeSpec.all(replicas, directory, true));
+        step(out, "measuring the failover");
+        try {
+            double seconds = failover.measure(fault, Duration.ofMillis(warmupMillis), Duration.ofMillis(millis))
+                    .map(pause -> pause.toNanos() / 1e9)
+                    .orElse(Double.POSITIVE_INFINITY);
+            out.println(PAUSE + ": " + seconds);
+        } catch (IllegalStateException e) {
+            out.println(VOID + ": " + e.getMessage());
+            step(out, CLOSING);
         }
     }
 

@@ -60,7 +60,7 @@ final class TrialProcess {
 
     /** A trial that was already closing keeps its results or its reason, unless it ran out of memory. */
     private void judge(Optional<Watchdog.Stop> stop) {
-        boolean reported = counts() || step.equals(TrialCommand.CLOSING);
+        boolean reported = counts() || pause().isPresent() || step.equals(TrialCommand.CLOSING);
         if (!reported || stop.filter(Watchdog.Stop::outOfMemory).isPresent()) {
             String reason = stop.map(Watchdog.Stop::reason).orElse("the process ended early");
             results.clear();
@@ -87,6 +87,11 @@ final class TrialProcess {
     /** Returns the number of all commands, including the warm-up. */
     long commands() {
         return Long.parseLong(texts(TrialCommand.COMMANDS).get(0));
+    }
+
+    /** Returns the pause after a fault in seconds; infinite without a recovery, and empty if the trial is void. */
+    Optional<Double> pause() {
+        return texts(TrialCommand.PAUSE).stream().findFirst().map(Double::valueOf);
     }
 
     /** Returns the reasons for which the whole trial or some of its loads are void. */

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 
 /**
  * Kills the process of a trial and all its descendants when the trial misses its deadline, runs out of memory, or is
- * about to fill the disk.
+ * about to fill the disk. It also kills them when this JVM ends, because a stopped process does not react to Ctrl-C.
  *
  * <p>A lack of memory shows on standard error, which the replicas' processes share with the trial. An exit code would not
  * be enough: the JVM exits only for a full heap, not for direct memory, and candidates catch and log these errors.
@@ -70,10 +70,12 @@ final class Watchdog {
      */
     Optional<Stop> watch(Path log, Consumer<String> output) throws IOException {
         long begin = limits.clock.getAsLong();
+        Thread hook = new Thread(this::kill, "trial-end");
         try (PrintStream errors = new PrintStream(
                 Files.newOutputStream(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND),
                 true,
                 StandardCharsets.UTF_8)) {
+            Runtime.getRuntime().addShutdownHook(hook);
             Thread out = read(process.inputReader(StandardCharsets.UTF_8), output);
             Thread err = read(process.errorReader(StandardCharsets.UTF_8), line -> {
                 errors.println(line);
@@ -89,8 +91,18 @@ final class Watchdog {
             Uninterruptibles.joinUninterruptibly(err, LAST_OUTPUT);
         } finally {
             kill();
+            release(hook);
         }
         return Optional.ofNullable(stop.get());
+    }
+
+    /** Blocks if the JVM is ending, so that the run neither reports the killed trial nor starts another one. */
+    private static void release(Thread hook) {
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException ending) {
+            Uninterruptibles.awaitUninterruptibly(new CountDownLatch(1));
+        }
     }
 
     private static Thread read(BufferedReader stream, Consumer<String> lines) {

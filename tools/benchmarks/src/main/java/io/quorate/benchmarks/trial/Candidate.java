@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.trial;
 
+import java.util.List;
 import java.util.Optional;
 
 /** An implementation that the benchmark can measure. */
@@ -43,6 +44,21 @@ public interface Candidate {
      * @return the client, which the caller closes; empty if commands go directly to the leader's {@link Node}
      */
     default Optional<Connection> connect(NodeSpec leader) {
+        return Optional.empty();
+    }
+
+    /** Connects like {@link #connect}, with a client that can also reach the other replicas. */
+    default Optional<Connection> connectToAll(NodeSpec leader, List<NodeSpec> all) {
+        return connect(leader);
+    }
+
+    /** True if {@link #start} itself starts a process for the replica. */
+    default boolean startsProcesses() {
+        return false;
+    }
+
+    /** Tells why the candidate cannot replace a leader whose process has failed; empty if it can. */
+    default Optional<String> failoverObstacle() {
         return Optional.empty();
     }
 

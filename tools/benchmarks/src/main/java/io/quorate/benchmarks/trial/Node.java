@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.trial;
 
 import java.util.Map;
+import java.util.Optional;
 
 /** One replica of a candidate in this process. */
 public interface Node extends Target, AutoCloseable {
@@ -24,6 +25,11 @@ public interface Node extends Target, AutoCloseable {
      * @return the known counts
      */
     Map<Counter, Long> counts();
+
+    /** Returns the replica's own process; empty if the replica runs in this one. */
+    default Optional<ProcessHandle> process() {
+        return Optional.empty();
+    }
 
     @Override
     void close();

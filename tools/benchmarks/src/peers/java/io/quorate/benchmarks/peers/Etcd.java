@@ -15,6 +15,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -61,8 +62,21 @@ public final class Etcd implements Candidate {
         Optional<Relay> relay = leader.delay().isZero()
                 ? Optional.empty()
                 : Optional.of(Relay.to(URI.create(direct).getPort(), leader.delay()));
-        String endpoint = relay.map(delayed -> "http://127.0.0.1:" + delayed.port()).orElse(direct);
+        String endpoint =
+                relay.map(delayed -> "http://127.0.0.1:" + delayed.port()).orElse(direct);
         return Optional.of(new Remote(Client.builder().endpoints(endpoint).build(), relay));
+    }
+
+    /** Jetcd spreads its requests over all endpoints that it can reach. */
+    @Override
+    public Optional<Connection> connectToAll(NodeSpec leader, List<NodeSpec> all) {
+        String[] endpoints = all.stream().map(EtcdMember::endpoint).toArray(String[]::new);
+        return Optional.of(new Remote(Client.builder().endpoints(endpoints).build(), Optional.empty()));
+    }
+
+    @Override
+    public boolean startsProcesses() {
+        return true;
     }
 
     private record Remote(Client client, Optional<Relay> relay) implements Connection {

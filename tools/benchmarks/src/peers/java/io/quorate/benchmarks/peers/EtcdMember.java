@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -70,10 +71,15 @@ final class EtcdMember implements Node {
     }
 
     @Override
+    public Optional<ProcessHandle> process() {
+        return Optional.of(process.toHandle());
+    }
+
+    @Override
     public boolean leads() {
         if (!process.isAlive()) {
-            throw new IllegalStateException(
-                    "etcd has ended with exit code " + process.exitValue() + "; see trials.log in the directory of the logs");
+            throw new IllegalStateException("etcd has ended with exit code " + process.exitValue()
+                    + "; see trials.log in the directory of the logs");
         }
         try {
             StatusResponse status = observer.getMaintenanceClient()

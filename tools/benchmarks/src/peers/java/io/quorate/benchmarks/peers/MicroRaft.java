@@ -65,6 +65,11 @@ public final class MicroRaft implements Candidate {
     }
 
     @Override
+    public Optional<String> failoverObstacle() {
+        return Optional.of("it has no transport between processes");
+    }
+
+    @Override
     public Node start(NodeSpec spec) throws IOException {
         return new Member(spec, payload);
     }
