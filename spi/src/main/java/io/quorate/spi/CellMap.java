@@ -48,12 +48,7 @@ final class CellMap extends AbstractMap<Cell, byte[]> {
 
     @Override
     public byte[] get(Object key) {
-        for (int i = 0; i < CELLS.length; i++) {
-            if (CELLS[i] == key) {
-                return contents[i];
-            }
-        }
-        return null;
+        return key instanceof Cell cell ? contents[cell.ordinal()] : null;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.internal.component;
 import io.quorate.internal.lanes.Guard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Passes each event of the life cycle to all components of a replica, in their order. Owned by the loop. */
@@ -54,7 +55,10 @@ public final class Components {
     public List<Note> notes() {
         List<Note> notes = new ArrayList<>();
         for (int i = 0; i < all.size(); i++) {
-            all.get(i).component.healthNote().ifPresent(notes::add);
+            Optional<Note> note = all.get(i).component.healthNote();
+            if (note.isPresent()) {
+                notes.add(note.get());
+            }
         }
         return notes;
     }

@@ -25,6 +25,9 @@ public record Note(String source, String text) {
 
     /** Joins notes to the detail of the health. */
     public static String join(List<Note> notes) {
+        if (notes.isEmpty()) {
+            return "";
+        }
         return notes.stream()
                 .sorted(Comparator.comparingInt(Note::rank))
                 .map(Note::text)

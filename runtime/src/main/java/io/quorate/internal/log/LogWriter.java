@@ -239,8 +239,9 @@ public final class LogWriter implements Component {
 
     /** Lets requests wait, so that they share a sync with later ones, or lets them go. */
     public void hold(boolean holds) {
+        boolean isReleased = isHeld && !holds;
         isHeld = holds;
-        if (!failed) {
+        if (isReleased && !failed) {
             next();
         }
     }

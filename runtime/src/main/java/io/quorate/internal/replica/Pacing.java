@@ -147,13 +147,16 @@ final class Pacing implements Component {
 
     /** Keeps the write of a turn from beginning before {@link #releaseWrite}. That of a new promise never waits. */
     void holdWrite(Status status) {
-        boolean goesOnLeading =
-                status.role() == Role.LEADER && status.promised().equals(promised);
-        writer.hold(goesOnLeading && failingAlone != FailingAlone.NONE);
+        if (failingAlone != FailingAlone.NONE) {
+            writer.hold(status.role() == Role.LEADER && status.promised().equals(promised));
+        }
     }
 
     /** Lets new entries wait for the leader's verdict, which would otherwise need a sync of its own on each replica. */
     void releaseWrite(Status status) {
+        if (failingAlone == FailingAlone.NONE) {
+            return;
+        }
         holds = !isOverdue && (holds || status.last() > last) && failingAlone.awaitsOwnVerdict();
         isOverdue = false;
         last = status.last();

@@ -61,9 +61,13 @@ final class KeptCommands {
 
     /** Lets go as many commands as the window has room for. */
     void release(long now) {
-        int micros = kept.isEmpty() && underWay.isEmpty() ? 0 : open.counters().micros();
+        long first = underWay.isEmpty() ? 0 : open.first();
+        if (kept.isEmpty() && (underWay.isEmpty() || underWay.peek().sequence >= first)) {
+            return;
+        }
+        int micros = open.counters().micros();
         int before = underWay.size();
-        for (long first = open.first(); !underWay.isEmpty() && underWay.peek().sequence < first; ) {
+        while (!underWay.isEmpty() && underWay.peek().sequence < first) {
             Pending ended = underWay.remove();
             if (ended.exposed && ended.deadline > now) {
                 long took = Integer.toUnsignedLong(micros - ended.released);

@@ -18,7 +18,8 @@ final class Cells {
     static long size(Map<Cell, byte[]> cells) {
         long size = 0;
         for (Cell cell : ALL) {
-            size += cells.containsKey(cell) ? HEAD + cells.get(cell).length : 0;
+            byte[] content = cells.get(cell);
+            size += content == null ? 0 : HEAD + content.length;
         }
         return size;
     }

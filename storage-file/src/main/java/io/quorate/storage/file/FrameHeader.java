@@ -124,19 +124,13 @@ record FrameHeader(Kind kind, long sequence, long truncateFrom, Mark base, long 
 
     private static int checksum(ByteBuffer bytes, int start, SegmentHeader segment, long offset) {
         CRC32C checksum = new CRC32C();
-        add(checksum, segment.salt());
-        add(checksum, segment.number());
-        add(checksum, offset);
+        ByteBuffer place = ByteBuffer.allocate(3 * Long.BYTES);
+        checksum.update(
+                place.putLong(segment.salt()).putLong(segment.number()).putLong(offset).array());
         int position = bytes.position();
         int limit = bytes.limit();
         checksum.update(bytes.limit(start + BYTES).position(start + 4));
         bytes.limit(limit).position(position);
         return (int) checksum.getValue();
-    }
-
-    private static void add(CRC32C checksum, long number) {
-        for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
-            checksum.update((int) (number >>> shift));
-        }
     }
 }
