@@ -254,7 +254,7 @@ class AutopilotTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
-    void theTimeWithoutAQuorumEvictsNobody(String protocol) {
+    void theTimeWithoutAQuorumEvictsNobody(String protocol) throws IOException {
         // The standby needs less than replace-after to get steady again, so only the silence decides.
         fleet = new Fleet(
                 SimSetup.of(factory(protocol), 1),
@@ -271,7 +271,11 @@ class AutopilotTest {
 
         cluster.restart(others.get(0));
         within(10_000, () -> Fleet.serves(cluster.node(leader)));
-        cluster.runFor(14_000);
+        cluster.runFor(2_000);
+        // The restarted voter may have won the election, but only the former leader has seen the whole silence.
+        SimOperator.at(cluster, leader).change(new ChangeRequest.TransferLeadership(NodeId.of(leader)), step -> {});
+        cluster.runFor(12_000);
+        assertThat(leader()).isEqualTo(leader);
         cluster.restart(others.get(1));
 
         cluster.runFor(LATE_MILLIS);
