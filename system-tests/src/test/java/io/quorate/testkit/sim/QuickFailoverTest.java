@@ -10,6 +10,7 @@ import io.quorate.ble.BleSettings;
 import io.quorate.omnipaxos.OmniPaxosFactory;
 import io.quorate.omnipaxos.OmniPaxosSettings;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.BusyCluster.Bills;
 import io.quorate.testkit.sim.BusyCluster.Shape;
 import io.quorate.testkit.sim.BusyCluster.Touch;
@@ -76,7 +77,8 @@ class QuickFailoverTest {
         "omnipaxos, 150, 1",
         "raft, 150, 1",
         "omnipaxos, 0, 50",
-        "raft, 0, 50"
+        "raft, 0, 50",
+        "raft, 0, 200"
     })
     void aLongLinkOrASlowDiskDelaysNoFailover(String protocol, int roundTripMillis, int slowness) {
         Consumer<SimCluster> slow = cluster -> cluster.names().forEach(node -> {
@@ -178,5 +180,47 @@ class QuickFailoverTest {
         }
 
         assertThat(cluster.leaderships()).isEqualTo(before);
+    }
+
+    /** The usual timeouts outlast short cuts of all links, and longer cuts of one link. */
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, 2, 200", "raft, 2, 200", "omnipaxos, 1, 900", "raft, 1, 900"})
+    void aHealthyLeaderStaysWhileItsLinksFlap(String protocol, int links, int longestMillis) {
+        SimCluster cluster = serving(setup(protocol, 1), any -> {});
+        String leader = cluster.leader().orElseThrow();
+        int before = cluster.leaderships();
+        Randomness random = Randomness.of(1, "flaps");
+
+        for (int round = 0; round < 20; round++) {
+            for (String follower : cluster.others(leader).subList(0, links)) {
+                List<String> link = List.of(leader, follower);
+                cluster.begin(new Fault(0, Kind.RESET, 1, link, 0));
+                cluster.begin(new Fault(0, Kind.CUT_LINK, random.between(20, longestMillis), link, 0));
+            }
+            cluster.runFor(random.between(1_000, 1_500));
+        }
+
+        assertThat(cluster.leaderships()).isEqualTo(before);
+    }
+
+    private static long framesWhileTheLeaderIsLate(String protocol, boolean refusesOne) {
+        SimCluster cluster = serving(setup(protocol, 1), any -> {});
+        NodeId leader = NodeId.of(cluster.leader().orElseThrow());
+        long before = cluster.traffic().frames();
+        cluster.world.network.holdFrames(leader, 400_000);
+        cluster.world.network.refuse(
+                leader, NodeId.of(cluster.others(leader.text()).get(0)), refusesOne);
+        cluster.runFor(400);
+        return cluster.traffic().frames() - before;
+    }
+
+    /** The leader's answer is late, so only the missing witnesses stop the follower. A core that hurries sends more frames. */
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aFollowerDoesNotHurryWithoutWitnesses(String protocol) {
+        int suspicionsAndAnswers = 4;
+
+        assertThat(framesWhileTheLeaderIsLate(protocol, true))
+                .isLessThanOrEqualTo(framesWhileTheLeaderIsLate(protocol, false) + suspicionsAndAnswers);
     }
 }
