@@ -53,6 +53,22 @@ public final class FaultPlan {
         return new FaultPlan(seed, nodes, horizonMillis, files).grow();
     }
 
+    /** Creates the plan of a seed for a search. A third of its crashes are dead machines, but never the first one. */
+    static List<Fault> withDeadMachines(long seed, List<String> nodes, long horizonMillis, boolean files) {
+        Randomness random = Randomness.of(seed, "dead machines");
+        List<Fault> faults = new ArrayList<>();
+        boolean hasCrash = false;
+        for (Fault fault : of(seed, nodes, horizonMillis, files)) {
+            boolean isCrash = fault.kind() == Kind.CRASH;
+            faults.add(
+                    isCrash && hasCrash && random.below(3) == 0
+                            ? new Fault(fault.atMillis(), Kind.DEAD_MACHINE, fault.forMillis(), fault.targets(), 0)
+                            : fault);
+            hasCrash |= isCrash;
+        }
+        return List.copyOf(faults);
+    }
+
     private List<Fault> grow() {
         List<Kind> kinds = selection();
         long count = random.between(FEWEST, storm ? MOST_IN_STORM : MOST_IN_CALM);

@@ -192,7 +192,7 @@ final class LifeTrouble {
         // A plan needs two names. A fault of a node that is gone does not happen.
         List<String> names =
                 Stream.concat(cluster.names().stream(), Stream.of("gone")).toList();
-        List<Fault> plan = FaultPlan.of(random.nextLong(), names, horizon, false);
+        List<Fault> plan = FaultPlan.withDeadMachines(random.nextLong(), names, horizon, false);
         long begin = cluster.nowMillis();
         long delay = 0;
         for (Fault fault : random.some(plan, (int) random.between(1, MOST_FAULTS))) {

@@ -64,7 +64,7 @@ public final class Simulation extends RandomScenario {
         super(setup.seed(), "snapshots", random -> setup);
         sessions = new SimSessions(cluster);
         victim = cluster.names().get(0);
-        plan = FaultPlan.of(
+        plan = FaultPlan.withDeadMachines(
                 setup.seed(), cluster.names(), HORIZON_MILLIS, setup.files().isPresent());
         chosen = new TreeSet<>(faults);
         if (faults.isEmpty()) {

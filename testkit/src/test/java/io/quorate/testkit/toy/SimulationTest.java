@@ -9,6 +9,7 @@ import io.quorate.spi.Message;
 import io.quorate.spi.ProtocolSetup;
 import io.quorate.spi.ReadPermit;
 import io.quorate.testkit.internal.verdict.Verdicts;
+import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
 import io.quorate.testkit.sim.FaultPlan;
 import io.quorate.testkit.sim.Seeds;
@@ -48,6 +49,18 @@ class SimulationTest {
                             .hasSizeGreaterThanOrEqualTo(2);
                     assertThat(plan).allMatch(fault -> fault.atMillis() + fault.forMillis() <= 45_000);
                 });
+    }
+
+    @Test
+    void someCrashesOfASearchAreDeadMachines() {
+        List<List<Kind>> plans = LongStream.rangeClosed(1, 20)
+                .mapToObj(seed -> new Simulation(SimSetup.swarm(new ToyFactory(), seed)))
+                .map(search ->
+                        search.faults().values().stream().map(Fault::kind).toList())
+                .toList();
+
+        assertThat(plans).allMatch(kinds -> kinds.contains(Kind.CRASH));
+        assertThat(plans).filteredOn(kinds -> kinds.contains(Kind.DEAD_MACHINE)).hasSizeGreaterThan(5);
     }
 
     @Test
