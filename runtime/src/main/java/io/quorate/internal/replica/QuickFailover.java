@@ -18,8 +18,8 @@ import io.quorate.spi.support.Ticks;
 import java.net.ConnectException;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
@@ -55,6 +55,9 @@ final class QuickFailover implements Component {
     /** An ending process may close its port a moment after its connections. */
     private static final int PROBES = 3;
 
+    /** The time for which each tick measures the round trips again. */
+    private static final int MEASURING_TICKS = Ticks.ofMillis(200);
+
     /** After this time, the usual timeouts do the work. */
     private static final int LONGEST_TICKS = Ticks.ofMillis(2_000);
 
@@ -64,17 +67,20 @@ final class QuickFailover implements Component {
     /** A leader to which the connection has ended. */
     private static final class Suspect {
         final Hello process;
-        final Set<NodeId> witnesses = new TreeSet<>();
+        /** The shortest round trip to each witness. The first one includes the time to load and interpret the code. */
+        final Map<NodeId, Long> witnesses = new TreeMap<>();
+
         int probes;
         int ticks;
         int extraTicks;
 
+        /** The time at which the leader was asked if it still runs. */
+        long askedAt;
+
         /** The time until which the leader may still answer; 0 while its address has not refused. */
         long answersUntil;
 
-        /** The longest round trip to a witness, and the longest sync of these voters. */
-        long tripMicros;
-
+        /** The longest sync of this node and the witnesses. */
         long syncMicros;
 
         Suspect(Hello process) {
@@ -165,7 +171,18 @@ final class QuickFailover implements Component {
     }
 
     private void refused(Suspect leader, long probeMicros) {
-        leader.answersUntil = micros() + Math.max(TICK_MICROS, probeMicros);
+        if (leader.answersUntil == 0) {
+            ask(leader);
+        }
+        leader.answersUntil = Math.min(leader.answersUntil, leader.askedAt + Math.max(TICK_MICROS, probeMicros));
+        if (probeMicros > TICK_MICROS && leader.probes < PROBES) {
+            probe(leader); // The first probe of a process takes much longer than its round trip.
+        }
+    }
+
+    private void ask(Suspect leader) {
+        leader.askedAt = micros();
+        leader.answersUntil = Long.MAX_VALUE;
         leader.syncMicros = ownSyncMicros();
         outbox.reply(leader.process, suspicion(leader));
         epoch.active()
@@ -188,7 +205,7 @@ final class QuickFailover implements Component {
         if (same.isPresent() || told.leader().equals(self)) {
             outbox.tell(from.node(), new Witness(told.leader(), told.sentMicros(), ownSyncMicros()));
         }
-        same.filter(leader -> !leader.witnesses.contains(from.node()) && leader.ticks < LONGEST_TICKS)
+        same.filter(leader -> !leader.witnesses.containsKey(from.node()) && leader.ticks < LONGEST_TICKS)
                 .ifPresent(leader -> outbox.tell(from.node(), suspicion(leader)));
     }
 
@@ -201,8 +218,8 @@ final class QuickFailover implements Component {
         refusing(told.leader()).ifPresent(leader -> {
             if (from.isSameStart(leader.process)) {
                 suspect = Optional.empty();
-            } else if (leader.witnesses.add(from.node())) {
-                leader.tripMicros = Math.max(leader.tripMicros, micros() - told.sentMicros());
+            } else {
+                leader.witnesses.merge(from.node(), micros() - told.sentMicros(), Math::min);
                 leader.syncMicros = Math.max(leader.syncMicros, told.syncMicros());
             }
         });
@@ -227,7 +244,8 @@ final class QuickFailover implements Component {
 
     private long speed(Suspect leader) {
         int timeoutTicks = idleTicks > 0 ? idleTicks + 1 : leader.ticks <= BLIND_TICKS ? USUAL_TIMEOUT_TICKS : 0;
-        long neededMicros = ROUND_TRIPS * (leader.tripMicros + leader.syncMicros) + TICK_MICROS;
+        long tripMicros = leader.witnesses.values().stream().reduce(0L, Math::max);
+        long neededMicros = ROUND_TRIPS * (tripMicros + leader.syncMicros) + TICK_MICROS;
         return Math.min(FASTEST, timeoutTicks * TICK_MICROS / neededMicros);
     }
 
@@ -237,6 +255,9 @@ final class QuickFailover implements Component {
             suspect = Optional.empty();
         } else if (isConfirmed(run.get(), leader)) {
             long speed = speed(leader);
+            if (speed < FASTEST && leader.ticks <= MEASURING_TICKS) {
+                leader.witnesses.keySet().forEach(witness -> outbox.tell(witness, suspicion(leader)));
+            }
             for (int i = 1; i < speed && lacksSuccessor(run.get(), leader); i++) {
                 run.get().protocol.tick();
                 leader.extraTicks++;
@@ -251,7 +272,7 @@ final class QuickFailover implements Component {
     private boolean isConfirmed(EpochRun run, Suspect leader) {
         Quorums quorums = run.configuration().quorums();
         long agreeing = 1
-                + leader.witnesses.stream().filter(run.configuration()::isVoter).count();
+                + leader.witnesses.keySet().stream().filter(run.configuration()::isVoter).count();
         return leader.answersUntil > 0
                 && micros() >= leader.answersUntil
                 && agreeing >= Math.max(quorums.prepare(), quorums.accept());

@@ -54,10 +54,18 @@ class QuickFailoverTest {
         String leader = cluster.leader().orElseThrow();
         long begin = cluster.nowMillis();
         cluster.begin(new Fault(0, fault, 60_000, List.of(leader), 0));
-        Operation next = cluster.propose(cluster.others(leader).get(0), "next");
-        cluster.await(() -> "a decision", next::isDecided, 10_000);
+        // A slow disk now and then stalls for longer than the deadline of a command.
+        for (int attempt = 1; !isDecided(cluster, cluster.others(leader).get(0), "attempt " + attempt); attempt++) {
+            assertThat(cluster.nowMillis() - begin).as("the time without a decision").isLessThan(10_000);
+        }
         cluster.checkHistory();
         return cluster.nowMillis() - begin;
+    }
+
+    private static boolean isDecided(SimCluster cluster, String node, String text) {
+        Operation command = cluster.propose(node, text);
+        cluster.await(() -> "an outcome", () -> command.outcome().isPresent(), 10_000);
+        return command.isDecided();
     }
 
     @ParameterizedTest
