@@ -47,6 +47,7 @@ final class CellMap extends AbstractMap<Cell, byte[]> {
     }
 
     @Override
+    @SuppressWarnings("EnumOrdinal") // The position in CELLS is never stored.
     public byte[] get(Object key) {
         return key instanceof Cell cell ? contents[cell.ordinal()] : null;
     }

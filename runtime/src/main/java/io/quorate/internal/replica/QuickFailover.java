@@ -16,9 +16,9 @@ import io.quorate.internal.wire.RuntimeMessage.Witness;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
 import java.net.ConnectException;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -272,7 +272,9 @@ final class QuickFailover implements Component {
     private boolean isConfirmed(EpochRun run, Suspect leader) {
         Quorums quorums = run.configuration().quorums();
         long agreeing = 1
-                + leader.witnesses.keySet().stream().filter(run.configuration()::isVoter).count();
+                + leader.witnesses.keySet().stream()
+                        .filter(run.configuration()::isVoter)
+                        .count();
         return leader.answersUntil > 0
                 && micros() >= leader.answersUntil
                 && agreeing >= Math.max(quorums.prepare(), quorums.accept());

@@ -62,12 +62,12 @@ final class KeptCommands {
     /** Lets go as many commands as the window has room for. */
     void release(long now) {
         long first = underWay.isEmpty() ? 0 : open.first();
-        if (kept.isEmpty() && (underWay.isEmpty() || underWay.peek().sequence >= first)) {
+        if (kept.isEmpty() && !hasEndedBefore(first)) {
             return;
         }
         int micros = open.counters().micros();
         int before = underWay.size();
-        while (!underWay.isEmpty() && underWay.peek().sequence < first) {
+        while (hasEndedBefore(first)) {
             Pending ended = underWay.remove();
             if (ended.exposed && ended.deadline > now) {
                 long took = Integer.toUnsignedLong(micros - ended.released);
@@ -79,6 +79,10 @@ final class KeptCommands {
         while (!kept.isEmpty() && underWay.size() < pressure.window()) {
             letGo(kept.remove(), micros);
         }
+    }
+
+    private boolean hasEndedBefore(long firstOpen) {
+        return !underWay.isEmpty() && underWay.peek().sequence < firstOpen;
     }
 
     private void letGo(Pending command, int micros) {

@@ -125,8 +125,10 @@ record FrameHeader(Kind kind, long sequence, long truncateFrom, Mark base, long 
     private static int checksum(ByteBuffer bytes, int start, SegmentHeader segment, long offset) {
         CRC32C checksum = new CRC32C();
         ByteBuffer place = ByteBuffer.allocate(3 * Long.BYTES);
-        checksum.update(
-                place.putLong(segment.salt()).putLong(segment.number()).putLong(offset).array());
+        checksum.update(place.putLong(segment.salt())
+                .putLong(segment.number())
+                .putLong(offset)
+                .array());
         int position = bytes.position();
         int limit = bytes.limit();
         checksum.update(bytes.limit(start + BYTES).position(start + 4));

@@ -22,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,13 +51,16 @@ class QuickFailoverTest {
 
     /** Returns the time from a fault of the leader to the next decision for a follower. */
     private static long pause(SimSetup setup, Kind fault, Consumer<SimCluster> prepare) {
+        return pause(setup, fault, prepare, 1);
+    }
+
+    private static long pause(SimSetup setup, Kind fault, Consumer<SimCluster> prepare, int attempts) {
         SimCluster cluster = serving(setup, prepare);
         String leader = cluster.leader().orElseThrow();
         long begin = cluster.nowMillis();
         cluster.begin(new Fault(0, fault, 60_000, List.of(leader), 0));
-        // A slow disk now and then stalls for longer than the deadline of a command.
         for (int attempt = 1; !isDecided(cluster, cluster.others(leader).get(0), "attempt " + attempt); attempt++) {
-            assertThat(cluster.nowMillis() - begin).as("the time without a decision").isLessThan(10_000);
+            assertThat(attempt).as("commands without a decision").isLessThan(attempts);
         }
         cluster.checkHistory();
         return cluster.nowMillis() - begin;
@@ -85,8 +89,7 @@ class QuickFailoverTest {
         "omnipaxos, 150, 1",
         "raft, 150, 1",
         "omnipaxos, 0, 50",
-        "raft, 0, 50",
-        "raft, 0, 200"
+        "raft, 0, 50"
     })
     void aLongLinkOrASlowDiskDelaysNoFailover(String protocol, int roundTripMillis, int slowness) {
         Consumer<SimCluster> slow = cluster -> cluster.names().forEach(node -> {
@@ -97,6 +100,16 @@ class QuickFailoverTest {
         assertThat(median(seed -> pause(setup(protocol, seed), Kind.CRASH, slow)))
                 .as("the pause, which differs by chance where the core does not hurry at all")
                 .isLessThan(median(seed -> pause(setup(protocol, seed), Kind.DEAD_MACHINE, slow)) * 11 / 10);
+    }
+
+    /** Such a disk now and then stalls for longer than the deadline of a command, which is then repeated. */
+    @Test
+    void aDiskThatIsAsSlowAsTheTimeoutsIsNotHurried() {
+        Consumer<SimCluster> slow = cluster ->
+                cluster.names().forEach(node -> cluster.node(node).disk.slowness(200));
+
+        assertThat(median(seed -> pause(setup("raft", seed), Kind.CRASH, slow, 5)))
+                .isLessThan(median(seed -> pause(setup("raft", seed), Kind.DEAD_MACHINE, slow, 5)) * 11 / 10);
     }
 
     private static long pauseOf(String protocol, long seed, Function<Client<Shop>, CompletableFuture<?>> call) {
