@@ -157,12 +157,20 @@ final class QuickFailover implements Component {
             }
             if (failure == null ? !there.isSameStart(leader.process) : isRefusal(failure)) {
                 refused(leader, micros() - began);
-            } else if (failure != null && leader.probes < PROBES) {
-                probe(leader);
-            } else {
+            } else if (failure == null) {
                 suspect = Optional.empty();
+            } else if (leader.answersUntil == 0) {
+                unanswered(leader);
             }
         });
+    }
+
+    private void unanswered(Suspect leader) {
+        if (leader.probes < PROBES) {
+            probe(leader);
+        } else {
+            suspect = Optional.empty();
+        }
     }
 
     private static boolean isRefusal(Throwable failure) {
