@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * Connects to a cluster from a process that is no member. It needs no port, directory or configuration file. Immutable.
@@ -57,13 +58,18 @@ public final class Clients {
                 .flatMap(text ->
                         Arrays.stream(Objects.requireNonNull(text, "address").split("[,\\s\\h]", -1)))
                 .filter(address -> !address.isBlank())
-                .map(address -> HostPort.parse(address.strip()).toString())
+                .map(address -> normalized(address.strip()))
                 .distinct()
                 .toList();
         if (seeds.isEmpty()) {
             throw new IllegalArgumentException("a client needs the address of a node, for instance \"10.0.0.1:7400\"");
         }
         return new Clients(seeds, Optional.empty(), Duration.ofSeconds(5), Optional.empty());
+    }
+
+    private static String normalized(String address) {
+        OptionalInt group = HostPort.group(address);
+        return HostPort.ofNode(address) + (group.isPresent() ? "/" + group.getAsInt() : "");
     }
 
     /**

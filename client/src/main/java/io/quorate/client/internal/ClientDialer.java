@@ -44,7 +44,7 @@ public final class ClientDialer implements Dialer {
 
     @Override
     public Conversation dial(String address, Duration patience) throws IOException {
-        HostPort place = HostPort.parse(address);
+        HostPort place = HostPort.ofNode(address);
         InetAddress[] all;
         try {
             all = InetAddress.getAllByName(place.host());
@@ -54,7 +54,8 @@ public final class ClientDialer implements Dialer {
         int attempt = attempts.merge(address, ThreadLocalRandom.current().nextInt(), (last, first) -> last + 1);
         renew();
         InetAddress chosen = all[Math.floorMod(attempt, all.length)];
-        return ClientSocket.open(new InetSocketAddress(chosen, place.port()), patience, credentials);
+        return ClientSocket.open(
+                new InetSocketAddress(chosen, place.port()), HostPort.group(address), patience, credentials);
     }
 
     /** Keeps the present certificate if the files are unusable, because somebody may be writing them. */

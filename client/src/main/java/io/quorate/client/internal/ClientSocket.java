@@ -14,6 +14,7 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -22,6 +23,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.zip.CRC32C;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
@@ -30,6 +32,7 @@ import javax.net.ssl.SSLSocket;
  * The connection of a client to the transport {@code tcp}. It has the same bytes as that module, but needs no Netty:
  *
  * <pre>
+ * prefix:    int magic | int group, only at an address such as host:port/7, and before TLS
  * handshake: int magic | int format | int length | int checksum | body
  * frame:     int length | int checksum | byte kind | bytes
  * </pre>
@@ -38,6 +41,8 @@ import javax.net.ssl.SSLSocket;
  */
 final class ClientSocket implements Dialer.Conversation {
     private static final int MAGIC = 0x51554F52;
+    /** "QGRP". */
+    private static final int GROUP_MAGIC = 0x51475250;
     /** "CLI1". A node without clients refuses this format. */
     private static final int CLIENT_FORMAT = 0x434C4931;
 
@@ -45,6 +50,7 @@ final class ClientSocket implements Dialer.Conversation {
     private static final int MOST_HANDSHAKE_BYTES = 4096;
     private static final int WELCOME = 0;
     private static final int UNKNOWN_FORMAT = 1;
+    private static final int NO_GROUP = 8;
     private static final byte DATA = 1;
     private static final int BUFFER_BYTES = 16 << 10;
 
@@ -62,13 +68,21 @@ final class ClientSocket implements Dialer.Conversation {
     }
 
     /** Connects to a node. The patience counts for the connection, and again for each answer of the handshake. */
-    static ClientSocket open(InetSocketAddress address, Duration patience, Optional<Credentials> credentials)
+    static ClientSocket open(
+            InetSocketAddress address, OptionalInt group, Duration patience, Optional<Credentials> credentials)
             throws IOException {
         HandshakeSocket plain = new HandshakeSocket();
         try {
             plain.setTcpNoDelay(true);
             plain.connect(address, (int) patience.toMillis());
             plain.setSoTimeout((int) patience.toMillis());
+            if (group.isPresent()) {
+                ByteBuffer prefix = ByteBuffer.allocate(2 * Integer.BYTES);
+                plain.getOutputStream()
+                        .write(prefix.putInt(GROUP_MAGIC)
+                                .putInt(group.getAsInt())
+                                .array());
+            }
             ClientSocket opened = new ClientSocket(
                     plain, credentials.isPresent() ? credentials.get().over(plain) : plain);
             opened.knock();
@@ -111,7 +125,10 @@ final class ClientSocket implements Dialer.Conversation {
         }
         WireInput answer = new WireInput(checked(in.readInt(), MOST_HANDSHAKE_BYTES));
         int code = answer.number(Integer.MAX_VALUE);
-        if (code != WELCOME) {
+        if (code == NO_GROUP) {
+            // As for a closed port, the replica may be about to start.
+            throw new ConnectException(ForeignText.line(answer.text(MOST_HANDSHAKE_BYTES)));
+        } else if (code != WELCOME) {
             throw new RefusedException(
                     code == UNKNOWN_FORMAT
                             ? ClientDialer.OLD_RELEASE

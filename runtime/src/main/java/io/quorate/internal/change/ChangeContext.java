@@ -1,6 +1,7 @@
 package io.quorate.internal.change;
 
 import io.quorate.api.Configuration;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.wire.RuntimeMessage.OfChange;
@@ -9,12 +10,15 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Protocol;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy;
+import io.quorate.spi.support.HostPort;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +33,7 @@ import java.util.function.Supplier;
  * @param core returns the protocol core of the current epoch
  * @param tell sends a request to the leader, which may be this replica
  * @param probes connects to an address once, and asks which node listens there; the result arrives on the loop
+ * @param predatesGroups true for a member that is known to run a release before 0.4.0
  * @param firstMembers the names under {@code members} in the settings of this node
  */
 public record ChangeContext(
@@ -40,6 +45,7 @@ public record ChangeContext(
         Supplier<Protocol> core,
         BiConsumer<NodeId, OfChange> tell,
         Function<String, CompletionStage<Hello>> probes,
+        Predicate<Member> predatesGroups,
         Set<NodeId> firstMembers) {
     /**
      * The state of the cluster, as far as a replica knows it.
@@ -68,6 +74,19 @@ public record ChangeContext(
      */
     public Admission answer(OfChange request) {
         return new ChangeIntake(this).answer(request);
+    }
+
+    /** Returns the reason against a new address with the number of a group, if a member could not dial it. */
+    Optional<String> unreadableAddress(Configuration next) {
+        List<NodeId> old =
+                next.members().stream().filter(predatesGroups).map(Member::id).toList();
+        return next.members().stream()
+                .filter(member -> !old.isEmpty() && !newest().members().contains(member))
+                .map(Member::address)
+                .filter(address -> HostPort.group(address).isPresent())
+                .findFirst()
+                .map(address -> "the address " + address + " has the number of a group, which releases before 0.4.0"
+                        + " cannot dial; first upgrade " + old);
     }
 
     long epoch() {

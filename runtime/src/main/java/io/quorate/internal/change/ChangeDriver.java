@@ -109,7 +109,7 @@ public final class ChangeDriver {
             }
         }
         boolean isIdle = open().isEmpty() && ConfigurationProposal.isInForce(replica, newest);
-        if (isIdle && !next.equals(newest)) {
+        if (isIdle && !next.equals(newest) && replica.unreadableAddress(next).isEmpty()) {
             ConfigurationRequest request = new ConfigurationRequest(number(), next);
             replica.leader().ifPresent(leader -> replica.ask(leader, request));
         }

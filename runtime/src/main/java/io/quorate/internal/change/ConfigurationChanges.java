@@ -9,6 +9,7 @@ import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
+import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.AutopilotSettings;
 import io.quorate.internal.setup.ReplicaParts;
@@ -54,6 +55,7 @@ public final class ConfigurationChanges implements Component {
             NodeId self,
             CurrentEpoch epoch,
             PeerReports peerReports,
+            PeerReleases releases,
             ConnectedNodes connected,
             PeerConnections connections,
             Supplier<String> health) {
@@ -70,6 +72,7 @@ public final class ConfigurationChanges implements Component {
                 () -> epoch.get().protocol,
                 this::askLeader,
                 connections::probe,
+                releases::isKnownToBeOlder,
                 parts.settings().initialCluster().members().keySet());
         this.driver = new ChangeDriver(context);
         this.release = new LeadershipRelease(context, connected);

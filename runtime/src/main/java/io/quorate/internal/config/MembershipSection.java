@@ -61,7 +61,7 @@ record MembershipSection(Config config, SectionReader reader, Problems problems)
                 .flatMap(item -> Arrays.stream(item.split("[,;\\h\\v]")))
                 .map(MembershipSection::withoutBracketsOfList)
                 .filter(item -> !item.isEmpty())
-                .map(item -> new Settings(ConfigValueFactory.fromAnyRef(item).atKey(JOIN)).address(JOIN))
+                .map(item -> new Settings(ConfigValueFactory.fromAnyRef(item).atKey(JOIN)).nodeAddress(JOIN))
                 .distinct()
                 .toList();
         if (addresses.size() > MOST_ADDRESSES) {
@@ -177,7 +177,7 @@ record MembershipSection(Config config, SectionReader reader, Problems problems)
 
     /** Explains an address that cannot be looked up. A node with its directory, or with another address, works all the same. */
     private static Optional<String> impossibleHost(String address) {
-        Matcher foreign = NOT_IN_A_HOST.matcher(HostPort.parse(address).host());
+        Matcher foreign = NOT_IN_A_HOST.matcher(HostPort.ofNode(address).host());
         return foreign.find()
                 ? Optional.of(
                         "'" + ForeignText.cut(address) + "' leads to no node, because a host name cannot contain '"

@@ -24,9 +24,11 @@ import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.plugin.Plugin.Role;
+import io.quorate.spi.support.HostPort;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -123,12 +125,18 @@ final class PartsFactory {
                 draft.protocols,
                 storage.orElseThrow(),
                 transport.orElseThrow(),
-                new ThreadLanes(draft.settings.node().text(), transport.get().polled()),
+                new ThreadLanes(threadName(draft.settings), transport.get().polled()),
                 machine,
                 policy.orElseThrow(),
                 ClusterClock.Source.SYSTEM,
                 new SecureRandom()::nextLong,
                 observer);
+    }
+
+    /** Groups often share the name of the node. A log tells them apart by the names of their threads. */
+    private static String threadName(ReplicaSettings settings) {
+        OptionalInt group = HostPort.group(settings.address());
+        return settings.node() + (group.isPresent() ? "/" + group.getAsInt() : "");
     }
 
     /**

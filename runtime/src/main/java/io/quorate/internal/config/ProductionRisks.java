@@ -96,17 +96,21 @@ final class ProductionRisks {
                 .filter(ProductionRisks::isLoopback)
                 .count();
         boolean joins = cluster.members().isEmpty();
-        boolean isLocal = joins ? isLoopback(new Settings(config).address("address")) : local > 0;
+        boolean isLocal = joins ? isLoopback(new Settings(config).nodeAddress("address")) : local > 0;
         if (isLocal && (cluster.members().size() != 1 || config.hasPath(MembershipSection.VOTERS))) {
             add(
                     joins ? "address" : "members",
                     "only nodes on the same machine reach a loopback address such as 127.0.0.1; use addresses that all"
                             + " machines reach");
         }
-        checkCertificate(CertifiedName.node(cluster.cluster(), NodeId.of(config.getString("node"))), !isLocal);
+        NodeId node = NodeId.of(config.getString("node"));
+        String address = cluster.members().containsKey(node)
+                ? cluster.members().get(node)
+                : new Settings(config).nodeAddress("address");
+        checkCertificate(CertifiedName.node(cluster.cluster(), node), address, !isLocal);
     }
 
-    private void checkCertificate(CertifiedName self, boolean isRemote) {
+    private void checkCertificate(CertifiedName self, String address, boolean isRemote) {
         String key = "transport-tcp.tls.directory";
         String directory = config.hasPath(key) && !config.getString(key).isEmpty()
                 ? directory(key).toString()
@@ -114,7 +118,7 @@ final class ProductionRisks {
         if (!directory.isEmpty() && Files.notExists(Path.of(directory))) {
             add(key, "there is no such directory on this machine; a node does not start without it");
         } else if (!directory.isEmpty()) {
-            certificateProblem(Path.of(directory), self)
+            certificateProblem(Path.of(directory), self, address)
                     .ifPresent(text -> add(key, "the node would not start: " + text));
         } else if (isRemote && config.hasPath(key)) {
             add(
@@ -130,10 +134,10 @@ final class ProductionRisks {
         }
     }
 
-    private static Optional<String> certificateProblem(Path directory, CertifiedName self) {
+    private static Optional<String> certificateProblem(Path directory, CertifiedName self, String address) {
         try {
             CertifiedName found = Credentials.read(directory).name();
-            return found.equals(self)
+            return found.holdsFor(self, address)
                     ? Optional.empty()
                     : Optional.of("the certificate is for " + found + ", but this node is " + self
                             + "; make one with quorate certs");
@@ -143,7 +147,7 @@ final class ProductionRisks {
     }
 
     private static boolean isLoopback(String address) {
-        String host = HostPort.parse(address).host();
+        String host = HostPort.ofNode(address).host();
         return host.equals("localhost") || host.startsWith("127.") || host.equals("::1");
     }
 

@@ -160,7 +160,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
      * its own setting.
      */
     private Optional<String> address(Optional<NodeId> node, Map<NodeId, String> members) {
-        Optional<String> own = value(ADDRESS, Settings::address);
+        Optional<String> own = value(ADDRESS, Settings::nodeAddress);
         Optional<String> listed = node.map(members::get);
         if (!config.hasPath(ADDRESS)
                 && !problems.has(key(ADDRESS))
@@ -207,7 +207,7 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
         for (String name : listed.keySet()) {
             String key = "members." + ConfigUtil.joinPath(name);
             Optional<NodeId> node = node(key, name);
-            Optional<String> address = value(key, Settings::address);
+            Optional<String> address = value(key, Settings::nodeAddress);
             address.map(text -> holders.putIfAbsent(text.toLowerCase(Locale.ROOT), name))
                     .ifPresent(other -> problem(
                             key,

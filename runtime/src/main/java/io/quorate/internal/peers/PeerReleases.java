@@ -118,6 +118,11 @@ public final class PeerReleases {
         return nodes.entrySet().stream().anyMatch(one -> one.getKey().node().equals(node) && isRecent(one.getValue()));
     }
 
+    /** True if a member is heard, and runs a release before 0.4.0. */
+    public boolean isKnownToBeOlder(Member member) {
+        return of(member).isPresent() && !knowsMarker(member);
+    }
+
     private static boolean isRecent(Evidence evidence) {
         return evidence != null
                 && evidence.release

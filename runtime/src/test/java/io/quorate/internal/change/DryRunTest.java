@@ -66,6 +66,16 @@ class DryRunTest {
     }
 
     @Test
+    void theNumberOfAGroupNeedsARecentReleaseOnAllMembers() {
+        replica.older.add(NodeId.of("n3"));
+        assertThat(steps(new ChangeRequest.UpdateAddress(N2, "n2:7500"))).isNotEmpty();
+        ChangeRequest shared = new ChangeRequest.UpdateAddress(N2, "n2:7500/7");
+        refuses("cannot dial; first upgrade [n3]", shared);
+        replica.older.clear();
+        assertThat(steps(shared)).isNotEmpty();
+    }
+
+    @Test
     void aLearnerIsAddedAndRemovedOnce() {
         NodeId n4 = NodeId.of("n4");
         assertThat(steps(new ChangeRequest.RemoveLearner(n4))).containsExactly("nothing changes");

@@ -22,6 +22,7 @@ import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.spi.wire.MessageCodec;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,9 @@ final class FakeChangeContext {
         return wishes.get(wishes.size() - 1);
     }
 
+    /** The members that run a release before 0.4.0. */
+    final Set<NodeId> older = new HashSet<>();
+
     /** Returns what a change sees of this replica. */
     ChangeContext context(ReconfigurationPolicy policy) {
         return new ChangeContext(
@@ -83,6 +87,7 @@ final class FakeChangeContext {
                 () -> core,
                 this::asked,
                 this::probe,
+                member -> older.contains(member.id()),
                 Set.of(NodeId.of("listed")));
     }
 

@@ -86,9 +86,24 @@ public record Settings(Config config) {
      * @return {@code host:port}, without spaces and quotes around it; the name is not looked up
      */
     public String address(String key) {
+        return checked(key, HostPort::parse);
+    }
+
+    /**
+     * Reads the address of a node, which may end with the number of a group, as in {@code host:port/7}.
+     *
+     * @param key the key within the section
+     * @return the address; see {@link HostPort#ofNode}
+     * @since 0.4.0
+     */
+    public String nodeAddress(String key) {
+        return checked(key, HostPort::ofNode);
+    }
+
+    private String checked(String key, Function<String, HostPort> parser) {
         String text = TypedText.bare(config.getString(key));
         try {
-            HostPort.parse(text);
+            var unused = parser.apply(text);
             return text;
         } catch (IllegalArgumentException e) {
             throw new SettingException(key, e.getMessage());

@@ -1,6 +1,7 @@
 package io.quorate.spi.support;
 
 import io.quorate.spi.logging.ForeignText;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,6 +14,7 @@ import java.util.regex.Pattern;
 public record HostPort(String host, int port) {
     private static final String NAME = "[^\\[\\]\\s\\p{Cntrl}";
     private static final Pattern FORM = Pattern.compile("(?:\\[(" + NAME + "]+)]|(" + NAME + ":]+)):([0-9]{1,5})");
+    private static final Pattern GROUP = Pattern.compile("(.*:[0-9]+)/(0|[1-9][0-9]{0,3})");
 
     /**
      * Parses {@code host:port}. An IPv6 host is in brackets.
@@ -29,6 +31,41 @@ public record HostPort(String host, int port) {
                     + " \"10.0.0.1:7400\" or \"[fd00::1]:7400\", with a port of 1 to 65535");
         }
         return new HostPort(parts.group(1) == null ? parts.group(2) : parts.group(1), port);
+    }
+
+    /**
+     * Parses the address of a node, which may end with the number of a group: {@code host:port} or {@code host:port/7}.
+     * Groups in one process share a port.
+     *
+     * @param address the address
+     * @return its parts, without the {@linkplain #group number}
+     * @throws IllegalArgumentException with a sentence for the operator
+     * @since 0.4.0
+     */
+    public static HostPort ofNode(String address) {
+        Matcher parts = GROUP.matcher(address);
+        if (parts.matches()) {
+            return parse(parts.group(1));
+        }
+        int slash = address.lastIndexOf('/');
+        if (slash > 0 && FORM.matcher(address.substring(0, slash)).matches()) {
+            throw new IllegalArgumentException(
+                    "'" + ForeignText.cut(address) + "' is not host:port, and does not end"
+                            + " with the number of a group, as \"10.0.0.1:7400/7\" does; write 0 to 9999, without leading zeros");
+        }
+        return parse(address);
+    }
+
+    /**
+     * Returns the number at the end of an address such as {@code host:port/7}.
+     *
+     * @param address the address of a node
+     * @return 0 to 9999; empty if the node has a port to itself
+     * @since 0.4.0
+     */
+    public static OptionalInt group(String address) {
+        Matcher parts = GROUP.matcher(address);
+        return parts.matches() ? OptionalInt.of(Integer.parseInt(parts.group(2))) : OptionalInt.empty();
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.spi.tls;
 
 import io.quorate.api.NodeId;
+import io.quorate.spi.support.HostPort;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -58,6 +60,21 @@ public record CertifiedName(String cluster, Role role, String name) {
      */
     public static CertifiedName node(String cluster, NodeId node) {
         return new CertifiedName(cluster, Role.NODE, node.text());
+    }
+
+    /**
+     * Tells if a node may use a certificate with this name. A certificate for the cluster {@code shop} also holds for the
+     * cluster {@code shop/7}, but only at an address that ends with {@code /7}. So groups can share one certificate.
+     *
+     * @param node the name of the node, with the full name of its cluster
+     * @param address the address of the node
+     * @return true if the certificate is for this node
+     * @since 0.4.0
+     */
+    public boolean holdsFor(CertifiedName node, String address) {
+        OptionalInt group = HostPort.group(address);
+        return equals(node)
+                || (group.isPresent() && node.equals(new CertifiedName(cluster + "/" + group.getAsInt(), role, name)));
     }
 
     /**

@@ -87,7 +87,7 @@ abstract class TransportCase {
      * @throws IOException if it cannot listen
      */
     protected Closeable silentListener(String address) throws IOException {
-        HostPort place = HostPort.parse(address);
+        HostPort place = HostPort.ofNode(address);
         return new ServerSocket(place.port(), 1, InetAddress.getByName(place.host()));
     }
 

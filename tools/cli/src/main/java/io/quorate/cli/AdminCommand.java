@@ -359,7 +359,7 @@ final class AdminCommand extends CommandGroup {
 
     private static void checkAddress(String title, String text) {
         try {
-            HostPort.parse(text);
+            HostPort.ofNode(text);
         } catch (IllegalArgumentException e) {
             throw new UsageException(title + ": " + e.getMessage());
         }

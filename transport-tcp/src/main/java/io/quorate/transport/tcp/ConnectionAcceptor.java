@@ -56,7 +56,8 @@ final class ConnectionAcceptor {
         return transport.loop().acceptor().childHandler(new ChannelInitializer<Channel>() {
             @Override
             protected void initChannel(Channel channel) {
-                channel.pipeline().addLast(new IncomingConnection(transport, ConnectionAcceptor.this));
+                channel.pipeline()
+                        .addLast(new IncomingConnection(transport, ConnectionAcceptor.this, Optional.empty()));
             }
         });
     }
@@ -107,6 +108,9 @@ final class ConnectionAcceptor {
     private ToIntFunction<IncomingConnection> ranks() {
         Map<String, Integer> counts = ConnectionLimits.countByOwner(handshakes);
         return one -> {
+            if (one.isMisdirected()) {
+                return Integer.MAX_VALUE;
+            }
             int free = one.isFromHostOfPeer() ? FREE_HANDSHAKES_OF_PEERS : 0;
             return Math.max(TlsWorker.FIRST, counts.getOrDefault(one.owner(), 0) - free);
         };

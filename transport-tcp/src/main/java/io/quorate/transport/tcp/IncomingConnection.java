@@ -39,18 +39,27 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     /** The node at the other end; empty for a visitor. */
     private Optional<Hello> peer = Optional.empty();
 
+    /** The answer to any handshake, if the connection is not meant for this node. */
+    private Optional<Handshake.Refused> misdirected;
+
     private boolean hasReadFirstByte;
     private boolean isFromHostOfPeer;
     private boolean isClient;
 
-    IncomingConnection(TransportContext transport, ConnectionAcceptor acceptor) {
+    IncomingConnection(
+            TransportContext transport, ConnectionAcceptor acceptor, Optional<Handshake.Refused> misdirected) {
         super(transport);
+        this.misdirected = misdirected;
         this.acceptor = acceptor;
     }
 
     /** Returns the node at the other end, after an accepted handshake. */
     Optional<Hello> peer() {
         return peer;
+    }
+
+    boolean isMisdirected() {
+        return misdirected.isPresent();
     }
 
     boolean isOpen() {
@@ -97,8 +106,14 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         ByteBuf bytes = (ByteBuf) message;
-        boolean isFirst = !hasReadFirstByte;
-        hasReadFirstByte = true;
+        if (!hasReadFirstByte
+                && bytes.readableBytes() >= GroupPrefix.BYTES
+                && bytes.getInt(bytes.readerIndex()) == GroupPrefix.MAGIC) {
+            misdirected = Optional.of(GroupPrefix.NEEDLESS);
+            bytes.skipBytes(GroupPrefix.BYTES);
+        }
+        boolean isFirst = !hasReadFirstByte && bytes.isReadable();
+        hasReadFirstByte |= isFirst;
         if (isFirst
                 && transport().tls().isPresent()
                 && bytes.getByte(bytes.readerIndex()) == HandshakeReader.TLS_HANDSHAKE) {
@@ -118,7 +133,9 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     @Override
     void introduced(int format, byte[] body) {
         isClient = format == Handshake.CLIENT_FORMAT;
-        if (!isEncrypted() && !transport().acceptsPlain()) {
+        if (misdirected.isPresent()) {
+            farewell(misdirected.get());
+        } else if (!isEncrypted() && !transport().acceptsPlain()) {
             refuse(RefusalReason.NOT_CERTIFIED, "it accepts only connections with TLS: " + adviceForTls(format, body));
         } else if (isClient) {
             knockedAsClient();
@@ -144,7 +161,7 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
     }
 
     private void knockedAsClient() {
-        String cluster = transport().self().cluster();
+        String cluster = transport().certifiedCluster();
         if (isEncrypted() && (client().isEmpty() || !certified().get().cluster().equals(cluster))) {
             refuse(
                     RefusalReason.NOT_CERTIFIED,
@@ -163,7 +180,11 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
         }
         Handshake.Greeting greeting = Handshake.greeting(body);
         Hello hello = greeting.hello();
-        mismatch(CertifiedName.node(hello.cluster(), hello.node()))
+        // Another group has a valid certificate, but the wrong cluster.
+        String shared = transport().certifiedCluster();
+        boolean isGroup =
+                !shared.equals(transport().self().cluster()) && hello.cluster().startsWith(shared + "/");
+        mismatch(CertifiedName.node(isGroup ? shared : hello.cluster(), hello.node()))
                 .map(why -> new Handshake.Refused(RefusalReason.NOT_CERTIFIED, why))
                 .or(() -> acceptor.judge(greeting, this))
                 .ifPresentOrElse(this::refuse, () -> admit(hello));
@@ -171,12 +192,13 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
 
     private void knocked(Handshake.Knock knock) {
         String cluster = transport().self().cluster();
-        if (isEncrypted() && !certified().map(CertifiedName::cluster).equals(Optional.of(cluster))) {
+        String owner = transport().certifiedCluster();
+        if (isEncrypted() && !certified().map(CertifiedName::cluster).equals(Optional.of(owner))) {
             refuse(RefusalReason.NOT_CERTIFIED, "the certificate is not for its cluster");
         } else if (isEncrypted() && knock.stays() && administrator().isEmpty()) {
             refuse(
                     RefusalReason.NO_VISITOR,
-                    "only administrators may administer it, with a certificate for quorate://" + cluster
+                    "only administrators may administer it, with a certificate for quorate://" + owner
                             + "/admin/NAME, not for " + certified().get());
         } else if (knock.stays()) {
             acceptor.visits().judge(this).ifPresentOrElse(this::refuse, this::receive);

@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Resolves the listening address, and explains to the operator why a node cannot listen there. */
 final class ListenAddress {
@@ -16,7 +17,7 @@ final class ListenAddress {
     static InetSocketAddress place(String address) throws IOException {
         HostPort place;
         try {
-            place = HostPort.parse(address);
+            place = HostPort.ofNode(address);
         } catch (IllegalArgumentException e) {
             throw unusable("cannot listen: " + e.getMessage(), e);
         }
@@ -26,6 +27,16 @@ final class ListenAddress {
                     "cannot listen at " + place + ": the name '" + place.host() + "' cannot be looked up");
         }
         return found;
+    }
+
+    /** Returns the number of a node's group. The setting {@code bind} may repeat it. */
+    static OptionalInt group(String address, Optional<String> bind) throws BindException {
+        OptionalInt own = HostPort.group(address);
+        if (bind.map(HostPort::group).filter(OptionalInt::isPresent).orElse(own).equals(own)) {
+            return own;
+        }
+        throw new BindException("cannot listen at " + bind.get() + ": the address of this node, " + address
+                + ", decides the number of its group; remove the number from transport-tcp.bind");
     }
 
     /** Returns a warning if other machines may connect without TLS. */

@@ -7,6 +7,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.ForeignText;
+import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertifiedName;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -48,6 +49,7 @@ final class OutgoingConnection extends Connection {
     public void handlerAdded(ChannelHandlerContext context) {
         super.handlerAdded(context);
         transport().tls().filter(tls -> !isPlain).ifPresent(tls -> encrypt(tls, true, TlsWorker.FIRST));
+        HostPort.group(link.address()).ifPresent(group -> context.pipeline().addFirst(GroupPrefix.sender(group)));
     }
 
     InetSocketAddress address() {
@@ -121,7 +123,7 @@ final class OutgoingConnection extends Connection {
                     + ForeignText.cut(hello.cluster()) + "'");
             return;
         }
-        Optional<String> mismatch = mismatch(CertifiedName.node(cluster, peer));
+        Optional<String> mismatch = mismatch(CertifiedName.node(transport().certifiedCluster(), peer));
         if (mismatch.isPresent()) {
             close(mismatch.get());
             return;

@@ -77,7 +77,7 @@ final class PeerLink {
     void dial() {
         HostPort place;
         try {
-            place = HostPort.parse(address);
+            place = HostPort.ofNode(address);
         } catch (IllegalArgumentException e) {
             failed(e.getMessage());
             return;

@@ -15,16 +15,17 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Finds out which node listens at an address. The event loop completes the answer, so never after its end. */
-record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
+record Probe(TransportContext transport, OptionalInt group, CompletableFuture<Hello> answer) {
     /** Any thread may call it. */
     static CompletionStage<Hello> of(TransportContext transport, String address) {
-        Probe probe = new Probe(transport, new CompletableFuture<>());
+        Probe probe = new Probe(transport, HostPort.group(address), new CompletableFuture<>());
         try {
-            HostPort place = HostPort.parse(address);
+            HostPort place = HostPort.ofNode(address);
             transport.resolver().lookUp(place, found -> probe.ask(place, found));
         } catch (IllegalArgumentException e) {
             probe.answer.completeExceptionally(new IOException(e.getMessage(), e));
@@ -74,10 +75,14 @@ record Probe(TransportContext transport, CompletableFuture<Hello> answer) {
         Duration patience = transport.settings().handshakeTimeout();
         try {
             return TcpConversation.open(
-                    address, knock, patience, transport.tls().map(TransportTls::credentials));
+                    new VisitorSocket(group),
+                    address,
+                    knock,
+                    patience,
+                    transport.tls().map(TransportTls::credentials));
         } catch (TlsFailedException e) {
             if (transport.acceptsPlain()) {
-                return TcpConversation.open(address, knock, patience, Optional.empty());
+                return TcpConversation.open(new VisitorSocket(group), address, knock, patience, Optional.empty());
             }
             throw e;
         }

@@ -15,7 +15,11 @@ enum RefusalReason {
     /** The node does not accept this visitor. */
     NO_VISITOR(6),
     /** The certificate is missing or belongs to another node. */
-    NOT_CERTIFIED(7);
+    NOT_CERTIFIED(7),
+    /** The process shares the port among groups, but does not run the named one. That counts as a closed port. */
+    NO_GROUP(8),
+    /** The address lacks the number of a group, or must not have one. */
+    WRONG_ADDRESS(9);
 
     private final int code;
 

@@ -12,6 +12,7 @@ import io.quorate.spi.tls.Credentials;
 import io.quorate.transport.tcp.Handshake.Knock;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -49,13 +50,6 @@ final class TcpConversation implements Conversation {
      *
      * @param credentials for a connection with TLS; empty for one without
      */
-    static TcpConversation open(
-            InetSocketAddress address, Knock purpose, Duration patience, Optional<Credentials> credentials)
-            throws IOException {
-        return open(new VisitorSocket(), address, purpose, patience, credentials);
-    }
-
-    /** Connects the given socket. */
     static TcpConversation open(
             VisitorSocket socket,
             InetSocketAddress address,
@@ -128,7 +122,10 @@ final class TcpConversation implements Conversation {
         if (answer.get() instanceof Handshake.Refused refused) {
             // The sentence is not shortened as in a log line, because its end may contain the advice. It is at most as
             // long as a handshake.
-            throw new RefusedException(refused.sentence().replaceAll("\\p{Cntrl}", " "));
+            String sentence = refused.sentence().replaceAll("\\p{Cntrl}", " ");
+            throw refused.code() == RefusalReason.NO_GROUP.code()
+                    ? new ConnectException(sentence)
+                    : new RefusedException(sentence);
         }
     }
 

@@ -34,7 +34,7 @@ public final class TcpDialer implements Dialer {
     public Conversation dial(String address, Duration patience) throws IOException {
         HostPort place;
         try {
-            place = HostPort.parse(address);
+            place = HostPort.ofNode(address);
         } catch (IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -43,7 +43,8 @@ public final class TcpDialer implements Dialer {
             throw new UnknownHostException("the name '" + ForeignText.cut(place.host()) + "' cannot be looked up");
         }
         try {
-            return TcpConversation.open(there, Handshake.Knock.VISIT, patience, credentials);
+            VisitorSocket socket = new VisitorSocket(HostPort.group(address));
+            return TcpConversation.open(socket, there, Handshake.Knock.VISIT, patience, credentials);
         } catch (TlsFailedException e) {
             // The cause tells a refused certificate from a connection that has only ended, which may work next time.
             RefusedException refusal = new RefusedException(e.getMessage());

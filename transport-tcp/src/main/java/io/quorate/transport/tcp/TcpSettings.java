@@ -44,7 +44,7 @@ public record TcpSettings(
 
     /** Rejects invalid values. */
     public TcpSettings {
-        bind.ifPresent(HostPort::parse);
+        bind.ifPresent(HostPort::ofNode);
         require(maxFrameBytes > 0 && maxFrameBytes <= 1 << 30, "maxFrameBytes must be 1 to 2^30");
         require(queueBytes >= OutgoingFrame.cost(maxFrameBytes), "queueBytes must have room for the largest frame");
         require(isPositive(handshakeTimeout), "handshakeTimeout must be above 0");

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -60,7 +61,7 @@ public final class TcpTransport implements Transport {
         this.sockets = sockets;
     }
 
-    private record Running(TransportContext transport, ConnectionAcceptor acceptor, Channel listening) {}
+    private record Running(TransportContext transport, ConnectionAcceptor acceptor, Runnable stopListening) {}
 
     @Override
     public void receive(Reception answering) {
@@ -81,6 +82,7 @@ public final class TcpTransport implements Transport {
             throw new IllegalStateException("a transport can be started only once");
         }
         Handshake.check(self);
+        OptionalInt group = ListenAddress.group(self.address(), settings.bind());
         InetSocketAddress place = ListenAddress.place(settings.bind().orElse(self.address()));
         Optional<TransportTls> tls = Optional.empty();
         if (settings.tls().isPresent()) {
@@ -98,26 +100,49 @@ public final class TcpTransport implements Transport {
                 counters,
                 tls);
         ConnectionAcceptor acceptor = new ConnectionAcceptor(transport, new Visitors(reception));
-        Channel listening = succeeded(transport, place, acceptor.bootstrap().register());
-        // As soon as the port is open, frames arrive, and the receiver may use this transport.
-        running = new Running(transport, acceptor, listening);
-        ChannelPromise bound = listening.newPromise();
-        // The loop first runs a waiting task, which adds the handler of new connections.
-        transport.loop().execute(() -> {
-            var unused = listening.bind(place, bound);
-        });
-        succeeded(transport, place, bound);
-        LOG.info("{} listens at {}", self.node(), place);
+        if (group.isPresent()) {
+            share(transport, acceptor, place, group.getAsInt());
+        } else {
+            listen(transport, acceptor, place);
+        }
+        LOG.info("{} listens at {}{}", self.node(), place, group.isPresent() ? "/" + group.getAsInt() : "");
         tls.ifPresent(present -> transport.loop().execute(() -> watch(running, present)));
         if (transport.acceptsPlain()) {
             ListenAddress.risk(place).ifPresent(LOG::warn);
         }
     }
 
+    private void listen(TransportContext transport, ConnectionAcceptor acceptor, InetSocketAddress place)
+            throws IOException {
+        Channel listening = succeeded(transport, place, acceptor.bootstrap().register());
+        // As soon as the port is open, frames arrive, and the receiver may use this transport.
+        // The loop also closes this socket, but may end before the port is free.
+        running = new Running(transport, acceptor, () -> transport.loop().awaitAWhile(listening.close()));
+        ChannelPromise bound = listening.newPromise();
+        // The loop first runs a waiting task, which adds the handler of new connections.
+        transport.loop().execute(() -> {
+            var unused = listening.bind(place, bound);
+        });
+        succeeded(transport, place, bound);
+    }
+
+    private void share(TransportContext transport, ConnectionAcceptor acceptor, InetSocketAddress place, int number)
+            throws IOException {
+        SharedPort.Group group = new SharedPort.Group(place, number, transport, acceptor);
+        running = new Running(transport, acceptor, group::leave);
+        try {
+            group.join(sockets);
+        } catch (IOException e) {
+            running = null;
+            transport.close();
+            throw e;
+        }
+    }
+
     /** Looks for a new certificate every second, until the loop ends. */
     private void watch(Running now, TransportTls tls) {
         TransportLoop loop = now.transport().loop();
-        tls.refresh(now.listening(), () -> loop.execute(() -> renew(now)));
+        tls.refresh(() -> loop.execute(() -> renew(now)));
         var unused = loop.later(() -> watch(now, tls), PAUSE_NANOS);
     }
 
@@ -257,8 +282,7 @@ public final class TcpTransport implements Transport {
     private void close(Running now) {
         now.transport().receiver().mute();
         now.transport().loop().execute(() -> closeConnections(now));
-        // The loop also closes this socket, but may end before the port is free.
-        now.transport().loop().awaitAWhile(now.listening().close());
+        now.stopListening().run();
         now.transport().close();
     }
 

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** The thread for the slow work of TLS: the cryptography of handshakes, and the files. The event loop adds the tasks. */
 final class TlsWorker implements AutoCloseable {
@@ -15,7 +16,8 @@ final class TlsWorker implements AutoCloseable {
     private final ThreadPoolExecutor thread;
     private long added;
 
-    private record Task(int rank, long number, Channel channel, Runnable work) implements Runnable, Comparable<Task> {
+    private record Task(int rank, long number, BooleanSupplier isWanted, Runnable work)
+            implements Runnable, Comparable<Task> {
         private static final Comparator<Task> ORDER =
                 Comparator.comparingInt(Task::rank).thenComparingLong(Task::number);
 
@@ -26,7 +28,7 @@ final class TlsWorker implements AutoCloseable {
 
         @Override
         public void run() {
-            if (channel.isOpen()) {
+            if (isWanted.getAsBoolean()) {
                 work.run();
             }
         }
@@ -45,9 +47,18 @@ final class TlsWorker implements AutoCloseable {
 
     /** Runs a task after those of lower ranks, unless its channel is closed by then. */
     void execute(int rank, Channel channel, Runnable work) {
+        add(new Task(rank, added++, channel::isOpen, work));
+    }
+
+    /** Runs a task with the rank {@link #FIRST}. */
+    void execute(Runnable work) {
+        add(new Task(FIRST, added++, () -> true, work));
+    }
+
+    private void add(Task next) {
         // A busy thread never reaches the high ranks, so their tasks would pile up.
-        thread.getQueue().removeIf(task -> !((Task) task).channel().isOpen());
-        thread.execute(new Task(rank, added++, channel, work));
+        thread.getQueue().removeIf(task -> !((Task) task).isWanted().getAsBoolean());
+        thread.execute(next);
     }
 
     /** Returns the number of tasks that have not begun. */

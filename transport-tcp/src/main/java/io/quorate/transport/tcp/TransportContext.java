@@ -36,6 +36,11 @@ record TransportContext(
         return link != null && link.confirmed().filter(hello::isSameStart).isPresent();
     }
 
+    /** Returns the cluster that the certificates of all others must name: the one in this node's own certificate. */
+    String certifiedCluster() {
+        return tls.map(own -> own.credentials().name().cluster()).orElse(self.cluster());
+    }
+
     /** True if connections without TLS are allowed: this node has no certificate, or the cluster is being switched. */
     boolean acceptsPlain() {
         return settings.tls().map(TcpSettings.Tls::acceptsPlain).orElse(true);

@@ -4,10 +4,14 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.netty.util.concurrent.Promise;
+import io.netty.util.concurrent.PromiseNotifier;
 import io.quorate.spi.logging.GuardedLogger;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
@@ -92,6 +96,22 @@ abstract sealed class TransportLoop implements AutoCloseable permits PolledLoop,
                 .childOption(ChannelOption.ALLOCATOR, buffers)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true);
+    }
+
+    /**
+     * Moves an accepted connection from its present loop to this one. Call it in the present loop. The connection reads
+     * nothing until the caller says so, and is closed if this loop has ended.
+     *
+     * @return completes in this loop, unless it fails
+     */
+    Future<?> adopt(Channel channel) {
+        Promise<Void> adopted = ImmediateEventExecutor.INSTANCE.newPromise();
+        channel.config().setAutoRead(false);
+        channel.deregister().addListener(released -> {
+            channel.config().setAllocator(buffers);
+            var unused = PromiseNotifier.cascade(events().register(channel), adopted);
+        });
+        return adopted;
     }
 
     /** Prepares a connection to another node. The caller adds the handler. */

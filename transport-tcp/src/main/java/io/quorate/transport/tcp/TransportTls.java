@@ -38,9 +38,11 @@ final class TransportTls implements AutoCloseable {
     /** Reads the certificate. Blocks. */
     TransportTls(TcpSettings.Tls settings, Hello hello, WarningLimiter warnings) throws IOException {
         this.settings = settings;
-        this.self = CertifiedName.node(hello.cluster(), hello.node());
+        Credentials found = Credentials.read(settings.directory());
+        CertifiedName node = CertifiedName.node(hello.cluster(), hello.node());
+        this.self = found.name().holdsFor(node, hello.address()) ? found.name() : node;
         this.warnings = warnings;
-        this.credentials = own(Credentials.read(settings.directory()));
+        this.credentials = own(found);
         this.worker = new TlsWorker("quorate-tcp-" + hello.node() + "-tls");
     }
 
@@ -64,8 +66,8 @@ final class TransportTls implements AutoCloseable {
      *
      * @param renewed called by another thread after a change
      */
-    void refresh(Channel listening, Runnable renewed) {
-        worker.execute(TlsWorker.FIRST, listening, () -> {
+    void refresh(Runnable renewed) {
+        worker.execute(() -> {
             if (reload()) {
                 renewed.run();
             }

@@ -3,7 +3,9 @@ package io.quorate.transport.tcp;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.Socket;
+import java.net.SocketAddress;
 import java.net.SocketException;
+import java.util.OptionalInt;
 
 /**
  * A socket that ignores failed writes until the node has introduced itself. A node refuses a certificate with an alert, and
@@ -11,7 +13,21 @@ import java.net.SocketException;
  * socket without reading the alert. The next read reports the alert, or else the lost connection.
  */
 class VisitorSocket extends Socket {
+    private final OptionalInt group;
     private boolean introduced;
+
+    /** Creates a socket. If the address has the number of a group, the connection begins with that number. */
+    VisitorSocket(OptionalInt group) {
+        this.group = group;
+    }
+
+    @Override
+    public final void connect(SocketAddress address, int millis) throws IOException {
+        super.connect(address, millis);
+        if (group.isPresent()) {
+            getOutputStream().write(GroupPrefix.bytes(group.getAsInt()));
+        }
+    }
 
     /** Reports failed writes from now on. */
     final void introduced() {

@@ -39,7 +39,7 @@ final class RawSocket implements AutoCloseable {
 
     /** Dials from another address of this machine, to simulate another machine. */
     static RawSocket dial(String address, String from) throws IOException {
-        HostPort place = HostPort.parse(address);
+        HostPort place = HostPort.ofNode(address);
         Socket socket = new Socket();
         socket.bind(new InetSocketAddress(from, 0));
         socket.connect(new InetSocketAddress(place.host(), place.port()), PATIENCE_MILLIS);

@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -183,6 +184,10 @@ final class TlsTest extends TcpCase {
         private static final byte ENCRYPTED = 23;
 
         private boolean hasSentCertificate;
+
+        LateSocket() {
+            super(OptionalInt.empty());
+        }
 
         @Override
         void send(byte[] bytes, int offset, int length) throws IOException {

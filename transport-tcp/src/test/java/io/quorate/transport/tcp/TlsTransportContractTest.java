@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the same contract over encrypted connections, while a thread of the caller does the work, as for replicas. */
 @Tag("slow")
-final class TlsTransportContractTest extends TcpTransportContractTest {
+class TlsTransportContractTest extends TcpTransportContractTest {
     @TempDir
     private static Path directory;
 

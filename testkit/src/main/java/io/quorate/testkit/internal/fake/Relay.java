@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,7 @@ public final class Relay implements AutoCloseable {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
     private final HostPort target;
+    private final String group;
     private final ServerSocket server = new ServerSocket(FreePorts.next(), 50, LOOPBACK);
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final AtomicInteger connections = new AtomicInteger();
@@ -42,13 +44,15 @@ public final class Relay implements AutoCloseable {
 
     /** Starts a relay to the address of a node. */
     public Relay(String target, Stall first) throws IOException {
-        this.target = HostPort.parse(target);
+        this.target = HostPort.ofNode(target);
+        OptionalInt number = HostPort.group(target);
+        this.group = number.isPresent() ? "/" + number.getAsInt() : "";
         inBackground(() -> accept(first));
     }
 
     /** Returns the address that others dial. */
     public String address() {
-        return LOOPBACK.getHostAddress() + ":" + server.getLocalPort();
+        return LOOPBACK.getHostAddress() + ":" + server.getLocalPort() + group;
     }
 
     /** Returns the address at which the node must listen. */

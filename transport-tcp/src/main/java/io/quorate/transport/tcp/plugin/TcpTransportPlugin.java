@@ -26,7 +26,7 @@ public final class TcpTransportPlugin extends Plugin {
         Duration keepAlive = settings.time("keep-alive", SHORTEST, LONGEST);
         Duration redialMin = settings.time("redial-min", SHORTEST, LONGEST);
         return new TcpSettings(
-                bound ? Optional.of(settings.address("bind")) : Optional.empty(),
+                bound ? Optional.of(settings.nodeAddress("bind")) : Optional.empty(),
                 frame,
                 settings.bytes("queue-bytes", frame + QUEUE_OVER_FRAME_BYTES, 1L << 50),
                 settings.time("handshake-timeout", SHORTEST, LONGEST),
