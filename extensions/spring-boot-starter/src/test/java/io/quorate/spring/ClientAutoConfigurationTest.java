@@ -96,6 +96,18 @@ class ClientAutoConfigurationTest extends StarterCase {
     }
 
     @Test
+    void theAddressesMayNameAGroup() {
+        String group = address + "/7";
+        member().withPropertyValues("quorate.members.n1=" + group)
+                .run(member -> client().withPropertyValues("quorate.client.addresses=" + group)
+                        .run(client -> {
+                            AvailabilityChangeEvent.publish(client, LivenessState.CORRECT);
+                            AvailabilityChangeEvent.publish(client, ReadinessState.ACCEPTING_TRAFFIC);
+                            awaitHealth(client, "CORRECT ACCEPTING_TRAFFIC");
+                        }));
+    }
+
+    @Test
     void aClientThatFindsOnlyAnotherClusterIsNotAlive(@TempDir Path other) {
         client().run(client -> {
             AvailabilityChangeEvent.publish(client, LivenessState.CORRECT);

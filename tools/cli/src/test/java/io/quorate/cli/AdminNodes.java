@@ -53,6 +53,11 @@ final class AdminNodes implements AutoCloseable {
         tls = "transport-tcp.tls { directory = \"" + certificates + "/%s\", plain = " + plain + " }";
     }
 
+    /** Lets the first three nodes be a group at the given ports. Call this before they start. */
+    void share(Map<String, String> ports, int group) {
+        addresses.replaceAll((node, own) -> ports.get(node) + "/" + group);
+    }
+
     /** Proposes a write once. */
     CompletionStage<Outcome<Long>> propose(String through) {
         return running.get(through).propose(new Add(1));
