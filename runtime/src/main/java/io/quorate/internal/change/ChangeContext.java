@@ -76,17 +76,22 @@ public record ChangeContext(
         return new ChangeIntake(this).answer(request);
     }
 
-    /** Returns the reason against a new address with the number of a group, if a member could not dial it. */
+    /** Returns the reason against a change after which a member of an older release would have to dial the address of a group. */
     Optional<String> unreadableAddress(Configuration next) {
-        List<NodeId> old =
-                next.members().stream().filter(predatesGroups).map(Member::id).toList();
+        List<Member> old = next.members().stream().filter(predatesGroups).toList();
+        boolean gainsOld = old.stream()
+                .anyMatch(member -> isNew(member) || (next.isVoter(member.id()) && !newest().isVoter(member.id())));
         return next.members().stream()
-                .filter(member -> !old.isEmpty() && !newest().members().contains(member))
+                .filter(member -> gainsOld || (!old.isEmpty() && isNew(member)))
                 .map(Member::address)
                 .filter(address -> HostPort.group(address).isPresent())
                 .findFirst()
                 .map(address -> "the address " + address + " has the number of a group, which releases before 0.4.0"
-                        + " cannot dial; first upgrade " + old);
+                        + " cannot dial; first upgrade " + ChangePlanner.ids(old));
+    }
+
+    private boolean isNew(Member member) {
+        return !newest().members().contains(member);
     }
 
     long epoch() {

@@ -111,7 +111,8 @@ class GroupCommandsTest {
             ends(ExitCode.OK, "admin", "--connect", old.address("n1"), "update-address", "n3", shared);
             old.stop("n2");
             old.write("n3");
-            assertThat(ends(ExitCode.OK, "admin", "--connect", shared, "status")).contains("of cluster orders");
+            assertThat(ends(ExitCode.OK, "admin", "--connect", shared, "status"))
+                    .contains("of cluster orders");
         }
     }
 }

@@ -11,8 +11,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Reads the {@link GroupPrefix} of a connection to a {@link SharedPort}. Runs in the loop of the port. */
 final class PrefixReader extends ChannelInboundHandlerAdapter {
-    private static final long PATIENCE_SECONDS = 2;
-
     private static final Handshake.Refused SILENT = new Handshake.Refused(
             RefusalReason.TOO_MANY, "groups share this port, and the connection has not named its group in time");
 
@@ -31,7 +29,7 @@ final class PrefixReader extends ChannelInboundHandlerAdapter {
     @Override
     public void channelActive(ChannelHandlerContext context) {
         channel = context.channel();
-        timer = channel.eventLoop().schedule(this::giveUp, PATIENCE_SECONDS, TimeUnit.SECONDS);
+        timer = channel.eventLoop().schedule(this::giveUp, port.patience().toNanos(), TimeUnit.NANOSECONDS);
         port.opened(this);
     }
 

@@ -7,9 +7,13 @@ import io.netty.channel.ChannelInitializer;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -74,6 +78,14 @@ final class SharedPort {
         }
     }
 
+    /** Returns the time that a connection gets for its prefix: the longest time for a handshake of any group. */
+    Duration patience() {
+        return groups.values().stream()
+                .map(group -> group.transport.settings().handshakeTimeout())
+                .max(Comparator.naturalOrder())
+                .orElse(TcpSettings.defaults().handshakeTimeout());
+    }
+
     void opened(PrefixReader connection) {
         silent.add(connection);
         if (silent.size() > MAX_SILENT) {
@@ -99,9 +111,15 @@ final class SharedPort {
             return;
         }
         Handshake.Refused refusal = number.isPresent() ? GroupPrefix.unknown(number.getAsInt()) : GroupPrefix.MISSING;
-        groups.values().stream()
-                .min(Comparator.comparing(Group::lacksTls).thenComparing(group -> group.passing.get()))
-                .ifPresentOrElse(any -> any.take(channel, read, Optional.of(refusal)), channel::close);
+        List<Group> candidates = new ArrayList<>(groups.values());
+        Collections.shuffle(candidates);
+        Optional<Group> any = candidates.stream()
+                .min(Comparator.comparing(Group::lacksTls).thenComparing(group -> group.passing.get()));
+        if (any.isPresent()) {
+            any.get().take(channel, read, Optional.of(refusal));
+        } else {
+            var unused = channel.close();
+        }
     }
 
     /** The place of one transport at the port. */

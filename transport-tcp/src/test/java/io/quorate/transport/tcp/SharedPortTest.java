@@ -17,6 +17,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -36,6 +37,7 @@ class SharedPortTest extends TcpCase {
     private final List<RawSocket> sockets = new ArrayList<>();
     private TlsCase certificates;
     private boolean usesTls;
+    private Duration handshake = LONG;
 
     @BeforeEach
     void createAuthority(@TempDir Path directory) {
@@ -57,6 +59,7 @@ class SharedPortTest extends TcpCase {
 
     private TransportNode start(NodeId id, String cluster, String address, String certified) throws IOException {
         Settings settings = new Settings();
+        settings.handshake = handshake;
         if (usesTls) {
             settings.tls(certificates.certified(CertifiedName.node(certified, id)), false);
         }
@@ -178,6 +181,7 @@ class SharedPortTest extends TcpCase {
 
     @Test
     void aSilentConnectionIsRefusedInWords() throws IOException {
+        handshake = Duration.ofMillis(100);
         start(N1, 7);
         RawSocket silent = raw();
         assertThat(refusal(silent).sentence()).contains("has not named its group");

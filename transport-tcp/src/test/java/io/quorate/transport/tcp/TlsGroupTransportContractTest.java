@@ -3,7 +3,7 @@ package io.quorate.transport.tcp;
 import org.junit.jupiter.api.Tag;
 
 /** Runs the contract of encrypted connections at addresses with the number of a group. */
-@Tag("slow")
+@Tag("search")
 final class TlsGroupTransportContractTest extends TlsTransportContractTest {
     @Override
     protected String freeAddress() {
