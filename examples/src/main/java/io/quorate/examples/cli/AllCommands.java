@@ -8,6 +8,7 @@ import io.quorate.cli.UsageException;
 import io.quorate.examples.bank.BankExample;
 import io.quorate.examples.cluster.Demo;
 import io.quorate.examples.cluster.Migrate;
+import io.quorate.examples.cluster.Shards;
 import io.quorate.examples.compare.Comparison;
 import io.quorate.examples.counter.CounterExample;
 import io.quorate.examples.guice.GuiceExample;
@@ -239,6 +240,22 @@ public final class AllCommands {
         return Migrate.run(System.out, directory, protocol.or("raft"), mib, CALM_MILLIS)
                 ? ExitCode.OK
                 : ExitCode.FAILED;
+    }
+
+    @Command(
+            name = "shards",
+            description =
+                    "Spreads groups over real processes under load: grows from three nodes to five, and kills one."
+                            + " Checks at the end that no write was lost.")
+    static int shards(
+            @Option(names = "--groups", defaultValue = "8", description = "The number of groups, 1 to 64. Default: 8.")
+                    int groups,
+            @Mixin ProtocolOption protocol)
+            throws IOException, InterruptedException {
+        UsageException.check(groups >= 1 && groups <= 64, "--groups is 1 to 64, not " + groups);
+        String chosen = protocol.or("omnipaxos");
+        Path directory = Files.createTempDirectory("quorate-shards");
+        return Shards.run(System.out, directory, chosen, groups) ? ExitCode.OK : ExitCode.FAILED;
     }
 
     @Command(

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The nodes of a key-value store, each in its own process. One thread calls all methods. */
+/** Nodes in their own processes, by default of the key-value store. One thread calls all methods. */
 public final class NodeProcesses implements AutoCloseable {
     /** The first members. Nodes that join later are n4, n5 and n6. */
     static final List<String> FIRST = List.of("n1", "n2", "n3");
@@ -62,7 +63,7 @@ public final class NodeProcesses implements AutoCloseable {
         return Integer.parseInt(name.substring(1)) - 1;
     }
 
-    private String address(String name) {
+    String address(String name) {
         return "127.0.0.1:" + ports.get(number(name));
     }
 
@@ -96,23 +97,28 @@ public final class NodeProcesses implements AutoCloseable {
                         members,
                         ConfigUtil.quoteString(home.resolve("data").toString()),
                         redis(List.of(name)).get(0)));
+        start(name, KvNode.class, file.toString());
+    }
+
+    /** Starts a node with another program, which must end when its standard input does. Its directory must exist. */
+    void start(String name, Class<?> program, String... args) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx" + heap + "m",
+                "-XX:+UseG1GC",
+                "-XX:TieredStopAtLevel=1",
+                "--enable-native-access=ALL-UNNAMED",
+                "-Dquorate.log=INFO",
+                "-cp",
+                System.getProperty("java.class.path"),
+                program.getName()));
+        command.addAll(List.of(args));
         running.put(
                 name,
-                new ProcessBuilder(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-Xmx" + heap + "m",
-                                "-XX:+UseG1GC",
-                                "-XX:TieredStopAtLevel=1",
-                                "--enable-native-access=ALL-UNNAMED",
-                                "-Dquorate.log=INFO",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                KvNode.class.getName(),
-                                file.toString())
+                new ProcessBuilder(command)
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(
-                                home.resolve("log").toFile()))
+                                directory.resolve(name).resolve("log").toFile()))
                         .start());
     }
 
@@ -128,12 +134,20 @@ public final class NodeProcesses implements AutoCloseable {
 
     /** Returns a client with which an operator controls the cluster through this node. */
     AdminClient admin(String name) {
+        return adminAt(address(name));
+    }
+
+    private static AdminClient adminAt(String address) {
         Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
-        return new AdminClient(dialer, address(name), PATIENCE);
+        return new AdminClient(dialer, address, PATIENCE);
     }
 
     ReplicaStatus status(String name) throws IOException {
         return admin(name).status().status();
+    }
+
+    ReplicaStatus status(String name, int group) throws IOException {
+        return adminAt(address(name) + "/" + group).status().status();
     }
 
     /** Waits until all running nodes follow the same leader, and returns its name. */

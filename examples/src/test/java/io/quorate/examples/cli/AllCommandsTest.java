@@ -59,6 +59,7 @@ class AllCommandsTest {
         "sim --for 1m --seed 3, remove --for",
         "sim --life --seed 3 --faults 99, Its plan is",
         "migrate --state -1, --state is 0 to",
+        "shards --groups 0, --groups is 1 to 64",
         "frobnicate, Unmatched argument",
     })
     void aMistakeOnTheCommandLineIsRefused(String command, String why) {

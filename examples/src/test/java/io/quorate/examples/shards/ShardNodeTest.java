@@ -1,0 +1,73 @@
+package io.quorate.examples.shards;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.typesafe.config.ConfigFactory;
+import io.quorate.client.Clients;
+import io.quorate.examples.shards.Counters.Add;
+import io.quorate.examples.shards.Counters.Count;
+import io.quorate.testkit.FreePorts;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class ShardNodeTest {
+    private static final int GROUPS = 2;
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    private final String address = FreePorts.address();
+    private final Map<String, String> alone = Map.of("n1", address);
+
+    @TempDir
+    private Path directory;
+
+    private ShardNode<Counters> node() {
+        var settings = Map.of(
+                "cluster",
+                "shop",
+                "node",
+                "n1",
+                "protocol",
+                "raft",
+                "address",
+                address,
+                "storage-file.directory",
+                directory.toString(),
+                "clients.allow.anonymous",
+                List.of("Add", "Count"));
+        return new ShardNode<>(ConfigFactory.parseMap(settings).atKey("quorate"), GROUPS, Counters.MACHINE);
+    }
+
+    @Test
+    void aRestartedNodeReopensReplicasThatItNoLongerOwnsAndEachKeyIsInItsGroup() throws IOException {
+        List<String> keys = List.of("a", "b", "c", "d", "e", "f");
+        try (var node = node();
+                var client = new ShardClient<>(alone.values(), GROUPS, Counters.MACHINE)) {
+            assertThat(node.isReady()).as("before any replica has started").isFalse();
+            node.form(alone);
+            node.place(alone);
+            await().atMost(PATIENCE).until(node::isReady);
+            keys.forEach(key -> client.of(key).propose(new Add(key, 1)).join().orThrow());
+        }
+        try (var node = node()) {
+            node.place(Map.of("n2", FreePorts.address()));
+            await().atMost(PATIENCE).until(node::isReady);
+            for (int group = 0; group < GROUPS; group++) {
+                try (var client = Clients.to(address + "/" + group).connect(Counters.MACHINE)) {
+                    for (String key : keys) {
+                        assertThat(client.query(new Count(key)).join().orThrow())
+                                .as("%s in group %d", key, group)
+                                .isEqualTo(Placement.group(key, GROUPS) == group ? 1 : 0);
+                    }
+                }
+            }
+        }
+    }
+}
