@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.engine.SharedMachines;
 import io.quorate.testkit.internal.engine.SimLane;
 import io.quorate.testkit.internal.engine.SimLoop;
 import io.quorate.testkit.internal.engine.SimScheduler;
@@ -33,6 +34,11 @@ record SimLanes(SimLoop loop, SimLane writer, SimLane applier, SimLane snapshots
                 new SimLane(scheduler, () -> disk.latency(random, slowness.applyAsInt(Lane.SNAPSHOTS))),
                 new SimLane(scheduler, () -> random.below(random.chance(0.01) ? SLOW_SUBSCRIBER_MICROS : APPLY_MICROS)),
                 new SimLane(scheduler, () -> random.below(random.chance(0.1) ? SLOW_REPORT_MICROS : APPLY_MICROS)));
+    }
+
+    /** Returns these lanes with the log and the applier on a shared machine. */
+    SimLanes on(SharedMachines.Group group, String node) {
+        return new SimLanes(loop, group.writer(node), group.applier(node), snapshots, subscribers, reports);
     }
 
     @Override

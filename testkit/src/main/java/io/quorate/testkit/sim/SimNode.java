@@ -105,7 +105,8 @@ final class SimNode {
 
         Life(Randomness random) {
             this.random = random;
-            lanes = SimLanes.of(world, random, disk, lane -> world.speeds.slowness(id, lane));
+            SimLanes own = SimLanes.of(world, random, disk, lane -> world.speeds.slowness(id, lane));
+            lanes = world.shared.map(group -> own.on(group, id.text())).orElse(own);
             transport = around.apply(release.around(world.network.transport(place)));
             ledger = new Ledger(id, release, world);
             clocks = new ProcessClocks(world.scheduler, world.clocks.of(place), micros -> {

@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.setup.MemberSettings;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.engine.SharedMachines;
 import io.quorate.testkit.internal.engine.SimClocks;
 import io.quorate.testkit.internal.engine.SimFrames;
 import io.quorate.testkit.internal.engine.SimScheduler;
@@ -48,6 +49,9 @@ final class SimWorld {
     int clients;
 
     final SortedMap<String, ProtocolFactory> protocols = new TreeMap<>();
+    /** Present if the nodes share their processors and disks with other clusters. */
+    final Optional<SharedMachines.Group> shared = SharedMachines.created();
+
     final SimScheduler scheduler;
     final SimTrace trace;
     final SimNetwork network;
@@ -77,7 +81,14 @@ final class SimWorld {
     private boolean losesData;
 
     SimWorld(SimSetup setup, Optional<StateMachine<?>> application, boolean hasRemoteLedger, boolean hasStoredLedger) {
-        this(setup, application, hasRemoteLedger, hasStoredLedger, new SimScheduler(setup.seed()));
+        this(
+                setup,
+                application,
+                hasRemoteLedger,
+                hasStoredLedger,
+                SharedMachines.created()
+                        .map(SharedMachines.Group::scheduler)
+                        .orElseGet(() -> new SimScheduler(setup.seed())));
     }
 
     private SimWorld(

@@ -3,7 +3,7 @@ package io.quorate.testkit.internal.engine;
 import java.util.function.LongSupplier;
 
 /** A virtual thread that runs one task after the other. Each task takes some virtual time before it has an effect. */
-public final class SimLane extends SimThread {
+public class SimLane extends SimThread {
     private final LongSupplier cost;
     private final boolean hasSlowTasks;
     /** The first task while it spends time; otherwise null. */
@@ -38,7 +38,7 @@ public final class SimLane extends SimThread {
             return;
         }
         if (!hasSlowTasks) {
-            tasks.peek().run();
+            run(tasks.peek());
         } else if (spendsTime()) {
             return;
         }

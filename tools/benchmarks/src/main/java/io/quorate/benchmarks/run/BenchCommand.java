@@ -33,6 +33,7 @@ import picocli.CommandLine.Spec;
             LocksCommand.class,
             IdleCommand.class,
             GroupsCommand.class,
+            ScalingCommand.class,
             StoredCommand.class,
             BusyCommand.class,
             CatchUpCommand.class,

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.run;
 import com.google.common.util.concurrent.Uninterruptibles;
 import io.quorate.benchmarks.cluster.Holdings;
 import io.quorate.benchmarks.cluster.ManyGroups;
+import io.quorate.benchmarks.process.GroupProcesses;
 import io.quorate.cli.UsageException;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +11,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -30,6 +32,8 @@ final class GroupsCommand implements Callable<Integer> {
     private static final int MOST_GROUPS = 64;
 
     private static final int MOST_COMMANDS = 200_000;
+
+    private static final String PROCESS_HEAP = "512m";
 
     @Spec
     private CommandSpec spec;
@@ -54,6 +58,13 @@ final class GroupsCommand implements Callable<Integer> {
             defaultValue = "15")
     private double seconds;
 
+    @Option(
+            names = "--processes",
+            description =
+                    "Starts three processes instead, each with a replica of every group behind one port. Prints the"
+                            + " costs of each idle process, and sends no load.")
+    private boolean processes;
+
     @Override
     public Integer call() throws Exception {
         UsageException.check(
@@ -62,7 +73,35 @@ final class GroupsCommand implements Callable<Integer> {
                 commands >= 1 && commands <= MOST_COMMANDS,
                 "--commands must be from 1 to " + MOST_COMMANDS + ", not " + commands);
         Mistakes.checkSeconds(seconds);
-        return cluster.measure(ManyGroups::new, this::measure);
+        return processes
+                ? cluster.measure(GroupProcesses::new, this::measureProcesses)
+                : cluster.measure(ManyGroups::new, this::measure);
+    }
+
+    private void measureProcesses(GroupProcesses three) throws IOException {
+        long begin = System.nanoTime();
+        three.start(Jvm.java(PROCESS_HEAP), groups);
+        three.commit();
+        out().printf(
+                        Locale.ROOT,
+                        "%d groups on each of 3 processes served %.1f s after the launch%n%9s%9s%9s%11s%n",
+                        groups,
+                        (System.nanoTime() - begin) / 1e9,
+                        "n1",
+                        "n2",
+                        "n3",
+                        "per group");
+        pause();
+        three.idle(Duration.ofMillis((long) (seconds * 1000))).forEach(this::printRow);
+        three.holdings().forEach(this::printRow);
+        three.commit().forEach((name, values) -> printRow(name + " afterwards", values));
+    }
+
+    /** The last column divides the mean process by the groups, so it includes a share of the JVM itself. */
+    private void printRow(String name, List<Double> values) {
+        values.forEach(value -> out().printf(Locale.ROOT, "%9.1f", value));
+        double sum = values.stream().mapToDouble(Double::doubleValue).sum();
+        out().printf(Locale.ROOT, "%11.2f %s%n", sum / values.size() / groups, name);
     }
 
     private void measure(ManyGroups many) throws IOException {

@@ -29,8 +29,8 @@ final class Jvm {
 
     private Jvm() {}
 
-    /** Returns the command line of a trial or of one of its replicas. The caller adds more options. */
-    static List<String> trial(String heap, String candidate, Path directory, boolean durable) {
+    /** Returns the command line up to the name of the main class. */
+    static List<String> java(String heap) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-Xms" + heap, "-Xmx" + heap, "-XX:+UseSerialGC", "-XX:-UsePerfData", DIRECT));
@@ -41,7 +41,14 @@ final class Jvm {
         if (log != null) {
             command.add("-Dquorate.log=" + log);
         }
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), BenchCommand.class.getName()));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        return command;
+    }
+
+    /** Returns the command line of a trial or of one of its replicas. The caller adds more options. */
+    static List<String> trial(String heap, String candidate, Path directory, boolean durable) {
+        List<String> command = java(heap);
+        command.add(BenchCommand.class.getName());
         command.addAll(List.of("bench", "trial", "--candidate=" + candidate, "--directory=" + directory));
         if (!durable) {
             command.add("--memory");

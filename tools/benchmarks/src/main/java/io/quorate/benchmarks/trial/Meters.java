@@ -13,7 +13,9 @@ import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -72,6 +74,13 @@ public final class Meters {
         Map<Counter, Long> peak = new EnumMap<>(Counter.class);
         readSystem("status", "VmHWM:", kib -> peak.put(Counter.PEAK_RSS, 1024 * kib));
         return peak;
+    }
+
+    /** Returns the present resident memory of this process; empty if the system does not report it. */
+    public static OptionalLong residentBytes() {
+        LongStream.Builder found = LongStream.builder();
+        readSystem("status", "VmRSS:", kib -> found.add(1024 * kib));
+        return found.build().findFirst();
     }
 
     /** Reads a number that Linux reports about this process. Other systems do not report it. */
