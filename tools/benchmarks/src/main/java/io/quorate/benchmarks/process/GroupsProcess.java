@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -53,9 +55,13 @@ public final class GroupsProcess {
     public static void main(String[] args) {
         try {
             GroupsProcess process = new GroupsProcess(Path.of(args[1]));
-            for (int group = 1; group <= Integer.parseInt(args[3]); group++) {
-                process.start(args[0], args[2], group, List.of(args).subList(4, args.length));
-            }
+            List<String> addresses = List.of(args).subList(4, args.length);
+            // On a busy machine, one starting thread would get ever less time beside the groups that run.
+            IntStream.rangeClosed(1, Integer.parseInt(args[3]))
+                    .mapToObj(group -> CompletableFuture.supplyAsync(
+                            () -> process.start(args[0], args[2], group, addresses), task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(replica -> process.replicas.add(replica.join()));
             process.serve();
             System.exit(0);
         } catch (IOException | RuntimeException e) {
@@ -64,7 +70,7 @@ public final class GroupsProcess {
         }
     }
 
-    private void start(String protocol, String node, int group, List<String> addresses) {
+    private Replica<HashMachine> start(String protocol, String node, int group, List<String> addresses) {
         Map<String, String> settings = new HashMap<>(Map.of(
                 "cluster",
                 "bench/" + group,
@@ -78,7 +84,7 @@ public final class GroupsProcess {
             settings.put("members.n" + (i + 1), addresses.get(i) + "/" + group);
         }
         Config config = ConfigFactory.parseMap(settings).atKey("quorate");
-        replicas.add(Quorate.start(config, new HashMachine().machine()));
+        return Quorate.start(config, new HashMachine().machine());
     }
 
     private void serve() throws IOException {

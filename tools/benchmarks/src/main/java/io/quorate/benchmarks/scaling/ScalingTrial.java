@@ -11,6 +11,7 @@ import io.quorate.testkit.internal.engine.SimScheduler;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -57,8 +58,10 @@ public final class ScalingTrial {
     /** The number of replicas that have not yet applied the command of each client. */
     private final int[] missing = new int[WINDOW];
 
+    /** The number of the command of each client, in the order of sending. */
+    private final int[] numbers = new int[WINDOW];
+
     private int sent;
-    private int done;
     private Optional<Outcome<Void>> failure = Optional.empty();
 
     /** Starts the groups, waits for their leaders, and then places their replicas. */
@@ -104,16 +107,22 @@ public final class ScalingTrial {
         for (int client = 0; client < WINDOW; client++) {
             send(client);
         }
-        runUntil(() -> done >= commands / 3);
+        runUntil(() -> done() >= commands / 3);
         long begin = scheduler.now();
-        int before = done;
-        runUntil(() -> done >= before + commands);
+        int before = done();
+        runUntil(() -> done() >= before + commands);
         clusters.forEach(SimCluster::checkHistory);
-        return 1e6 * (done - before) / (scheduler.now() - begin);
+        return 1e6 * (done() - before) / (scheduler.now() - begin);
+    }
+
+    /** Counts the commands before the oldest outstanding one, so that a growing backlog on one machine is no gain. */
+    private int done() {
+        return Arrays.stream(numbers).min().orElseThrow();
     }
 
     private void send(int client) {
         missing[client] = 3;
+        numbers[client] = sent;
         var unused = leaders.get(sent++ % leaders.size())
                 .propose(new Work(client))
                 .thenAccept(outcome -> {
@@ -125,7 +134,6 @@ public final class ScalingTrial {
 
     private void applied(int client) {
         if (--missing[client] == 0) {
-            done++;
             send(client);
         }
     }
@@ -135,7 +143,7 @@ public final class ScalingTrial {
         boolean isReached =
                 clusters.get(0).runUntil(() -> failure.isPresent() || condition.getAsBoolean(), PATIENCE_MILLIS);
         if (!isReached || failure.isPresent()) {
-            throw new IllegalStateException("the simulated groups have stopped after " + done + " commands: "
+            throw new IllegalStateException("the simulated groups have stopped after " + done() + " commands: "
                     + failure.map(String::valueOf).orElse("no progress"));
         }
     }
