@@ -15,5 +15,8 @@
  *
  * <p>A handshake message is {@code magic:4 format:4 length:4 crc32c:4 body}, at most 4 KiB; this format never changes.
  * A frame is {@code length:4 crc32c:4 kind:1 body}. The length and the checksum cover kind and body.
+ *
+ * <p>A connection to an address such as {@code host:port/7} begins with {@code "QGRP" number:4}, before TLS. The class
+ * {@code SharedPort} reads these bytes, and passes the connection to the transport of that group.
  */
 package io.quorate.transport.tcp;
