@@ -68,7 +68,9 @@ class GroupsFileTest {
             String own = text.replace("node = n1", "node = " + node).replace("\"data/", "\"" + data + "/");
             start(Files.writeString(directory.resolve(node + ".conf"), own));
         }
-        Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> replicas.stream().allMatch(one -> one.status().canServe()));
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> replicas.stream().allMatch(one -> one.status().canServe()));
 
         assertThat(replicas.get(0).propose(new Add(1)).join().orThrow()).isEqualTo(1);
         assertThat(replicas.get(1).propose(new Add(20)).join().orThrow()).isEqualTo(20);

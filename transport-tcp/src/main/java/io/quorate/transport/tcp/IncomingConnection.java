@@ -194,7 +194,10 @@ final class IncomingConnection extends Connection implements Reception.Visitor {
         String cluster = transport().self().cluster();
         String owner = transport().certifiedCluster();
         if (isEncrypted() && !certified().map(CertifiedName::cluster).equals(Optional.of(owner))) {
-            refuse(RefusalReason.NOT_CERTIFIED, "the certificate is not for its cluster");
+            refuse(
+                    RefusalReason.NOT_CERTIFIED,
+                    "the certificate is not for its cluster '" + owner + "', but for "
+                            + certified().map(CertifiedName::uri).orElse("another purpose"));
         } else if (isEncrypted() && knock.stays() && administrator().isEmpty()) {
             refuse(
                     RefusalReason.NO_VISITOR,
