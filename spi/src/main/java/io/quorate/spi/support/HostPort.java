@@ -50,8 +50,8 @@ public record HostPort(String host, int port) {
         int slash = address.lastIndexOf('/');
         if (slash > 0 && FORM.matcher(address.substring(0, slash)).matches()) {
             throw new IllegalArgumentException(
-                    "'" + ForeignText.cut(address) + "' is not host:port, and does not end"
-                            + " with the number of a group, as \"10.0.0.1:7400/7\" does; write 0 to 9999, without leading zeros");
+                    "'" + ForeignText.cut(address) + "' is not host:port or host:port/GROUP;"
+                    + " for the group, write 0 to 9999, without leading zeros, as in \"10.0.0.1:7400/7\"");
         }
         return parse(address);
     }
