@@ -49,8 +49,7 @@ public record HostPort(String host, int port) {
         }
         int slash = address.lastIndexOf('/');
         if (slash > 0 && FORM.matcher(address.substring(0, slash)).matches()) {
-            throw new IllegalArgumentException(
-                    "'" + ForeignText.cut(address) + "' is not host:port or host:port/GROUP;"
+            throw new IllegalArgumentException("'" + ForeignText.cut(address) + "' is not host:port or host:port/GROUP;"
                     + " for the group, write 0 to 9999, without leading zeros, as in \"10.0.0.1:7400/7\"");
         }
         return parse(address);
