@@ -18,6 +18,11 @@
  * <p>Every command uses a session, also for the sake of order: after a move to another node, an old command may still wait
  * in the first one. The session bars it as soon as a later command says that the client has given it up.
  *
+ * <p>Only a node can tell that older directories were put back: it compares the index and the {@code Era} that the
+ * client has seen with its own log. A node knows the eras only since the snapshot from which it has started, and it
+ * lacks the mark of the era that contains this snapshot. This causes the two cases in which a client misses the loss
+ * (docs/clients.md).
+ *
  * <p>Code of the application never runs under the lock. Callers encode before they take it, and callbacks decode.
  */
 package io.quorate.client.internal;
