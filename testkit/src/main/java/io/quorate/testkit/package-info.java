@@ -6,6 +6,8 @@
  *   <tr><th>to<th>use
  *   <tr><td>run a state machine on several nodes in memory<td>{@link io.quorate.testkit.TestCluster}
  *   <tr><td>find commands and reads that would let replicas differ<td>{@link io.quorate.testkit.StateMachineCheck}
+ *   <tr><td>take the releases of an application through faults, upgrades and restores
+ *       <td>{@link io.quorate.testkit.sim.LifeSearch}
  *   <tr><td>check that the answers to clients are linearizable<td>{@link io.quorate.testkit.history}
  *   <tr><td>test a plugin of any kind<td>its contract test in {@link io.quorate.testkit.contract}
  *   <tr><td>check the dependencies and settings of a plugin<td>{@link io.quorate.testkit.arch}

@@ -17,6 +17,9 @@
  * <p>{@link io.quorate.testkit.sim.Simulation} runs one seed, and {@link io.quorate.testkit.sim.Seeds} runs many. Use
  * {@link io.quorate.testkit.sim.SimCluster} to write a test that controls a cluster.
  *
+ * <p>{@link io.quorate.testkit.sim.LifeSearch} searches the whole life of a service: faults, upgrades, changes of the
+ * members, and restores. It can run the releases of your own application.
+ *
  * <p>{@link io.quorate.testkit.sim.SimClient} runs a remote client, whose connections ({@code SimVisit}) keep the order of
  * their frames. {@link io.quorate.testkit.sim.ClientSimulation} searches with such clients.
  *
