@@ -110,6 +110,7 @@ public final class Quorate {
      * Begins to build replicas with objects, parts or plugins of the application.
      *
      * @return a builder without any
+     * @since 0.2.0
      */
     public static QuorateBuilder builder() {
         return new QuorateBuilder(ReplicaBuilder.DEFAULT);

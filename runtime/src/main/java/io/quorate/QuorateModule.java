@@ -38,6 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * </ul>
  *
  * @param <S> the type of the state
+ * @since 0.2.0
  */
 public final class QuorateModule<S> implements Module {
     private final Class<S> state;

@@ -12,6 +12,8 @@ import java.lang.annotation.Target;
  * <p>The method has no parameters, and each class has at most one. That of a superclass runs first. It must not change
  * stored fields, and must build exactly what the commands would have built, including the order of collections. If it throws
  * after a load, the replica applies and answers nothing until its next start.
+ *
+ * @since 0.2.0
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
  * threads, under the rules that {@link Replica} describes.
  *
  * @param <S> the type of the state
+ * @since 0.2.0
  */
 public interface Client<S> extends AutoCloseable {
     /**
@@ -111,6 +112,7 @@ public interface Client<S> extends AutoCloseable {
      * @param subscriber receives the commands
      * @return the subscription
      * @throws IllegalArgumentException if no class is named
+     * @since 0.3.0
      */
     default Subscription subscribe(long after, Set<? extends Class<?>> wanted, Subscriber subscriber) {
         return subscribe(after, new ChosenCommands(wanted, subscriber));
@@ -123,6 +125,7 @@ public interface Client<S> extends AutoCloseable {
      * @param wanted the classes of the commands, or their supertypes
      * @param subscriber receives the commands and results
      * @return the subscription
+     * @since 0.3.0
      */
     default Subscription subscribeWithResults(long after, Set<? extends Class<?>> wanted, ResultSubscriber subscriber) {
         return subscribeWithResults(after, new ChosenCommands(wanted, subscriber));
@@ -149,6 +152,7 @@ public interface Client<S> extends AutoCloseable {
      * Tells if this client can still recover by itself. Use it for liveness probes.
      *
      * @return false if it is closed or has halted, or if a remote client finds only a cluster that it must not use
+     * @since 0.3.0
      */
     default boolean isAlive() {
         ReplicaStatus.Health.State state = health().state();

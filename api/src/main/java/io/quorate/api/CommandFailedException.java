@@ -3,6 +3,8 @@ package io.quorate.api;
 /**
  * A command has thrown, and has no effect on any replica; see {@link StateMachine#failingAlone}. The cluster goes on. A new
  * proposal of the same command will probably fail again, and a repetition within its session gets this same answer.
+ *
+ * @since 0.3.0
  */
 public final class CommandFailedException extends IllegalStateException {
     private static final long serialVersionUID = 1;

@@ -24,6 +24,7 @@ public interface Context {
      * restored twice. For a repeated recovery or restore, the voters' clocks must be later than the last lost command.
      *
      * @return at least 1
+     * @since 0.2.0
      */
     default long fencingNumber() {
         return index();

@@ -83,67 +83,147 @@ public enum Metric {
             "quorate_certificate_expiry_days",
             "Days until this node's certificate expires. Missing without a certificate"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     SNAPSHOT_FAILURES(
             Kind.COUNTER,
             "quorate_snapshot_failures_total",
             "operation",
             "Snapshots that this node could not take (write), and downloads that failed or did not let it catch up (fetch)"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     CERTIFICATE_REMAINING(
             Kind.GAUGE,
             "quorate_certificate_remaining_seconds",
             "Time until this node's certificate expires. Missing without a certificate"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     CLIENTS(Kind.GAUGE, "quorate_clients", "Clients in other processes that are connected to this node"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     CLIENT_BUFFERS(Kind.GAUGE, "quorate_client_buffer_bytes", "Memory for the requests and answers of these clients"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     EVICTED_SESSION_AGE(
             Kind.GAUGE,
             "quorate_evicted_session_age_seconds",
             "Time for which the last forgotten session with a command had been unused. Missing until there is one"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     STATE_COMMITTED(
             Kind.GAUGE,
             "quorate_state_committed_index",
             "Index up to which the database is durable. Missing if the state is in memory, like the next three"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     STATE_EXPORTED(
             Kind.GAUGE,
             "quorate_state_exported_bytes",
             "Bytes that this node has read from its database for the present snapshot or check; 0 without one"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     STATE_IMPORTED(
             Kind.GAUGE,
             "quorate_state_imported_bytes",
             "Bytes of a snapshot that this node has loaded into its database; 0 without an import"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.2.0
+     */
     STATE_IMPORT_SIZE(
             Kind.GAUGE,
             "quorate_state_import_size_bytes",
             "Size of the snapshot that this node loads into its database; 0 without an import"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.3.0
+     */
     COMMANDS_THROWN(
             Kind.COUNTER,
             "quorate_commands_thrown_total",
             "Commands and migrations of the whole cluster that have thrown and failed alone"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.3.0
+     */
     FAILURE_TOLERANCE(
             Kind.GAUGE,
             "quorate_failure_tolerance",
             "Voters that may fail now without the loss of the quorum, as far as this node can use them"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.4.0
+     */
     APPLICATION_VERSION(
             Kind.GAUGE,
             "quorate_application_version",
             "Version of the application that is in force, as far as this node has applied the log"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.4.0
+     */
     MIGRATION_FAILED(
             Kind.GAUGE,
             "quorate_migration_failed",
             "1 if a migration has failed and no later version is in force, otherwise 0"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.4.0
+     */
     TIMER_FAILED(
             Kind.GAUGE,
             "quorate_timer_failed",
             "1 if the command of a timer has failed within the last hour, otherwise 0"),
 
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.4.0
+     */
     APPLY_BACKLOG(
             Kind.GAUGE,
             "quorate_apply_backlog_seconds",
             "Time for which decided entries have waited for the state machine"),
+    /**
+     * See {@link #help}.
+     *
+     * @since 0.4.0
+     */
     PROPOSALS_QUEUED(
             Kind.GAUGE,
             "quorate_proposals_queued",

@@ -62,6 +62,7 @@ public sealed interface Outcome<R> {
          * @param reason explains the cause to operators; the outcome adds a mark at its end
          * @param <R> type of the result
          * @return the outcome
+         * @since 0.3.0
          */
         public static <R> Dropped<R> retryable(String reason) {
             return new Dropped<>(reason.endsWith(RETRYABLE) ? reason : reason + RETRYABLE);
@@ -82,6 +83,7 @@ public sealed interface Outcome<R> {
      * rolling upgrade. It is false for {@link Unknown}, because a retry could apply the command twice.
      *
      * @return true if the caller should try again after a pause
+     * @since 0.3.0
      */
     default boolean isRetryable() {
         return this instanceof Dropped<R> dropped

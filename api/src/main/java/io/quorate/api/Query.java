@@ -15,6 +15,7 @@ package io.quorate.api;
  *
  * @param <S> the type of the state
  * @param <A> the type of the answer
+ * @since 0.2.0
  */
 @FunctionalInterface
 public interface Query<S, A> {

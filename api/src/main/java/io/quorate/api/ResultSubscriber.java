@@ -3,6 +3,8 @@ package io.quorate.api;
 /**
  * Receives the applied commands together with their results. See {@link Client#subscribeWithResults}. It is called like a
  * {@link Subscriber}, on a thread that does nothing else.
+ *
+ * @since 0.2.0
  */
 public interface ResultSubscriber extends SubscriptionEnd {
     /**

@@ -18,9 +18,17 @@ public final class StartException extends RuntimeException {
         PROTOCOL,
         /** The other members have refused this storage permanently, because it is a copy or outdated. */
         REFUSED,
-        /** This release of the application would misread the stored commands or state, because a type has changed. */
+        /**
+         * This release of the application would misread the stored commands or state, because a type has changed.
+         *
+         * @since 0.2.0
+         */
         TYPES,
-        /** The database with the state cannot be opened, or does not fit the log. */
+        /**
+         * The database with the state cannot be opened, or does not fit the log.
+         *
+         * @since 0.2.0
+         */
         STATE
     }
 

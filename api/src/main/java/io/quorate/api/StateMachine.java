@@ -55,7 +55,11 @@ public final class StateMachine<S> {
             return Command.class.isAssignableFrom(type);
         }
 
-        /** True if objects of this class are queries. */
+        /**
+         * True if objects of this class are queries.
+         *
+         * @since 0.2.0
+         */
         public boolean isQuery() {
             return Query.class.isAssignableFrom(type) && !isCommand();
         }
@@ -82,6 +86,7 @@ public final class StateMachine<S> {
      * @param restore converts back
      * @param <T> the class of the application
      * @param <V> the other class
+     * @since 0.2.0
      */
     public record Mapping<T, V>(
             Class<V> stored, Function<? super T, ? extends V> store, Function<? super V, ? extends T> restore) {
@@ -100,6 +105,7 @@ public final class StateMachine<S> {
      * @param copy writes its content into an empty store
      * @param <M> the type of the state in memory
      * @param <S> the type of the stored state
+     * @since 0.2.0
      */
     public record Conversion<M, S>(StateMachine<M> machine, BiConsumer<? super M, ? super S> copy) {
         /** Rejects nulls. */
@@ -163,6 +169,7 @@ public final class StateMachine<S> {
      * @param opener opens the store, for instance {@code SqliteStore::open}. Clients never call it
      * @param <S> the type through which commands use the database
      * @return the description
+     * @since 0.2.0
      */
     public static <S> StateMachine<S> stored(Store.Opener<S> opener) {
         Supplier<S> none = () -> {
@@ -186,6 +193,7 @@ public final class StateMachine<S> {
      * @param <M> the type of the earlier state
      * @return a description with this conversion
      * @throws IllegalArgumentException if this state is not stored, or if the earlier one is
+     * @since 0.2.0
      */
     public <M> StateMachine<S> convertingFrom(StateMachine<M> memory, BiConsumer<? super M, ? super S> copy) {
         if (store().isEmpty() || memory.store().isPresent()) {
@@ -229,6 +237,7 @@ public final class StateMachine<S> {
      * @param type a record that is no command
      * @return a description with this query
      * @throws IllegalArgumentException if the number or the class is used already
+     * @since 0.2.0
      */
     public StateMachine<S> query(int number, Class<? extends Query<S, ?>> type) {
         if (Command.class.isAssignableFrom(type)) {
@@ -265,6 +274,7 @@ public final class StateMachine<S> {
      * @param <V> the stored type
      * @return a description with this class
      * @throws IllegalArgumentException if the number or the class is used already
+     * @since 0.2.0
      */
     public <T, V> StateMachine<S> value(
             int number,
@@ -294,6 +304,7 @@ public final class StateMachine<S> {
      * @param <T> the class
      * @return a description with this class
      * @throws IllegalArgumentException if the number or the class is used already
+     * @since 0.2.0
      */
     public <T> StateMachine<S> value(int number, Class<T> type, Codec<T> codec) {
         return add(new Type(number, type, Optional.of(codec), version));
@@ -305,6 +316,7 @@ public final class StateMachine<S> {
      *
      * @param change the code in the refusal. It stands for one change of one type, so it hides no later one
      * @return a description that accepts this change
+     * @since 0.2.0
      */
     public StateMachine<S> accepting(String change) {
         Set<String> all = new TreeSet<>(options.accepted);
@@ -353,6 +365,7 @@ public final class StateMachine<S> {
      * encoding of each result, and 16 MiB of memory. It covers the parts; on a part itself, it has no effect.
      *
      * @return a description that keeps results
+     * @since 0.2.0
      */
     public StateMachine<S> keepingResults() {
         return using(new Options<>(
@@ -387,6 +400,7 @@ public final class StateMachine<S> {
      *
      * @param step changes the state. Several steps of one version run in their order
      * @return a description with this migration
+     * @since 0.3.0
      */
     public StateMachine<S> migration(BiConsumer<? super S, ? super Context> step) {
         SortedMap<Integer, BiConsumer<S, Context>> all = new TreeMap<>(options.rules.migrations);
@@ -403,6 +417,7 @@ public final class StateMachine<S> {
      * Then the replicas agree on the failure. All clients wait for that, so return expected rejections as results.
      *
      * @return a description whose commands fail alone
+     * @since 0.3.0
      */
     public StateMachine<S> failingAlone() {
         return using(new Rules<>(
@@ -511,6 +526,7 @@ public final class StateMachine<S> {
      * Returns the supplier of {@link #empty}. The check of types follows its code, to notice a changed initial value.
      *
      * @return the object that {@link #of} got; one that throws if the state is stored
+     * @since 0.3.0
      */
     public Supplier<S> supplier() {
         return home.empty;
@@ -520,6 +536,7 @@ public final class StateMachine<S> {
      * Returns the opener of the store.
      *
      * @return empty if the state is in memory
+     * @since 0.2.0
      */
     public Optional<Store.Opener<S>> store() {
         return home.store;
@@ -529,6 +546,7 @@ public final class StateMachine<S> {
      * Returns the way from an earlier state in memory into the store.
      *
      * @return empty without {@link #convertingFrom}
+     * @since 0.2.0
      */
     public Optional<Conversion<?, S>> conversion() {
         return home.conversion;
@@ -556,6 +574,7 @@ public final class StateMachine<S> {
      * Returns the migrations.
      *
      * @return all steps of each version that has any, as one
+     * @since 0.3.0
      */
     public SortedMap<Integer, BiConsumer<S, Context>> migrations() {
         return Collections.unmodifiableSortedMap(options.rules.migrations);
@@ -565,6 +584,7 @@ public final class StateMachine<S> {
      * Returns the first version whose commands fail alone.
      *
      * @return empty without {@link #failingAlone}
+     * @since 0.3.0
      */
     public OptionalInt failsAloneFrom() {
         return options.rules.failsAloneFrom;
@@ -592,6 +612,7 @@ public final class StateMachine<S> {
      * Tells if replicas keep results for subscribers.
      *
      * @return true after {@link #keepingResults}
+     * @since 0.2.0
      */
     public boolean keepsResults() {
         return options.keepsResults;
@@ -611,6 +632,7 @@ public final class StateMachine<S> {
      *
      * @param type any class
      * @return the mapping that {@link #value(int, Class, Class, Function, Function)} added; empty if there is none
+     * @since 0.2.0
      */
     public Optional<Mapping<?, ?>> mapping(Class<?> type) {
         return Optional.ofNullable(options.mappings.get(type));
@@ -620,6 +642,7 @@ public final class StateMachine<S> {
      * Returns the accepted changes of types.
      *
      * @return the codes that {@link #accepting} got
+     * @since 0.2.0
      */
     public Set<String> accepted() {
         return Collections.unmodifiableSet(options.accepted);

@@ -18,6 +18,7 @@ import java.util.Optional;
  * implementation.
  *
  * @param <S> the type through which commands and reads use the database
+ * @since 0.2.0
  */
 public interface Store<S> extends AutoCloseable {
     /**
@@ -41,6 +42,8 @@ public interface Store<S> extends AutoCloseable {
     /**
      * Numbered pieces of a large position. They are part of the open transaction, like the content, but no view contains
      * them, and {@link Store#clear} and {@link Store#load} keep them. After an exception, the replica only closes the store.
+     *
+     * @since 0.3.0
      */
     interface Pieces {
         /**
@@ -116,6 +119,7 @@ public interface Store<S> extends AutoCloseable {
      * @param name its name and version, such as {@code SQLite 3.50.3}
      * @param isNew true if another version has written to this database last
      * @param defect a sentence about known damage that this version causes, and what to do; empty if none is known
+     * @since 0.3.0
      */
     record Library(String name, boolean isNew, Optional<String> defect) {}
 
@@ -167,6 +171,7 @@ public interface Store<S> extends AutoCloseable {
      * @return false if this store cannot do that, which is the default. An application with such a store can neither let
      *     commands fail alone, nor have a migration after version 1
      * @throws IOException if the database fails
+     * @since 0.3.0
      */
     default boolean rollback() throws IOException {
         return false;
@@ -191,6 +196,7 @@ public interface Store<S> extends AutoCloseable {
      *
      * @param work changes the {@link #state}. By default, this method only runs it
      * @throws IOException if the database fails. A {@link RuntimeException} stands for a mistake of the migration
+     * @since 0.3.0
      */
     default void migrate(Runnable work) throws IOException {
         work.run();
@@ -201,6 +207,7 @@ public interface Store<S> extends AutoCloseable {
      * rules that would change the effect of earlier commands. A store begins without them, and keeps them across transactions.
      *
      * @param isInForce true from that version on; false again if the replica returns to an earlier state
+     * @since 0.3.0
      */
     default void failingAlone(boolean isInForce) {}
 
@@ -208,6 +215,7 @@ public interface Store<S> extends AutoCloseable {
      * Names the library on whose version the results of commands depend. Members compare it.
      *
      * @return always the same; empty by default
+     * @since 0.3.0
      */
     default Optional<Library> library() {
         return Optional.empty();
@@ -218,6 +226,7 @@ public interface Store<S> extends AutoCloseable {
      * Without it, each commit writes all of them, from one array.
      *
      * @return always the same; empty by default
+     * @since 0.3.0
      */
     default Optional<Pieces> pieces() {
         return Optional.empty();
@@ -258,6 +267,7 @@ public interface Store<S> extends AutoCloseable {
      *
      * @return the view; by default that of {@link #freeze}
      * @throws IOException if there can be no view now. The store remains in use
+     * @since 0.3.0
      */
     default SnapshotFormat.Frozen inspect() throws IOException {
         return freeze();

@@ -5,7 +5,11 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Marks a field of the state that was renamed. Snapshots continue to use its first name, so all releases can read them. */
+/**
+ * Marks a field of the state that was renamed. Snapshots continue to use its first name, so all releases can read them.
+ *
+ * @since 0.2.0
+ */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 public @interface StoredAs {

@@ -1,6 +1,10 @@
 package io.quorate.api;
 
-/** The last call of a {@link Subscriber} or a {@link ResultSubscriber}. One class may be both. */
+/**
+ * The last call of a {@link Subscriber} or a {@link ResultSubscriber}. One class may be both.
+ *
+ * @since 0.3.0
+ */
 public interface SubscriptionEnd {
     /**
      * Called when the next command cannot be delivered; see {@link Subscriber#behind(long)}.

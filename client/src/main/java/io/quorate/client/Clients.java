@@ -28,6 +28,8 @@ import java.util.OptionalInt;
  *
  * <p>The nodes admit only the clients that their setting {@code quorate.clients.allow} lists. A client has two threads, and
  * serves any number of callers, so one is enough for a process.
+ *
+ * @since 0.2.0
  */
 public final class Clients {
     private static final Duration SHORTEST_DEADLINE = Duration.ofMillis(10);

@@ -29,6 +29,7 @@ public interface LogStorage extends AutoCloseable {
      * is optional.
      *
      * @return a content that the cell has had; empty if there is none, or if it cannot be read for any reason
+     * @since 0.2.0
      */
     default Optional<byte[]> peekIdentity() {
         return Optional.empty();
@@ -60,6 +61,7 @@ public interface LogStorage extends AutoCloseable {
      *
      * @return the bytes of the last write; empty if there was none
      * @throws IOException if the bytes are damaged. The message tells the operator what to do
+     * @since 0.2.0
      */
     default Optional<byte[]> readTypes() throws IOException {
         return Optional.empty();
@@ -74,6 +76,7 @@ public interface LogStorage extends AutoCloseable {
      * @param types the bytes; never empty
      * @return false if this storage does not keep them
      * @throws IOException if durability is not certain; the storage is unusable from then on
+     * @since 0.2.0
      */
     default boolean writeTypes(byte[] types) throws IOException {
         return false;

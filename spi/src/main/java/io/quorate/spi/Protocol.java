@@ -28,6 +28,7 @@ public interface Protocol {
      * up, the core gets them at once, before the input that woke it. The runtime may propose between them. Called after {@link #ready}; changes nothing.
      *
      * @return 0 or more; too few only cost processor time
+     * @since 0.2.0
      */
     default int idleTicks() {
         return 0;

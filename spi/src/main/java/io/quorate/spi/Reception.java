@@ -65,6 +65,7 @@ public interface Reception {
          * administrator, and the reception limits the number of such visitors itself.
          *
          * @return false for an administrator, or if the transport cannot tell
+         * @since 0.2.0
          */
         default boolean isClient() {
             return false;
@@ -74,6 +75,7 @@ public interface Reception {
          * Returns the name in the certificate of a client.
          *
          * @return the name; empty for a visitor without such a certificate
+         * @since 0.2.0
          */
         default Optional<String> client() {
             return Optional.empty();

@@ -53,6 +53,7 @@ public interface ReplicaObserver {
      *
      * @param from the sender
      * @param cause the reason
+     * @since 0.3.0
      */
     default void unreadable(Hello from, MalformedException cause) {}
 }

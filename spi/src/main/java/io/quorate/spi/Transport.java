@@ -130,6 +130,7 @@ public interface Transport extends AutoCloseable {
      *
      * @return the dialer. If it is empty, the commands take a dialer from {@link java.util.ServiceLoader} that lies in
      *     or below the package of this transport's class
+     * @since 0.2.0
      */
     default Optional<Dialer> dialer() {
         return Optional.empty();

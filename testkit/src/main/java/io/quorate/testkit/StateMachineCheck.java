@@ -168,6 +168,7 @@ public final class StateMachineCheck<S> {
      * @param <S> the type of the state
      * @throws AssertionError names the changed command and the exception
      * @throws IllegalArgumentException if a command is no record
+     * @since 0.2.0
      */
     public static <S> void extremes(StateMachine<S> machine, List<? extends Command<S, ?>> commands) {
         try (MachineCopy<S> restarted = new MachineCopy<>(machine)) {
@@ -209,6 +210,7 @@ public final class StateMachineCheck<S> {
      *     created the file, or has added an edit to it that may be a mistake, such as a rename or an addition
      *     without a new version
      * @throws java.io.UncheckedIOException if the file cannot be read or written
+     * @since 0.2.0
      */
     public static void types(StateMachine<?> machine, Path file) {
         TypeHistory.check(machine, file);

@@ -128,6 +128,7 @@ public final class TestCluster<S> {
      * stopped or isolated.
      *
      * @return a new client; the test need not close it
+     * @since 0.2.0
      */
     public Client<S> client() {
         return client(machine);
@@ -139,6 +140,7 @@ public final class TestCluster<S> {
      * @param release describes the application; may be older or newer than that of the nodes
      * @return a new client; the test need not close it
      * @throws StartException if no node runs, or if the client and the nodes would misread each other
+     * @since 0.2.0
      */
     @SuppressWarnings("unchecked") // The client has the state machine of this type.
     public Client<S> client(StateMachine<S> release) {
@@ -263,6 +265,7 @@ public final class TestCluster<S> {
      * @param release describes the application; {@link #client()} of the result uses it
      * @param <T> the type of its state
      * @return a view whose replicas fit only the nodes that run such a release
+     * @since 0.2.0
      */
     public <T> TestCluster<T> as(StateMachine<T> release) {
         return new TestCluster<>(this, release);

@@ -108,6 +108,7 @@ public final class Coordination implements AutoCloseable {
      * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
      * @throws io.quorate.api.StartException if the storage or the address cannot be used
      * @throws IllegalStateException if the application has only the artifact {@code quorate-coordination-client}
+     * @since 0.2.0
      */
     public static Coordination start(Path file) {
         requireRuntime();
@@ -122,6 +123,7 @@ public final class Coordination implements AutoCloseable {
      * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
      * @throws io.quorate.api.StartException if the storage or the address cannot be used
      * @throws IllegalStateException if the application has only the artifact {@code quorate-coordination-client}
+     * @since 0.2.0
      */
     public static Coordination start(Config config) {
         requireRuntime();
@@ -146,6 +148,7 @@ public final class Coordination implements AutoCloseable {
      * @param client its state machine is or includes {@link #MACHINE}. The caller closes it after the returned object
      * @return the coordination; the caller closes it
      * @throws IllegalArgumentException if the state machine does not include {@link #MACHINE}
+     * @since 0.2.0
      */
     public static Coordination of(Client<?> client) {
         if (client instanceof VirtualProcess.Source testCluster) {

@@ -16,6 +16,8 @@ import org.springframework.core.env.Environment;
 /**
  * Opens a remote client with the settings {@code quorate.client.*}, unless the application defines its own. The client
  * connects in the background. It is never lazy, so that wrong settings stop the start.
+ *
+ * @since 0.2.0
  */
 @AutoConfiguration
 public final class ClientAutoConfiguration {

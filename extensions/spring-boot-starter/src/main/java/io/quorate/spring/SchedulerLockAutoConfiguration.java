@@ -12,7 +12,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
-/** Lets ShedLock keep its locks in the cluster, unless the application has another provider. */
+/**
+ * Lets ShedLock keep its locks in the cluster, unless the application has another provider.
+ *
+ * @since 0.2.0
+ */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnClass({Coordination.class, LockProvider.class})
 @ConditionalOnBean(Coordination.class)

@@ -9,6 +9,8 @@ import org.slf4j.LoggerFactory;
  * for it, but for 250 ms at most, and not at all while the backend is behind. Thread-safe.
  *
  * <p>The formats are those of SLF4J: each {@code {}} stands for an argument, and an exception may follow as the last one.
+ *
+ * @since 0.2.0
  */
 public final class GuardedLogger {
     private static final LogThread THREAD = new LogThread();

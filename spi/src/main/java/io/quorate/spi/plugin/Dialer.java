@@ -70,6 +70,7 @@ public interface Dialer {
          * with {@link #close}. Otherwise a client waits only briefly for answers, and sends in between.
          *
          * @return false unless the conversation supports this
+         * @since 0.2.0
          */
         default boolean isDuplex() {
             return false;

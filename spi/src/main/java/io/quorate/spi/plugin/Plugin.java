@@ -98,6 +98,7 @@ public abstract class Plugin {
      * @param spiVersion {@link #SPI_VERSION}
      * @param implementation a class of the role's type, or a {@link Provider} of it. Its constructor has {@code
      *     Inject}. Creating the object reads all settings, and does no I/O
+     * @since 0.2.0
      */
     protected Plugin(Role role, String name, int spiVersion, Class<?> implementation) {
         this(role, name, settings -> binder -> bindClass(binder, role.type, implementation), spiVersion);

@@ -35,7 +35,11 @@ public interface StorageInspector {
     record EntrySummary(
             long index, EntryKind kind, long round, Optional<ProposalId> proposal, int bytes, int checksum) {}
 
-    /** The answer to the question if a directory belongs to the storage of an inspector. */
+    /**
+     * The answer to the question if a directory belongs to the storage of an inspector.
+     *
+     * @since 0.2.0
+     */
     enum Ownership {
         /** This storage has made the directory, which may be damaged. */
         OWN,
@@ -52,6 +56,7 @@ public interface StorageInspector {
      * @param directory an existing directory
      * @return {@link Ownership#UNKNOWN} unless the method is overridden
      * @throws IOException if the directory cannot be read
+     * @since 0.2.0
      */
     default Ownership ownership(Path directory) throws IOException {
         return Ownership.UNKNOWN;

@@ -32,7 +32,11 @@ public record CertifiedName(String cluster, Role role, String name) {
         NODE,
         /** A person or program that administers the cluster. */
         ADMIN,
-        /** A program that uses the application, with the rights that the nodes grant to its name. */
+        /**
+         * A program that uses the application, with the rights that the nodes grant to its name.
+         *
+         * @since 0.2.0
+         */
         CLIENT
     }
 

@@ -101,6 +101,7 @@ public final class Credentials {
      *
      * @return the new credentials; empty if the files are the same, or if this object was not made by {@link #read}
      * @throws IOException if the new files cannot be used; the message names the directory and the reason
+     * @since 0.2.0
      */
     public Optional<Credentials> renewed() throws IOException {
         if (origin.isEmpty()) {

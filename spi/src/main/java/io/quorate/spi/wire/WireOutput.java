@@ -217,6 +217,7 @@ public final class WireOutput {
      * Returns the number of bytes that can still be written.
      *
      * @return the maximum size minus {@link #size}
+     * @since 0.2.0
      */
     public int room() {
         return output.getMaxCapacity() - output.position();

@@ -68,6 +68,7 @@ public final class LogInspection {
      * @param disk the directory; neither locked nor closed
      * @return true if an inspection can judge it
      * @throws IOException if this user may not read the directory or its log, which is not damage
+     * @since 0.2.0
      */
     public static boolean recognizes(Disk disk) throws IOException {
         List<String> names = disk.list();

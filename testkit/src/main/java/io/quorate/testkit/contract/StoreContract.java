@@ -43,8 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
  * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false, those of reports without views.
- *
  * @param <S> the type of the state
+ * @since 0.2.0
  */
 @ExtendWith(ClauseFailure.class)
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -288,8 +288,8 @@ public abstract class StoreContract<S> {
 
     /**
      * Pieces show their changes at once. A commit makes them durable, and {@code close} drops the later changes.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     public void piecesBelongToTheTransaction() throws Exception {
@@ -326,8 +326,8 @@ public abstract class StoreContract<S> {
 
     /**
      * Neither commands nor views see the pieces. Commands, {@code clear} and {@code load} keep the committed ones.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     public void piecesAreApartFromTheContent() throws Exception {
@@ -352,8 +352,8 @@ public abstract class StoreContract<S> {
 
     /**
      * The heap does not grow with the pieces, neither before nor after their commit.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     @Tag("process")
@@ -371,8 +371,8 @@ public abstract class StoreContract<S> {
     /**
      * {@code rollback} drops the changes of the content and of the pieces, also before the first commit. The store then has
      * an open transaction again.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     public void aRollbackReturnsToTheLastCommit() throws Exception {
@@ -394,8 +394,8 @@ public abstract class StoreContract<S> {
 
     /**
      * A rollback changes no open view, and leaves no trace in later ones.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     public void aRollbackKeepsOpenViews() throws Exception {
@@ -417,8 +417,8 @@ public abstract class StoreContract<S> {
 
     /**
      * {@code migrate} passes the exception of its work on. A rollback then drops the changes, and the next migration works.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     public void aMigrationThatThrowsIsRolledBack() throws Exception {
@@ -458,8 +458,8 @@ public abstract class StoreContract<S> {
     /**
      * A process is killed at each step of a migration and its commit. The store then has all of it with the new position, or
      * none of it with the old one.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     @Tag("process")
@@ -700,8 +700,8 @@ public abstract class StoreContract<S> {
      * The power fails after each commit, and each directory has only the entries of its last {@code fsync}. So a store
      * syncs its directory after it creates or renames a file that a commit needs. If it creates the directory, it syncs
      * the parent.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     @Tag("process")
@@ -724,8 +724,8 @@ public abstract class StoreContract<S> {
      * differ only in numbers. The store then has a whole commit, which may be an earlier one or none. Or it refuses with an
      * {@link IOException}, whose message should tell the operator what to do. It may refuse as late as the read that meets
      * the damage, through {@code check}. It need not notice overwritten bytes within a large value.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     @Tag("slow")
@@ -740,8 +740,8 @@ public abstract class StoreContract<S> {
 
     /**
      * The same holds for the files that a kill leaves, such as a write-ahead log.
-     *
      * @throws Exception fails the test
+     * @since 0.3.0
      */
     @Test
     @Tag("process")

@@ -72,6 +72,8 @@ public record Fault(long atMillis, Kind kind, long forMillis, List<String> targe
         /**
          * The process pauses in the middle of a task, as in a garbage collection, until the end of the fault. The strength
          * tells after how many reads of its clocks this happens.
+         *
+         * @since 0.2.0
          */
         PAUSE_AT_CLOCK,
         /**

@@ -70,6 +70,7 @@ public final class SimCluster {
      *
      * @param setup the setup of the simulation, with a storage in memory
      * @return the cluster before its first event
+     * @since 0.2.0
      */
     public static SimCluster withStoredState(SimSetup setup) {
         return new SimCluster(new SimWorld(setup, Optional.empty(), false, true));
@@ -84,6 +85,7 @@ public final class SimCluster {
      * @param replaceAfterMillis the silence after which a member counts as dead; at least 5000
      * @return the cluster before its first event
      * @throws IllegalArgumentException if the autopilot does not run with these numbers
+     * @since 0.3.0
      */
     public static SimCluster withAutopilot(
             SimSetup setup, Optional<StateMachine<?>> application, int replaceAfterMillis) {

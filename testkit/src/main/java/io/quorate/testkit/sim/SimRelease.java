@@ -22,7 +22,11 @@ public enum SimRelease {
     SECOND_VERSION,
     /** The same release, with the setting that holds the switch to version 2 back. */
     SECOND_VERSION_HELD,
-    /** Version 3 of the application, which has another new command. Its build uses the next format, like {@link #NEXT}. */
+    /**
+     * Version 3 of the application, which has another new command. Its build uses the next format, like {@link #NEXT}.
+     *
+     * @since 0.3.0
+     */
     THIRD_VERSION;
 
     static final int VERSIONS = 3;

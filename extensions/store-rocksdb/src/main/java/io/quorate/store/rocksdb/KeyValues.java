@@ -9,6 +9,8 @@ import java.util.function.BiPredicate;
  *
  * <p>If the database fails, each method throws an {@link java.io.UncheckedIOException}, and the replica applies no more
  * commands, even if the exception is caught. After the replica is closed, they throw an {@link IllegalStateException}.
+ *
+ * @since 0.2.0
  */
 public interface KeyValues {
     /**

@@ -9,6 +9,8 @@ package io.quorate.store.sqlite;
  * asks for {@code FAIL}, or has put a wrong type into a {@code STRICT} table.
  *
  * <p>This is the only exception of {@link Sql} that a command may catch.
+ *
+ * @since 0.2.0
  */
 public final class ConstraintException extends RuntimeException {
     private static final long serialVersionUID = 1;

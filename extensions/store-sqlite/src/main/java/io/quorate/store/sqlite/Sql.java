@@ -28,6 +28,8 @@ import java.util.Optional;
  * <p>A command may catch only the first. A mistake fails the command even if that has caught it: with
  * {@code failingAlone}, it has no effect, and otherwise the replica applies no further commands. A failure of the database
  * always stops the replica. A mistake in a read fails only that read.
+ *
+ * @since 0.2.0
  */
 public final class Sql {
     private final Transaction transaction;

@@ -23,6 +23,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Other programs may read the file while the replica runs, and see its last commit. They must never change it.
  * The process of the replica must open it only through SQLite: closing it in another way ends the locks of SQLite.
+ *
+ * @since 0.2.0
  */
 public final class SqliteStore implements Store<Sql> {
     private static final Duration READ_LIMIT = Duration.ofSeconds(5);
@@ -208,13 +210,18 @@ public final class SqliteStore implements Store<Sql> {
      * Runs migrations without foreign keys, so that they can rebuild a table that others refer to.
      *
      * @throws IllegalArgumentException if a row refers to a missing one at the end
+     * @since 0.3.0
      */
     @Override
     public void migrate(Runnable work) throws IOException {
         transaction.migrate(work);
     }
 
-    /** Lets commands catch the errors that values cause, and undoes each such statement as a whole. */
+    /**
+     * Lets commands catch the errors that values cause, and undoes each such statement as a whole.
+     *
+     * @since 0.3.0
+     */
     @Override
     public void failingAlone(boolean isInForce) {
         transaction.failingAlone(isInForce);
@@ -230,7 +237,11 @@ public final class SqliteStore implements Store<Sql> {
         return Optional.of(pieces);
     }
 
-    /** Opens a connection for a report. While the write-ahead log has more than 64 MiB, there is only one at a time. */
+    /**
+     * Opens a connection for a report. While the write-ahead log has more than 64 MiB, there is only one at a time.
+     *
+     * @since 0.4.0
+     */
     @Override
     public Optional<View<Sql>> view() throws IOException {
         if (files.checkForReader() > WAL_BYTES && !views.isEmpty()) {
