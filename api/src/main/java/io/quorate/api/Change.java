@@ -9,6 +9,20 @@ import java.util.function.Consumer;
  * current leader completes it.
  *
  * <p>Any thread may call these methods. None of them blocks.
+ *
+ * <p>This change replaces the voter {@code n3} with {@code n4}:
+ *
+ * <pre>{@code
+ * Configuration current = replica.status().configuration().orElseThrow();
+ * Change change = replica.reconfigure(current.withVoters("n1", "n2", "n4"));
+ * change.onProgress(progress -> System.out.println(progress.step() + ": " + progress.detail()));
+ * Change.Result result = change.result().toCompletableFuture().join();
+ * if (result instanceof Change.Result.Done) {
+ *     System.out.println("n3 may be stopped now.");
+ * } else {
+ *     System.out.println("Keep n3 running: " + result);
+ * }
+ * }</pre>
  */
 public interface Change {
     /**

@@ -12,6 +12,16 @@ import java.util.concurrent.CompletableFuture;
  * <p>Any thread may call these methods. Only {@link #close} blocks. Callbacks of the futures run on the client's own
  * threads, under the rules that {@link Replica} describes.
  *
+ * <p>This remote client proposes a command, and then asks a query:
+ *
+ * <pre>{@code
+ * Clients cluster = Clients.to("10.0.0.1:7400", "10.0.0.2:7400").tls(Path.of("certs/worker"));
+ * try (Client<Counter> client = cluster.connect(Counter.MACHINE)) {
+ *     client.propose(new Counter.Add(2)).join().orThrow();
+ *     long sum = client.query(new Counter.Sum()).join().orThrow();
+ * }
+ * }</pre>
+ *
  * @param <S> the type of the state
  * @since 0.2.0
  */

@@ -3,7 +3,20 @@ package io.quorate.api;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Facts about the command that is being applied. They are equal on every replica. Valid only during the call. */
+/**
+ * Facts about the command that is being applied. They are equal on every replica. Valid only during the call.
+ *
+ * <p>This command sets a timer that releases a reservation after ten minutes:
+ *
+ * <pre>{@code
+ * record Reserve(String seat) implements Command<Seats, Long> {
+ *     public Long apply(Seats seats, Context context) {
+ *         seats.reserve(seat, context.date());
+ *         return context.after(Duration.ofMinutes(10), new Release(seat));
+ *     }
+ * }
+ * }</pre>
+ */
 public interface Context {
     /**
      * Returns the position of the command in the log. It rises from command to command, with gaps, and no other command

@@ -9,6 +9,21 @@ import java.util.Optional;
  * <p>{@link NotLeader}, {@link Overloaded} and {@link Dropped} are certain: the command has not been applied and never
  * will be. {@link Unknown} is the only outcome that leaves this open.
  *
+ * <p>A caller tells four cases apart:
+ *
+ * <pre>{@code
+ * Outcome<Long> outcome = client.propose(new Counter.Add(2)).join();
+ * if (outcome instanceof Outcome.Decided<Long> decided) {
+ *     System.out.println("The sum is " + decided.result());
+ * } else if (outcome instanceof Outcome.Unknown<Long>) {
+ *     System.out.println("Possibly applied. Read the state before you try again.");
+ * } else if (outcome.isRetryable()) {
+ *     System.out.println("Not applied. Try again after a pause.");
+ * } else {
+ *     System.out.println("Not applied: " + outcome);
+ * }
+ * }</pre>
+ *
  * @param <R> type of the result
  */
 public sealed interface Outcome<R> {

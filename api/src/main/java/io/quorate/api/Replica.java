@@ -18,6 +18,15 @@ import java.util.function.Function;
  * so only once a result has waited for 3 s, and then until the callbacks keep up again. If too many callbacks wait or block, commands and reads end as {@link Outcome.Overloaded}, and
  * other futures fail with an {@link IllegalStateException}.
  *
+ * <p>Each node starts its replica with {@code io.quorate.Quorate}, for instance from a configuration file:
+ *
+ * <pre>{@code
+ * try (Replica<Counter> replica = Quorate.start(Path.of("node.conf"), Counter.MACHINE)) {
+ *     replica.propose(new Counter.Add(2)).join().orThrow();
+ *     long sum = replica.query(new Counter.Sum()).join().orThrow();
+ * }
+ * }</pre>
+ *
  * @param <S> the type of the state
  */
 public interface Replica<S> extends Client<S> {

@@ -18,6 +18,23 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>Any thread may call these methods. None of them blocks. Futures complete on the replica's own threads.
  *
+ * <p>This process saves the token before it proposes a command:
+ *
+ * <pre>{@code
+ * try (Session<Counter> session = client.session().join()) {
+ *     save(session.token());
+ *     long sum = session.propose(new Counter.Add(2)).join().orThrow();
+ * }
+ * }</pre>
+ *
+ * <p>After a crash, the next process repeats the command, which is still applied only once:
+ *
+ * <pre>{@code
+ * try (Session<Counter> session = client.session(savedToken)) {
+ *     long sum = session.propose(new Counter.Add(2)).join().orThrow();
+ * }
+ * }</pre>
+ *
  * @param <S> the type of the state
  */
 public interface Session<S> extends AutoCloseable {

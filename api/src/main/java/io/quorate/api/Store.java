@@ -17,6 +17,20 @@ import java.util.Optional;
  * exception from {@link #commit}, {@link #clear} or {@link #load}, the replica only closes the store. {@code StoreContract} in the testkit checks an
  * implementation.
  *
+ * <p>Most applications use an existing store. With the store for SQLite, commands receive an {@code Sql} as their state:
+ *
+ * <pre>{@code
+ * record Sell(long amount) implements Command<Sql, Long> {
+ *     public Long apply(Sql db, Context context) {
+ *         return db.update("insert into sale values(?, ?)", context.index(), amount);
+ *     }
+ * }
+ *
+ * StateMachine<Sql> machine = StateMachine.stored(SqliteStore::open)
+ *         .migration((db, context) -> db.update("create table sale(id integer primary key, amount integer)"))
+ *         .command(1, Sell.class);
+ * }</pre>
+ *
  * @param <S> the type through which commands and reads use the database
  * @since 0.2.0
  */

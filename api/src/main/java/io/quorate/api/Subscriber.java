@@ -6,6 +6,28 @@ package io.quorate.api;
  *
  * <p>The replica calls it on a thread that does nothing else. So it may block, and may use the replica. The next call
  * comes after the last one has returned.
+ *
+ * <p>This subscriber keeps a copy of a counter. The application stores each change of the copy together with its index:
+ *
+ * <pre>{@code
+ * record Mirror(Client<Counter> client, Copy copy) implements Subscriber {
+ *     public void applied(long index, Command<?, ?> command) {
+ *         if (command instanceof Counter.Add add) {
+ *             copy.add(add.amount(), index);
+ *         }
+ *     }
+ *
+ *     public void behind(long index) {
+ *         if (!(client.query(new Counter.Sum(), index).join() instanceof Outcome.Decided<Long> sum)) {
+ *             throw new IllegalStateException("no answer yet"); // The call is repeated.
+ *         }
+ *         copy.replace(sum.result(), sum.index());
+ *         client.subscribe(sum.index(), this);
+ *     }
+ * }
+ *
+ * client.subscribe(copy.index(), new Mirror(client, copy));
+ * }</pre>
  */
 public interface Subscriber extends SubscriptionEnd {
     /**

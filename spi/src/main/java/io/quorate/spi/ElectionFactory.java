@@ -3,7 +3,19 @@ package io.quorate.spi;
 import io.quorate.spi.wire.MessageCodec;
 import java.util.function.Function;
 
-/** Creates leader elections of one kind. Thread-safe and stateless. */
+/**
+ * Creates leader elections of one kind. Thread-safe and stateless.
+ *
+ * <p>This factory is for an election with one kind of message. {@code PulseElection} implements {@link LeaderElection}:
+ *
+ * <pre>{@code
+ * record Pulse(Ballot leader) implements Message {}
+ *
+ * MessageCodec codec =
+ *         MessageCodec.of(Pulse.class, (pulse, out) -> out.ballot(pulse.leader()), in -> new Pulse(in.ballot()));
+ * ElectionFactory factory = ElectionFactory.of(codec, PulseElection::new);
+ * }</pre>
+ */
 public interface ElectionFactory {
     /**
      * Creates an election.

@@ -10,6 +10,18 @@ import java.util.Optional;
  * <p>One thread at a time calls the methods, so implementations need no locks. It is not always the same thread.
  * Methods may block. An
  * {@link IOException} from any of them halts the replica. It never retries an operation on a file in an unknown state.
+ *
+ * <p>To keep the log in an embedded database, it is enough to implement {@link io.quorate.spi.disk.Tables}, as
+ * {@code MvTables} does for this plugin:
+ *
+ * <pre>{@code
+ * public final class MvStoragePlugin extends Plugin {
+ *     public MvStoragePlugin() {
+ *         super(Role.STORAGE, "mvstore", SPI_VERSION,
+ *                 settings -> new TableStorage(settings.directory("directory"), MvTables::new));
+ *     }
+ * }
+ * }</pre>
  */
 public interface LogStorage extends AutoCloseable {
     /**

@@ -6,7 +6,31 @@ import io.quorate.spi.wire.MessageCodec;
 import java.util.List;
 import java.util.Optional;
 
-/** Creates cores of one protocol. Thread-safe and stateless. */
+/**
+ * Creates cores of one protocol. Thread-safe and stateless.
+ *
+ * <p>This factory creates the cores of a protocol that has its own election. {@code ViewCore} implements {@link Protocol}:
+ *
+ * <pre>{@code
+ * public final class ViewFactory implements ProtocolFactory {
+ *     public String name() {
+ *         return "view";
+ *     }
+ *
+ *     public Optional<byte[]> firstState(NodeId leader) {
+ *         return Optional.empty();
+ *     }
+ *
+ *     public Protocol create(ProtocolSetup setup) {
+ *         return new ViewCore(setup);
+ *     }
+ *
+ *     public MessageCodec codec(Channel channel) {
+ *         return channel == Channel.PROTOCOL ? ViewCore.CODEC : MessageCodec.builder().build();
+ *     }
+ * }
+ * }</pre>
+ */
 public interface ProtocolFactory {
     /**
      * Returns the name of the protocol. Configurations and the directories of this protocol contain it.

@@ -7,6 +7,35 @@ import java.util.Objects;
  * Decides how a cluster changes from one configuration to another, or refuses the change. Thread-safe and stateless.
  * All replicas of a cluster should use the same policy. Only the policy of the replica that receives the request has an
  * effect.
+ *
+ * <p>This policy refuses fewer than three voters, and leaves all other decisions to another policy, such as
+ * {@link io.quorate.spi.support.BuiltInPolicy}:
+ *
+ * <pre>{@code
+ * record AtLeastThree(ReconfigurationPolicy rest) implements ReconfigurationPolicy {
+ *     public Plan plan(Configuration current, Configuration next, Capabilities capabilities) {
+ *         return next.voters().size() < 3
+ *                 ? new Plan.Refuse("only " + next.voterIds() + " would vote; name at least 3 voters")
+ *                 : rest.plan(current, next, capabilities);
+ *     }
+ *
+ *     public long lag() {
+ *         return rest.lag();
+ *     }
+ *
+ *     public Donors donors() {
+ *         return rest.donors();
+ *     }
+ *
+ *     public int retentionMillis() {
+ *         return rest.retentionMillis();
+ *     }
+ *
+ *     public boolean requireLearners() {
+ *         return rest.requireLearners();
+ *     }
+ * }
+ * }</pre>
  */
 public interface ReconfigurationPolicy {
     /** The decision about a change. */

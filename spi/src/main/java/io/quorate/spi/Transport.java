@@ -15,6 +15,18 @@ import java.util.concurrent.CompletionStage;
  * Within one connection, frames arrive in order. The receiver knows the sender of each frame from the handshake.
  *
  * <p>Any thread may call {@link #send}. Only one thread at a time may call the other methods.
+ *
+ * <p>To send frames over another kind of connection, it is enough to implement {@link io.quorate.spi.stream.Streams}, as
+ * {@code UnixStreams} does for this plugin:
+ *
+ * <pre>{@code
+ * public final class UnixPlugin extends Plugin {
+ *     public UnixPlugin() {
+ *         super(Role.TRANSPORT, "unix", SPI_VERSION,
+ *                 settings -> new StreamTransport(new UnixStreams(settings.directory("directory"))));
+ *     }
+ * }
+ * }</pre>
  */
 public interface Transport extends AutoCloseable {
     /** The maximum size of a frame for {@link #reply}. */
