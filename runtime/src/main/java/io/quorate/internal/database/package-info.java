@@ -1,6 +1,6 @@
 /**
  * The rules for a state in a database. Only {@code replica} uses this package: {@code StoreCheck} at the start, and then
- * {@code DatabaseHome}. All other parts see the interfaces of {@code StateHome}, and do not know where the state is kept.
+ * {@code DatabaseHome}. Most other parts see only the interfaces of {@code StateHome}.
  *
  * <p>A commit of a {@code Store} is a snapshot without a body. {@code Committer}, in the package {@code state}, writes the
  * runtime's own state into the transaction of the application. That state is called the position. These invariants hold:
