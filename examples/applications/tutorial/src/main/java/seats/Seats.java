@@ -12,6 +12,7 @@ import java.util.Optional;
 public final class Seats {
     record Mail(int seat, String owner) {}
 
+    // @start region=reserve
     record Reserve(int seat, String owner) implements Command<Sql, Boolean> {
         Reserve {
             if (seat < 1 || seat > 10_000 || !owner.matches("\\p{L}[\\p{L}\\p{M}\\p{P}0-9 ]{0,99}")) {
@@ -21,10 +22,14 @@ public final class Seats {
 
         @Override
         public Boolean apply(Sql db, Context context) {
-            db.update("insert or ignore into seat(id, owner) values(?, ?)", seat, owner);
-            return db.one(Boolean.class, "select owner = ? from seat where id = ?", owner, seat);
+            boolean closed = context.version() >= 2 && seat > 9_000;
+            if (!closed) {
+                db.update("insert or ignore into seat(id, owner) values(?, ?)", seat, owner);
+            }
+            return db.one(Boolean.class, "select count(*) from seat where id = ? and owner = ?", seat, owner);
         }
     }
+    // @end region=reserve
 
     record Mailed(int seat) implements Command<Sql, Boolean> {
         @Override

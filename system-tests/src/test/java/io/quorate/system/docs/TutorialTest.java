@@ -62,7 +62,7 @@ class TutorialTest {
                 .isPositive();
     }
 
-    /** A region replaces the member of the present file that begins with the same line. */
+    /** A region replaces the field or the nested type of the present file that begins with the same line. */
     private static void write(Path file, String source, String text) throws IOException {
         Files.createDirectories(file.getParent());
         if (!source.contains("#")) {
@@ -71,7 +71,9 @@ class TutorialTest {
         }
         String before = Files.readString(file);
         int start = before.indexOf(text.lines().findFirst().orElseThrow());
-        Files.writeString(file, before.substring(0, start) + text + before.substring(before.indexOf(";\n", start) + 2));
+        String last = text.endsWith("}\n") ? "\n    }\n" : ";\n";
+        int end = before.indexOf(last, start) + last.length();
+        Files.writeString(file, before.substring(0, start) + text + before.substring(end));
     }
 
     private void follow(List<String> step, TutorialShell shell, Path project) throws IOException {
