@@ -52,15 +52,25 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
      * @throws IOException if the backup is damaged, or if a disk fails. The command can be repeated
      */
     public Configuration restore() throws IOException {
-        return restore(true);
+        return restore(true, () -> {});
     }
 
     /** Works like {@link #restore()}, but the new cluster does not name the old one, so no client of that one follows. */
     public Configuration restoreAsCopy() throws IOException {
-        return restore(false);
+        return restore(false, () -> {});
     }
 
-    private Configuration restore(boolean isSuccessor) throws IOException {
+    /** A check of the caller, which throws if it fails. */
+    public interface Check {
+        void run() throws IOException;
+    }
+
+    /**
+     * Works like {@link #restore()} or {@link #restoreAsCopy()}.
+     *
+     * @param last runs after the checks of the settings and the log, and before the backup is copied
+     */
+    public Configuration restore(boolean isSuccessor, Check last) throws IOException {
         InitialCluster plan = directory.settings().initialCluster();
         NodeId node = directory.settings().node();
         checkSettings(plan, node);
@@ -73,14 +83,22 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         Identity owner = directory.owner(incarnations.get(node), 0, genesis);
         Optional<Identity> found =
                 StorageRecovery.recover(directory.storage()).cell(Cell.IDENTITY).map(IdentityFormat::identity);
-        if (found.isEmpty() || found.get().refusal().equals(Optional.of(UNFINISHED))) {
-            fill(owner, genesis);
-        } else if (!isUnused(found.get(), owner)) {
+        boolean isEmpty = found.isEmpty() || found.get().refusal().equals(Optional.of(UNFINISHED));
+        if (!isEmpty && !isUnused(found.get(), owner)) {
             throw new StartException(
                     Subject.STORAGE,
                     "the directory is not empty: it belongs to node "
                             + found.get().node() + " of cluster " + found.get().cluster()
-                            + ". Choose another directory");
+                            + ". Choose another directory"
+                            + directory
+                                    .settings()
+                                    .stateDirectory()
+                                    .map(database -> ", and an empty one in quorate.state.directory")
+                                    .orElse(""));
+        }
+        last.run();
+        if (isEmpty) {
+            fill(owner, genesis);
         }
         return genesis;
     }

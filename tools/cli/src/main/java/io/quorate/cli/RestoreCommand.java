@@ -14,6 +14,8 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -79,19 +81,22 @@ final class RestoreCommand implements Callable<Integer> {
                         BackupText.values(backup)));
             }
             String members = "";
+            Map<String, Object> values = BackupText.values(backup);
             Set<NodeId> restored = new TreeSet<>();
             for (Path configuration : configurations) {
                 NodeDirectory node = Main.builder(spec.commandLine()).directory(configuration);
                 members = restore(backup, node);
+                values.put("new-cluster", node.settings().initialCluster().cluster());
                 printer.progress("restored", configuration.toString());
                 restored.add(node.settings().node());
             }
             return printer.print(Answer.done(
-                    "the directories begin with " + BackupText.of(backup) + ". The new cluster has the members "
+                    "the directories begin with " + BackupText.of(backup) + ". The new cluster "
+                            + values.get("new-cluster") + " has the members "
                             + members + ". Start them when each one is restored from this backup"
                             + ". This command has restored " + restored
                             + BackupText.noteOnTypes(backup, file),
-                    BackupText.values(backup)));
+                    values));
         } catch (AccessDeniedException | NoSuchFileException | NotDirectoryException e) {
             return printer.print(Answer.failed(Outcome.UNUSABLE, "cannot use " + FileErrors.explain(e)));
         } catch (IOException e) {
@@ -109,20 +114,20 @@ final class RestoreCommand implements Callable<Integer> {
 
     private String restore(BackupFile backup, NodeDirectory node) throws IOException {
         try (RestoredDirectory directory = new RestoredDirectory(node, file, backup)) {
-            if (node.settings().stateDirectory().isPresent()) {
-                checkIsEmpty(node.settings().stateDirectory().get());
-            }
-            return (copy ? directory.restoreAsCopy() : directory.restore())
+            return directory
+                    .restore(!copy, () -> checkDatabase(node))
                     .voterIds()
                     .toString();
         }
     }
 
     /** The node would refuse an earlier database, but only at its start, after the backup was copied. */
-    private static void checkIsEmpty(Path database) throws IOException {
-        UsageException.check(
-                DatabaseDirectory.isEmpty(database),
-                "the directory of the database is not empty: " + database + ". The node loads the backup into"
-                        + " a new database, so name an empty directory in quorate.state.directory");
+    private static void checkDatabase(NodeDirectory node) throws IOException {
+        Optional<Path> database = node.settings().stateDirectory();
+        if (database.isPresent() && !DatabaseDirectory.isEmpty(database.get())) {
+            throw new UsageException(
+                    "the directory of the database is not empty: " + database.get()
+                            + ". The node loads the backup into a new database, so name an empty directory in quorate.state.directory");
+        }
     }
 }

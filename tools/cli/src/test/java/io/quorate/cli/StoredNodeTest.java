@@ -223,11 +223,20 @@ class StoredNodeTest {
             number = increment(n1);
             ends(ExitCode.OK, "admin", "--connect", first, "backup", backup);
         }
+        assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", file("orders", "n1", "db1")))
+                .contains("The restored cluster needs another name");
+        Path used = file("orders", "n1", "db1");
+        Files.writeString(used, Files.readString(used) + "quorate.cluster = copy");
+        assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", used))
+                .contains("belongs to node n1 of cluster orders", "and an empty one in quorate.state.directory");
         assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", file("copy", "n1", "db1")))
                 .contains("the directory of the database is not empty");
         Path one = file("copy", "n1", "copy-n1/state");
         Path other = file("copy", "n2", "new2");
-        ends(ExitCode.OK, "restore", backup, "-c", one, "-c", other);
+        assertThat(ends(ExitCode.OK, "restore", backup, "-c", one, "--json"))
+                .contains("\"cluster\":\"orders\"", "\"new-cluster\":\"copy\"");
+        assertThat(ends(ExitCode.OK, "restore", backup, "-c", one, "-c", other))
+                .contains("The new cluster copy has the members [n1, n2]");
         try (Replica<AtomicLong> n1 = Quorate.start(one, STORED);
                 Replica<AtomicLong> n2 = Quorate.start(other, STORED)) {
             assertThat(increment(n1)).isEqualTo(number + 1);
