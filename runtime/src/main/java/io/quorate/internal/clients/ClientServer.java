@@ -8,6 +8,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.clients.RemoteCaller.Ticket;
 import io.quorate.internal.clients.RightNames.Rights;
 import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Note;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.join.Lineage;
 import io.quorate.internal.lanes.Lanes;
@@ -287,6 +288,7 @@ public final class ClientServer implements Reception, Component {
         }
         rooms.tick();
         handler.slowQueries.tick();
+        handler.nulls.tick();
         ReplicaStatus now = status.get();
         Optional<RemoteCaller> cause = now.canServe() ? Optional.empty() : handler.slowQueries.cause();
         if (service(now) != toldService || !now.configuration().equals(toldConfiguration) || !cause.equals(toldCause)) {
@@ -300,6 +302,11 @@ public final class ClientServer implements Reception, Component {
             all.forEach(caller -> caller.stand(standing(RemoteAnswer.UNASKED, now, caller), descent));
         }
         flush();
+    }
+
+    @Override
+    public Optional<Note> healthNote() {
+        return handler.nulls.note();
     }
 
     private void formed(Configuration first) {

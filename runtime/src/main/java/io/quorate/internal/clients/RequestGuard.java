@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  *
  * @param mostBytes the value of {@code limits.command-bytes}
  */
-record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) {
+record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes, NullRefusals nulls) {
     /** Far above the sequence of any real session, and far below an overflow. */
     private static final long MOST_SEQUENCE = 1L << 60;
 
@@ -97,9 +97,10 @@ record RequestGuard(CommandFormat commands, QueryFormat queries, int mostBytes) 
         }
     }
 
-    private static <T> T withoutNull(T request) {
+    private <T> T withoutNull(T request) {
         Optional<String> place = Nulls.find(request);
         if (place.isPresent()) {
+            nulls.refused(place.get());
             throw new Refusal(place.get() + " is null, which a remote client may not send; use Optional instead."
                     + " A component that older clients lack needs @Since");
         }

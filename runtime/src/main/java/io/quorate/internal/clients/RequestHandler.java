@@ -50,6 +50,7 @@ public final class RequestHandler {
     private final CommandRelay commands;
     private final SpareSessions spares = new SpareSessions();
     final SlowQueries slowQueries = new SlowQueries();
+    final NullRefusals nulls = new NullRefusals();
     private Runnable flushSoon = () -> {};
 
     public RequestHandler(
@@ -74,7 +75,7 @@ public final class RequestHandler {
         this.loop = loop;
         this.status = status;
         this.guard = new RequestGuard(
-                application.commands(), application.queries(), settings.limits().commandBytes());
+                application.commands(), application.queries(), settings.limits().commandBytes(), nulls);
         this.commands = new CommandRelay(settings.node(), guard, requests.proposals(), () -> flushSoon.run());
     }
 
