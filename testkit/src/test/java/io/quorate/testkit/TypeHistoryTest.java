@@ -151,6 +151,20 @@ class TypeHistoryTest {
     }
 
     @Test
+    void theCorrectionOfAForgottenSinceIsNotCalledAMistake() throws IOException {
+        class Forgotten {
+            record Order(Size size, String note) implements Silent {}
+        }
+        Files.delete(file);
+        assertRefused(second(Forgotten.Order.class, Size.class), "Commit it");
+        assertRefused(
+                second(Order.class, Size.class),
+                "component note has moved from version 1 to 2. If this release adds a forgotten @Since, nothing is to do",
+                "Otherwise restore version 1");
+        StateMachineCheck.types(second(Order.class, Size.class), file);
+    }
+
+    @Test
     void additionsInANewVersionPass() throws IOException {
         record Order(
                 Size size, @Since(2) String note, @Since(3) long by) implements Silent {}

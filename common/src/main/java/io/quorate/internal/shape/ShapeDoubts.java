@@ -67,9 +67,17 @@ public final class ShapeDoubts {
                 .or(() -> ShapeEdits.lostVersion(before, release).map(edit -> before.title() + ": " + edit))
                 .or(() -> now.filter(one -> declaresVersion(one) && one.since() != before.since())
                         .map(one -> subject(one, release) + " has moved from version " + before.since() + " to "
-                                + one.since()
-                                + ", so releases disagree about when commands may use it. Restore version "
-                                + before.since() + ", unless it was a mistake that this release corrects"));
+                                + one.since() + adviceOnMove(before, one)));
+    }
+
+    /** A directory does not know if an earlier release has added the component without its mark. */
+    private static String adviceOnMove(Element before, Element now) {
+        String harm = "releases disagree about when commands may use it";
+        return now.since() > before.since() && !now.path().equals(now.subject())
+                ? ". If this release adds a forgotten @Since, nothing is to do. Otherwise restore version "
+                        + before.since() + ", because " + harm
+                : ", so " + harm + ". Restore version " + before.since()
+                        + ", unless it was a mistake that this release corrects";
     }
 
     private static boolean declaresVersion(Element one) {
