@@ -296,7 +296,9 @@ final class FormationProtocol {
         Configuration known = newest.orElse(first);
         if (known.member(self).isEmpty() || (newest.isEmpty() && Lineage.isRecovered(first))) {
             return "waits to become a member; add this node through a member. The cluster was formed by "
-                    + names(first);
+                    + names(first) + ". To add it as a learner, run "
+                    + AdminHint.atAnother(known, self, "add-learner " + self)
+                    + " (without TLS, on that member's machine). To give it a vote, name it and all other voters in reconfigure --voters";
         }
         boolean isNeeded = known.isVoter(self)
                 && known.voters().size()

@@ -219,6 +219,9 @@ class FormationProtocolTest {
         n1.genesis(plan("raft", "n2", "n3")
                 .genesis(Map.of(NodeId.of("n2"), incarnation("n2"), NodeId.of("n3"), incarnation("n3"))));
         assertThat(n1.waitsFor()).contains("waits to become a member").contains("n2, n3");
+        assertThat(n1.waitsFor())
+                .containsPattern("quorate admin --connect n2\\S+ add-learner n1")
+                .contains("reconfigure --voters");
     }
 
     @Test
