@@ -321,10 +321,12 @@ public final class HealthMonitor implements Component {
     }
 
     private String lag(long applied) {
-        return knowsLeader && goal > 0
+        if (!knowsLeader || goal <= 0) {
+            return "waits until the leader reports how many entries are decided";
+        }
+        return applied < goal
                 ? "has applied " + applied + " of " + goal + " decided entries"
-                        + (applied < goal ? "" : ", but too late")
-                : "waits until the leader reports how many entries are decided";
+                : "has caught up to entry " + applied + ", and serves as soon as it keeps pace with the leader";
     }
 
     private Optional<String> oldAddress(Configuration configuration) {

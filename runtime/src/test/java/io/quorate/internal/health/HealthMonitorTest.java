@@ -17,6 +17,7 @@ import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Status;
+import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -34,6 +35,7 @@ class HealthMonitorTest {
     private final PeerReports reports = new PeerReports();
     private final HealthMonitor monitor = new HealthMonitor(hello(SELF), reports, member -> true);
     private EpochRun epoch = Epochs.withStatus(hello(SELF), FOLLOWING);
+    private long applied;
 
     private static Hello hello(Member member) {
         return new Hello(
@@ -41,10 +43,11 @@ class HealthMonitorTest {
     }
 
     private Health healthAfterATick() {
-        monitor.tick(epoch, 0);
+        monitor.tick(epoch, applied);
         return monitor.judge(
                 epoch,
-                new HealthMonitor.Facts(true, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of));
+                new HealthMonitor.Facts(
+                        true, applied, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of));
     }
 
     private void leaderReports(Optional<NodeId> itsLeader, boolean hearsThisNode) {
@@ -88,5 +91,18 @@ class HealthMonitorTest {
         healthAfterATick();
         assertThat(healthAfterATick().detail()).contains("have not accepted entry 1");
         assertThat(healthAfterATick().state()).isEqualTo(Health.State.NO_QUORUM);
+    }
+
+    @Test
+    void aReplicaThatHasCaughtUpSlowlySaysWhenItServes() {
+        for (int i = 0; i < Ticks.ofMillis(1_500); i++) {
+            reports.heard(hello(LEADER), new Standing(48, 48, 48, DownloadProgress.NOTHING));
+            healthAfterATick();
+        }
+        assertThat(healthAfterATick().detail()).isEqualTo("has applied 0 of 48 decided entries");
+        applied = 48;
+        assertThat(healthAfterATick().detail())
+                .isEqualTo("has caught up to entry 48, and serves as soon as it keeps pace with the leader");
+        assertThat(healthAfterATick()).isEqualTo(Health.SERVING);
     }
 }
