@@ -4,7 +4,9 @@ import io.quorate.Quorate;
 import io.quorate.api.ConfigurationException;
 import io.quorate.api.Problem;
 import io.quorate.cli.Answer.Outcome;
+import io.quorate.internal.config.EmptyVariables;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +36,8 @@ final class ConfigCommand extends CommandGroup {
 
     private Answer answer(Path file) {
         try {
-            List<Problem> risks = Main.builder(line()).risks(Quorate.read(file));
+            List<Problem> risks = new ArrayList<>(Main.builder(line()).risks(Quorate.read(file)));
+            risks.addAll(EmptyVariables.in(file));
             String text = risks.stream()
                     .map(risk -> "warning: " + risk + "\n")
                     .collect(Collectors.joining("", "", "good: " + file + "\n"));

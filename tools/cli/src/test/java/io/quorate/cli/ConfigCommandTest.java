@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import io.quorate.api.ConfigurationException;
 import io.quorate.api.Problem;
 import io.quorate.spi.plugin.Plugin;
+import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -94,6 +96,21 @@ class ConfigCommandTest {
         assertThat(line.getConfigList("warnings"))
                 .extracting(warning -> warning.getString("key"))
                 .contains("quorate.admin.insecure");
+    }
+
+    @Test
+    @Tag("process")
+    void anEmptyVariableIsAWarning() throws IOException {
+        String file = file("storage-file.directory = /var/lib/n${N}, cluster = orders${FULL}${OWN}${?UNSET_VARIABLE}");
+        Files.writeString(Path.of(file), Files.readString(Path.of(file)) + "OWN = x, other = ${OUTSIDE}");
+        Child.Result result = Child.java(Main.class)
+                .add("config", "check", file)
+                .with(Map.of("N", "", "FULL", "1", "OWN", "", "OUTSIDE", ""))
+                .run();
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        assertThat(result.output())
+                .contains("warning: quorate.storage-file.directory: the environment variable N is empty")
+                .containsOnlyOnce("is empty");
     }
 
     @Test
