@@ -26,6 +26,7 @@ public final class CommandFormat {
     private final Map<Class<?>, Kind> byType = new HashMap<>();
     private final Map<Integer, Kind> byNumber = new HashMap<>();
     private boolean hasVersions;
+    private final Map<String, Integer> marked;
     private final Map<Integer, Class<?>> types = new HashMap<>();
     private final Map<Integer, CommandFormat> parts = new HashMap<>();
 
@@ -97,6 +98,12 @@ public final class CommandFormat {
                 this.types.put(type.number(), type.type());
             }
         }
+        marked = Map.copyOf(formats.marked);
+    }
+
+    /** Returns the components and constants with {@code @Since} and their versions, without those of parts. */
+    public Map<String, Integer> marked() {
+        return marked;
     }
 
     /** Returns the type of the result of a command or a query; {@code Object} if its class does not name it. */

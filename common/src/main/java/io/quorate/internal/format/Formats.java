@@ -42,6 +42,8 @@ final class Formats {
     private final Map<GenericType, ValueFormat> known = new HashMap<>();
     /** The newest version of the application. */
     final int newest;
+    /** The components and constants with {@code @Since}, each with its version. */
+    final Map<String, Integer> marked = new TreeMap<>();
 
     private Formats(StateMachine<?> machine, TypeProblems problems, boolean isOfState) {
         this.machine = machine;
@@ -260,6 +262,9 @@ final class Formats {
     }
 
     private int checked(int since, String where) {
+        if (since > 1) {
+            marked.put(where, since);
+        }
         if (since > newest) {
             problems.add(where + " needs version " + since + ", but the state machine has version " + newest
                     + ": add .version(" + since + ")");

@@ -12,6 +12,7 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
@@ -41,6 +42,7 @@ public final class VersionSwitch implements Proposals.Versions {
     /** The versions after the first one, up to that one, which have a migration. */
     private final NavigableSet<Integer> migrating;
 
+    private final Map<String, Integer> marked;
     private final PeerReports reports;
     private Failures failures = Failures.NONE;
     private List<Member> members = List.of();
@@ -55,11 +57,17 @@ public final class VersionSwitch implements Proposals.Versions {
     private int waited;
 
     public VersionSwitch(NodeId self, int offered, PeerReports reports) {
-        this(self, offered, Set.of(), reports);
+        this(self, offered, Set.of(), Map.of(), reports);
     }
 
-    /** Creates the rules for an application in which some versions after the first one have a migration. */
-    public VersionSwitch(NodeId self, int offered, Set<Integer> migrating, PeerReports reports) {
+    /**
+     * Creates the rules for an application in which some versions after the first one have a migration.
+     *
+     * @param marked see {@link CommandFormat#marked}
+     */
+    public VersionSwitch(
+            NodeId self, int offered, Set<Integer> migrating, Map<String, Integer> marked, PeerReports reports) {
+        this.marked = marked;
         this.migrating = new TreeSet<>(migrating);
         this.self = self;
         this.offered = offered;
@@ -172,8 +180,26 @@ public final class VersionSwitch implements Proposals.Versions {
             return Optional.empty();
         }
         return Optional.of("the command needs version " + version + " of the application on all members, but "
-                + lagging.map(this::text).orElse("the leader has not switched to it yet; propose the command again")
-                + ". " + CommandFormat.DEFAULTS);
+                + lagging.map(one -> text(one) + others(one, version))
+                        .orElse("the leader has not switched to it yet; propose the command again")
+                + ". " + CommandFormat.DEFAULTS + markedWith(version));
+    }
+
+    private String markedWith(int version) {
+        List<String> names = marked.keySet().stream()
+                .filter(name -> marked.get(name) == version)
+                .sorted()
+                .toList();
+        return names.isEmpty() ? "" : ". Marked with @Since(" + version + "): " + String.join(", ", names);
+    }
+
+    /** Names the further members that do not support a version. */
+    private String others(Member named, int needed) {
+        List<String> names = members.stream()
+                .filter(one -> !one.equals(named) && version(one) < needed)
+                .map(one -> one.id() + (version(one) == 0 ? " (no report)" : " (version " + version(one) + ")"))
+                .toList();
+        return names.isEmpty() ? "" : ". Version " + needed + " is also missing on " + String.join(", ", names);
     }
 
     /** Returns a member that does not support a version, if possible one that has reported another version. */
@@ -198,6 +224,7 @@ public final class VersionSwitch implements Proposals.Versions {
         return offered <= inForce
                 ? Optional.empty()
                 : lagging(offered)
-                        .map(one -> "version " + offered + " of the application is not in force yet: " + text(one));
+                        .map(one -> "version " + offered + " of the application is not in force yet: " + text(one)
+                                + others(one, offered));
     }
 }

@@ -109,6 +109,18 @@ class VersionSwitchTest {
         assertThat(refusal(4, 0)).contains("n1 has version 3");
     }
 
+    @Test
+    void theRefusalNamesAllLaggingNodes() {
+        reports("n2", 1);
+        ticks(1);
+        assertThat(refusal(2, 0)).contains("but n2 has version 1", "Version 2 is also missing on n3 (no report)");
+        reports("n3", 1);
+        assertThat(refusal(2, 0)).contains("but n2 has version 1", "Version 2 is also missing on n3 (version 1)");
+        assertThat(versions.waitsFor().orElseThrow()).contains("n2 has version 1", "n3 (version 1)");
+        reports("n3", 2);
+        assertThat(refusal(2, 0)).contains("but n2 has version 1").doesNotContain("n3", "also");
+    }
+
     /** A replica that lags may not know that the switch is in the log. */
     @Test
     void nothingIsRefusedBeforeTheReplicaCanServe() {

@@ -247,7 +247,8 @@ class ClientServerTest extends ConfCase {
         while (!replica.status().health().detail().contains("remote client") && !Thread.interrupted()) {
             settle();
         }
-        assertThat(replica.status().health().detail()).contains("has refused a request", "component text of Note is null", "@Since");
+        assertThat(replica.status().health().detail())
+                .contains("has refused a request", "component text of Note is null", "@Since");
         assertThat(replica.status().canServe()).isTrue();
     }
 
@@ -262,6 +263,15 @@ class ClientServerTest extends ConfCase {
         settle();
         ByteBuffer logged = replica.decided(index, 1).join().get(0).payload();
         assertThat(logged).isEqualTo(ByteBuffer.wrap(new byte[] {1, 2, 2, 'x'}));
+    }
+
+    @Test
+    void theRefusalOfANewerCommandNamesTheNewComponent() {
+        serve("max-application-version = 1");
+        FakeClient client = admitted("writer");
+        assertRefused(
+                client.ask(new Propose(2, session(client), 1, 0, bytes(new Note("", Map.of(), "anna")))),
+                "Marked with @Since(2): component author of " + Note.class.getName());
     }
 
     @Test
