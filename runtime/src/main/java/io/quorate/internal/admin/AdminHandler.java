@@ -150,6 +150,9 @@ public final class AdminHandler {
         }
         all = failingAlone.statusNote().map(all::with).orElse(all);
         all = pilot.outlook().map(all::with).orElse(all);
+        for (String zone : pilot.zones()) {
+            all = all.with(zone);
+        }
         long skipped = metrics.skipped.sum();
         return skipped == 0
                 ? all

@@ -181,6 +181,21 @@ public final class Autopilot implements Pilot {
         return epoch.running().map(run -> "autopilot: " + outlook(run));
     }
 
+    @Override
+    public List<String> zones() {
+        return epoch.running().stream()
+                .flatMap(run -> run.configuration().members().stream())
+                .filter(member -> !zone(member).isEmpty())
+                .map(member -> "autopilot: zone of " + member.id() + ": " + zone(member))
+                .toList();
+    }
+
+    private String zone(Member member) {
+        return member.id().equals(me.node())
+                ? settings.zone()
+                : profiles.of(member).map(Profile::zone).orElse("");
+    }
+
     private String outlook(EpochRun run) {
         Optional<NodeId> leader = run.status().leader();
         if (!acts(run) || leader.isEmpty()) {

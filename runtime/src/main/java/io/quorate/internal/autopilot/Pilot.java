@@ -5,6 +5,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.component.Component;
 import io.quorate.internal.epoch.EpochRun;
+import java.util.List;
 import java.util.Optional;
 
 /** What a replica asks of its {@link Autopilot}. Without one, nothing happens. Owned by the loop. */
@@ -28,6 +29,11 @@ public interface Pilot extends Component {
     /** Returns the line for the status. */
     default Optional<String> outlook() {
         return Optional.empty();
+    }
+
+    /** Returns a note for each member whose zone is known. They must follow the outlook, for the tool of 0.3.0. */
+    default List<String> zones() {
+        return List.of();
     }
 
     /** Returns what an operator must know, because the autopilot would undo a part of the change. */

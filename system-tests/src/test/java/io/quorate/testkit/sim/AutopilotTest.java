@@ -224,6 +224,18 @@ class AutopilotTest {
         assertThat(asked).allMatch(Operation::isDecided);
     }
 
+    /** The tool of 0.3.0 shows the first note of the autopilot, and ignores the others. */
+    @Test
+    void theZonesFollowTheOutlookInTheStatus() throws IOException {
+        files.put("n1", Fleet.settings(3, "east", 1));
+        files.put("n2", Fleet.settings(3, "west", 1));
+        start("raft", 3);
+        cluster.runFor(1_000);
+        assertThat(status("n1").lines())
+                .containsExactly(
+                        "autopilot: nothing to do", "autopilot: zone of n1: east", "autopilot: zone of n2: west");
+    }
+
     @Test
     void aDeadVoterStaysWithoutASuccessorAndTheStatusSaysWhatComesNext() throws IOException {
         files.put("never", Fleet.settings(3, "", 0));

@@ -80,7 +80,11 @@ final class NodeText {
         }
         view.status().waiting().forEach(node -> table.row(node.id().text(), "waits to join", node.address(), "yes"));
         StatusNotes notes = StatusNotes.of(view);
+        String zones = notes.zones().entrySet().stream()
+                .map(zone -> zone.getKey() + " in " + zone.getValue())
+                .collect(Collectors.joining(", "));
         return table
+                + (zones.isEmpty() ? "" : "zones: " + zones + "\n")
                 + notes.autopilot()
                         .map(next -> StatusNotes.AUTOPILOT + next + "\n")
                         .orElse("")

@@ -68,6 +68,9 @@ final class NodeValues {
         StatusNotes notes = StatusNotes.of(view);
         values.put("notes", notes.problems());
         notes.autopilot().ifPresent(next -> values.put("autopilot", next));
+        if (!notes.zones().isEmpty()) {
+            values.put("zones", notes.zones());
+        }
         return values;
     }
 

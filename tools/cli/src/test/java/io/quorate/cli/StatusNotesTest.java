@@ -9,6 +9,7 @@ import io.quorate.api.Role;
 import io.quorate.internal.admin.NodeReport;
 import io.quorate.internal.admin.NodeView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -28,6 +29,16 @@ class StatusNotesTest {
         assertThat(NodeText.status(report)).endsWith("\nautopilot: nothing to do\nnote: renew it\n");
         assertThat(NodeValues.status(report).get("autopilot")).isEqualTo("nothing to do");
         assertThat(NodeValues.status(report).get("notes")).isEqualTo(List.of("renew it"));
+    }
+
+    @Test
+    void zonesHaveALineOfTheirOwnAndAreNoProblem() {
+        NodeReport report =
+                report("autopilot: nothing to do", "autopilot: zone of n1: east", "autopilot: zone of n2: a: b");
+        assertThat(NodeText.status(report)).endsWith("\nzones: n1 in east, n2 in a: b\nautopilot: nothing to do\n");
+        assertThat(NodeValues.status(report).get("zones")).isEqualTo(Map.of("n1", "east", "n2", "a: b"));
+        assertThat(NodeValues.status(report).get("autopilot")).isEqualTo("nothing to do");
+        assertThat(NodeValues.status(report).get("notes")).isEqualTo(List.of());
     }
 
     @Test
