@@ -137,6 +137,17 @@ public interface Transport extends AutoCloseable {
     }
 
     /**
+     * Returns the peers to which this node is connected without TLS although it has a certificate, as during the switch of
+     * a running cluster. Any thread may call it.
+     *
+     * @return their names, sorted; empty without a certificate
+     * @since 0.4.0
+     */
+    default List<NodeId> peersWithoutTls() {
+        return List.of();
+    }
+
+    /**
      * Returns a dialer that reaches nodes with this transport and these settings. The commands for operators call it on
      * a transport that they never start. Does no I/O.
      *

@@ -76,6 +76,11 @@ public abstract class ForwardingTransport implements Transport {
     }
 
     @Override
+    public List<NodeId> peersWithoutTls() {
+        return transport.peersWithoutTls();
+    }
+
+    @Override
     public void close() {
         transport.close();
     }

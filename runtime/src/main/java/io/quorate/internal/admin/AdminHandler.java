@@ -3,6 +3,7 @@ package io.quorate.internal.admin;
 import io.quorate.api.Change;
 import io.quorate.api.Configuration;
 import io.quorate.api.Member;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
@@ -149,6 +150,11 @@ public final class AdminHandler {
             all = all.with(note);
         }
         all = failingAlone.statusNote().map(all::with).orElse(all);
+        List<NodeId> plain = transport.peersWithoutTls();
+        if (!plain.isEmpty()) {
+            all = all.with(me.node() + " connects to " + plain
+                    + " without TLS: give these nodes certificates before you remove transport-tcp.tls.plain");
+        }
         all = pilot.outlook().map(all::with).orElse(all);
         for (String zone : pilot.zones()) {
             all = all.with(zone);

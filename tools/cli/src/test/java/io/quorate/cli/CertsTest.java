@@ -238,7 +238,13 @@ final class CertsTest {
                     nodes.write(node.equals("n1") ? "n2" : "n1");
                     nodes.start(node);
                     nodes.write(node);
+                    if (plain.equals("accepted") && node.equals("n1")) {
+                        Awaitility.await().atMost(AdminNodes.PATIENCE).untilAsserted(() -> assertThat(admin(0, nodes, "n1", "anna", "status"))
+                                .contains("note: n1 connects to [n2, n3] without TLS"));
+                        assertThat(admin(0, nodes, "n2", "", "status")).doesNotContain("without TLS");
+                    }
                 }
+                assertThat(admin(0, nodes, "n1", "anna", "status")).doesNotContain("without TLS");
                 admin(plain.equals("accepted") ? 0 : 1, nodes, "n1", "", "status");
                 admin(0, nodes, "n1", "anna", "status");
             }

@@ -74,6 +74,12 @@ final class PeerLink {
         return connection != null && connection.send(frame, length);
     }
 
+    /** Any thread may call it. */
+    boolean isOpenWithoutTls() {
+        OutgoingConnection connection = open;
+        return connection != null && !connection.isEncrypted();
+    }
+
     void dial() {
         HostPort place;
         try {

@@ -250,6 +250,17 @@ public final class TcpTransport implements Transport {
     }
 
     @Override
+    public List<NodeId> peersWithoutTls() {
+        return settings.tls().isEmpty()
+                ? List.of()
+                : links.values().stream()
+                        .filter(PeerLink::isOpenWithoutTls)
+                        .map(PeerLink::peer)
+                        .sorted()
+                        .toList();
+    }
+
+    @Override
     public long maxBufferedBytes(int peers) {
         return peers * settings.queueBytes() + ConnectionAcceptor.MAX_PARTIAL_FRAMES * (long) settings.maxFrameBytes();
     }
