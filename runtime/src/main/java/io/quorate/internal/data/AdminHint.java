@@ -14,6 +14,9 @@ public final class AdminHint {
             "stop all nodes, continue with the newest directory (quorate recover --config FILE),"
                     + " and add the other nodes again with empty ones; see docs/disaster.md";
 
+    private static final String ADMIN = "quorate admin ";
+    private static final String CONNECT = "--connect ";
+
     private AdminHint() {}
 
     /**
@@ -24,7 +27,12 @@ public final class AdminHint {
      * @return the whole command line
      */
     public static String at(String address, String command) {
-        return "quorate admin --connect " + ForeignText.shellWord(address) + " " + command;
+        return ADMIN + CONNECT + ForeignText.shellWord(address) + " " + command;
+    }
+
+    /** Adds the option {@code --tls} to each command in a text, because only the operator's tool knows its value. */
+    public static String withTls(String text, String certificate) {
+        return text.replace(ADMIN + CONNECT, ADMIN + "--tls " + ForeignText.shellWord(certificate) + " " + CONNECT);
     }
 
     /**

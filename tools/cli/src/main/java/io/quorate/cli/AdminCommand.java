@@ -15,6 +15,7 @@ import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
 import io.quorate.internal.config.NodeDialer;
 import io.quorate.internal.config.NodeModules;
+import io.quorate.internal.data.AdminHint;
 import io.quorate.spi.disk.FileErrors;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.plugin.Dialer.RefusedException;
@@ -300,7 +301,16 @@ final class AdminCommand extends CommandGroup {
         UsageException.check(
                 timeout.toMillis() >= 1 && timeout.compareTo(LONGEST) <= 0,
                 "--timeout must be 1ms to 7d, not " + TypedDuration.text(timeout));
-        return printer().print(answer(action, listed));
+        return printer().print(withTls(answer(action, listed)));
+    }
+
+    private boolean hasCertificate() {
+        return certificate != null && !certificate.toString().isEmpty();
+    }
+
+    private Answer withTls(Answer answer) {
+        String text = hasCertificate() ? AdminHint.withTls(answer.text(), certificate.toString()) : answer.text();
+        return new Answer(answer.outcome(), answer.isError(), text, answer.values());
     }
 
     private Answer answer(Action action, List<String> listed) {
@@ -343,7 +353,7 @@ final class AdminCommand extends CommandGroup {
                         .orElseThrow(() -> new UsageException("the transport in " + configuration
                                 + " has no dialer; use the methods of Replica in the process of a node instead"));
         try {
-            return certificate == null || certificate.toString().isEmpty() ? dialer : dialer.certified(certificate);
+            return hasCertificate() ? dialer.certified(certificate) : dialer;
         } catch (IOException e) {
             throw new UsageException("--tls: " + e.getMessage());
         }

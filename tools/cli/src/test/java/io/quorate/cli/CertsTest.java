@@ -137,6 +137,8 @@ final class CertsTest {
             assertThat(admin(1, nodes, "n1", "n2", "status")).contains("only administrators");
             String status = admin(0, nodes, "n1", "anna", "status");
             assertThat(status).contains("note: the certificate of n1 ends on", "in 19 days: renew it");
+            assertThat(admin(1, nodes, "n1", "anna", "reconfigure", "--learners", "n3"))
+                    .containsPattern("quorate admin --tls .*anna'? --connect \\S+ reconfigure --voters n1,n2 --retain");
             admin(0, nodes, "n1", "anna", "transfer", nodes.follower());
             assertThat(logged("administration request from anna at")).isEqualTo(1);
             renewUnderLoad(nodes, end(status));
@@ -239,8 +241,10 @@ final class CertsTest {
                     nodes.start(node);
                     nodes.write(node);
                     if (plain.equals("accepted") && node.equals("n1")) {
-                        Awaitility.await().atMost(AdminNodes.PATIENCE).untilAsserted(() -> assertThat(admin(0, nodes, "n1", "anna", "status"))
-                                .contains("note: n1 connects to [n2, n3] without TLS"));
+                        Awaitility.await()
+                                .atMost(AdminNodes.PATIENCE)
+                                .untilAsserted(() -> assertThat(admin(0, nodes, "n1", "anna", "status"))
+                                        .contains("note: n1 connects to [n2, n3] without TLS"));
                         assertThat(admin(0, nodes, "n2", "", "status")).doesNotContain("without TLS");
                     }
                 }
