@@ -54,6 +54,10 @@ enum Ingredient {
     OLD_MAJORITY(Kind.CHORE),
     /** Machines and disks are lost and replaced, and only the autopilot repairs that. */
     CHURN(Kind.CHORE),
+    /** A member runs, but is deaf, mute, cannot be dialled, or hangs. */
+    HALF_ALIVE(Kind.CHORE),
+    /** A caller sends more slow commands than the cluster can apply. */
+    OVERLOAD(Kind.CHORE),
 
     /** Faults of processes, disks, links and connections of clients. */
     FAULTS(Kind.TROUBLE),
@@ -115,7 +119,8 @@ enum Ingredient {
             return this != BACKUP || (other != FAULTS && other != RIVAL);
         }
         return (this == CANCELLATION && other.kind == Kind.OPERATION)
-                || (this == STORED_STATE && other == MOVE_TO_DATABASE);
+                || (this == STORED_STATE && other == MOVE_TO_DATABASE)
+                || (this == TIGHT_LIMITS && other == OVERLOAD);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorate.spi.support.Invariant;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.internal.oracle.TimeOracle;
 import io.quorate.testkit.internal.oracle.TimeOracle.Reading;
+import io.quorate.testkit.internal.engine.SlowTask;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -52,6 +53,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     public record Line(String text) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
+            if (ledger.world.heavyMicros > 0 && text.startsWith(HEAVY)) {
+                SlowTask.spend(ledger.world.heavyMicros);
+            }
             View result = ledger.apply(this, context, text);
             if (ledger.hasAlarms && context.index() % 5 == 0) {
                 ledger.setAlarm(context);
@@ -142,6 +146,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     /** The state of a part that version 2 adds. No client uses it. */
     static final class Added {}
+
+    /** The beginning of a line that takes {@link SimWorld#heavyMicros}. */
+    static final String HEAVY = "heavy";
 
     private static final StateMachine<Added> ADDED = StateMachine.of(Added::new);
 

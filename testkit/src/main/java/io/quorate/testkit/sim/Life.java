@@ -34,6 +34,7 @@ final class Life extends RandomScenario {
     final LifeTrouble trouble = new LifeTrouble(this);
     final LifeAutopilot autopilot;
     final LifeDisasters disasters = new LifeDisasters(this);
+    private final LifeStrain strain = new LifeStrain(this);
     private final LifeNeighbours neighbours = new LifeNeighbours(this);
     /** The random numbers of the present step. */
     Randomness choices;
@@ -65,6 +66,7 @@ final class Life extends RandomScenario {
                 setup, maker.application(), plan.has(Ingredient.REMOTE_CLIENTS), plan.has(Ingredient.STORED_STATE));
         world.features = EnumSet.of(Ingredient.PAUSE);
         plan.items().forEach(item -> world.features.add(item.what()));
+        world.hasSlowTasks = plan.has(Ingredient.OVERLOAD);
         if (plan.has(Ingredient.AUTOPILOT)) {
             world.membership = LifeAutopilot.settings(setup);
         }
@@ -106,6 +108,9 @@ final class Life extends RandomScenario {
             });
         } finally {
             disasters.close();
+            if (cluster.world.hasSlowTasks) {
+                machines.all().forEach(SimNode::crash); // Releases the threads of the tasks that are under way.
+            }
             cluster.world.atEnd.forEach(Runnable::run);
         }
     }
@@ -164,6 +169,8 @@ final class Life extends RandomScenario {
                         entry(Ingredient.RESTORED_COPY, neighbours::restoreBeside),
                         entry(Ingredient.OLD_MAJORITY, neighbours::returnOldMajority),
                         entry(Ingredient.CHURN, autopilot::churn),
+                        entry(Ingredient.HALF_ALIVE, strain::halfAlive),
+                        entry(Ingredient.OVERLOAD, strain::overload),
                         entry(Ingredient.DEAD_VOTER, changes::countOnADeadVoter),
                         entry(Ingredient.UNDECIDED_CHANGE, changes::leaveOneUndecided),
                         entry(Ingredient.PAUSE, this::pause))

@@ -221,6 +221,7 @@ public final class LifeSearch {
         }
         if (maker.application().isPresent()) {
             impossible.addAll(OF_LEDGER);
+            impossible.add(Ingredient.OVERLOAD);
             impossible.addAll(OF_ITS_USERS);
             impossible.addAll(List.of(Ingredient.MOVE_TO_DATABASE, Ingredient.RESTORED_COPY, Ingredient.OLD_MAJORITY));
         }

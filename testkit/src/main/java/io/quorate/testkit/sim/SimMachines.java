@@ -22,6 +22,7 @@ final class SimMachines {
     private final List<SimNode> all = new ArrayList<>();
     private final Set<SimNode> cutOff = new LinkedHashSet<>();
     private final Set<SimNode> stopped = new LinkedHashSet<>();
+    private final Set<SimNode> impaired = new LinkedHashSet<>();
     /** The links that {@link #cutOff} blocks. Faults may block others meanwhile. */
     private final List<List<NodeId>> blocked = new ArrayList<>();
 
@@ -65,7 +66,7 @@ final class SimMachines {
     }
 
     boolean isPresent(SimNode machine) {
-        return machine.running() && !cutOff.contains(machine);
+        return machine.running() && !cutOff.contains(machine) && !impaired.contains(machine);
     }
 
     /** Returns the machines of some members, if they are present at their addresses. */
@@ -154,10 +155,17 @@ final class SimMachines {
         link();
     }
 
+    /** Notes that a machine runs, but is of no use. It counts as absent until it is healed. */
+    void impair(SimNode machine) {
+        impaired.add(machine);
+        cluster.world.claims.disturbed();
+    }
+
     /** Makes machines present. */
     void heal(List<SimNode> machines) {
         machines.forEach(cutOff::remove);
         machines.forEach(stopped::remove);
+        machines.forEach(impaired::remove);
         link();
         machines.forEach(SimNode::start);
     }

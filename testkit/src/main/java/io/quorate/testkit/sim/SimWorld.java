@@ -42,6 +42,9 @@ final class SimWorld {
      */
     boolean hasSlowTasks;
 
+    /** The time that a heavy line of the {@link Ledger} takes at present. */
+    int heavyMicros;
+
     /** True if the {@link Ledger} is in a {@link MemoryStore}. */
     final boolean hasStoredLedger;
 

@@ -1,0 +1,35 @@
+package io.quorate.testkit.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.examples.life.ServiceLife;
+import io.quorate.system.sim.Level;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the first lives whose plans have a half-alive member or an overload. */
+@Tag("slow")
+class LifeStrainTest {
+    @ParameterizedTest
+    @CsvSource({
+        "omnipaxos, HALF_ALIVE, is half alive",
+        "raft, HALF_ALIVE, is half alive",
+        "omnipaxos, OVERLOAD, sends too much",
+        "raft, OVERLOAD, sends too much"
+    })
+    void theClusterServesWithoutHelp(String protocol, Ingredient step, String event) {
+        LifeSearch search = new ServiceLife(protocol, "all").search();
+        List<List<String>> stories = LongStream.rangeClosed(1, 2_000)
+                .filter(seed -> search.plan(seed).has(step))
+                .mapToObj(seed -> search.repeat(seed, Set.of()))
+                .filter(story -> story.stream().anyMatch(line -> line.contains(event)))
+                .limit(Level.seeds(1, 1, 50))
+                .toList();
+        assertThat(stories).isNotEmpty();
+    }
+}

@@ -1,0 +1,106 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The steps of a {@link Life} in which nobody helps the cluster: a member is half alive, or a caller sends too much. */
+final class LifeStrain {
+    private static final long FOR_EVER_MICROS = 3_600_000_000L;
+    /** Three times as many commands arrive as the state machine can apply. */
+    private static final int HEAVY_MICROS = 60_000;
+
+    private static final long HEAVY_PAUSE_MILLIS = 20;
+    private static final int HEAVY_FOR_EACH_LIGHT = 25;
+
+    /** A process runs, but is of no use. */
+    private enum Ailment {
+        DEAF,
+        MUTE,
+        CLOSED_PORT,
+        HUNG_STATE_MACHINE,
+        HUNG_DISK
+    }
+
+    private final Life life;
+
+    LifeStrain(Life life) {
+        this.life = life;
+    }
+
+    /** The other members must serve beside such a member, for as long as it lasts. Then its machine is restarted. */
+    boolean halfAlive() {
+        Optional<SimNode> leader = life.cluster.leader().map(life.cluster::node).filter(life.members()::contains);
+        SimNode victim = leader.filter(any -> life.choices.chance(0.5)).orElseGet(() -> life.choices.any(life.members()));
+        if (!life.trouble.canSpare(victim)) {
+            return false;
+        }
+        Ailment ailment = life.choices.any(List.of(Ailment.values()));
+        life.tell(victim.place + " is half alive: " + ailment);
+        life.machines.impair(victim);
+        List<SimNode> others = life.machines.all().stream().filter(one -> one != victim).toList();
+        afflict(victim, ailment, others, true);
+        life.majority.allServe();
+        life.pass(life.choices.below(2 * LifeAutopilot.REPLACE_AFTER_MILLIS));
+        life.majority.allServe();
+        life.tell(victim.place + " is restarted");
+        victim.crash();
+        afflict(victim, ailment, others, false);
+        life.machines.heal(List.of(victim));
+        return true;
+    }
+
+    private void afflict(SimNode victim, Ailment ailment, List<SimNode> others, boolean begins) {
+        SimNetwork network = life.cluster.world.network;
+        switch (ailment) {
+            case DEAF -> others.forEach(other -> block(other.place, victim.place, begins));
+            case MUTE -> others.forEach(other -> block(victim.place, other.place, begins));
+            case CLOSED_PORT -> others.forEach(other -> network.refuse(victim.place, other.place, begins));
+            case HUNG_STATE_MACHINE -> victim.hang(lanes -> List.of(lanes.applier()), FOR_EVER_MICROS);
+            case HUNG_DISK -> victim.hang(SimLanes::disk, FOR_EVER_MICROS);
+        }
+    }
+
+    private void block(NodeId from, NodeId to, boolean begins) {
+        if (begins) {
+            life.cluster.world.network.block(from, to);
+        } else {
+            life.cluster.world.network.unblock(from, to);
+        }
+    }
+
+    /** One member's caller sends too much for some seconds. The commands of another member's caller must not end as unknown. */
+    boolean overload() {
+        life.majority.allServe();
+        List<SimNode> two = life.choices.some(life.majority.askable(), 2);
+        if (two.size() < 2) {
+            return false;
+        }
+        SimWorld world = life.cluster.world;
+        life.tell("the caller of " + two.get(0).place + " sends too much");
+        world.claims.stormBegins();
+        world.heavyMicros = HEAVY_MICROS;
+        List<Operation> light = new ArrayList<>();
+        for (long left = life.choices.between(100, 400); left > 0; left--) {
+            life.cluster.propose(two.get(0).id.text(), life.command(Ledger.HEAVY));
+            if (left % HEAVY_FOR_EACH_LIGHT == 0) {
+                light.add(life.service.propose(two.get(1).id.text()));
+            }
+            life.pass(HEAVY_PAUSE_MILLIS);
+        }
+        life.must(() -> "the end of " + light, () -> light.stream().allMatch(this::isOver));
+        world.heavyMicros = 0;
+        life.majority.allServe();
+        world.claims.stormEnds();
+        life.check(
+                light.stream().noneMatch(one -> one.outcome().orElse(null) instanceof Outcome.Unknown),
+                () -> "an overload has cost another caller its deadline: " + light);
+        return true;
+    }
+
+    private boolean isOver(Operation command) {
+        return command.outcome().isPresent() || life.releases.hasRestartedSince(command.begin());
+    }
+}
