@@ -55,7 +55,7 @@ final class QuickFailover implements Component {
     /** An ending process may close its port a moment after its connections. */
     private static final int PROBES = 3;
 
-    /** The time for which each tick measures the round trips again. */
+    /** The time for which each tick measures a long round trip again. */
     private static final int MEASURING_TICKS = Ticks.ofMillis(200);
 
     /** After this time, the usual timeouts do the work. */
@@ -85,6 +85,10 @@ final class QuickFailover implements Component {
 
         Suspect(Hello process) {
             this.process = process;
+        }
+
+        long tripMicros() {
+            return witnesses.values().stream().reduce(0L, Math::max);
         }
     }
 
@@ -252,8 +256,7 @@ final class QuickFailover implements Component {
 
     private long speed(Suspect leader) {
         int timeoutTicks = idleTicks > 0 ? idleTicks + 1 : leader.ticks <= BLIND_TICKS ? USUAL_TIMEOUT_TICKS : 0;
-        long tripMicros = leader.witnesses.values().stream().reduce(0L, Math::max);
-        long neededMicros = ROUND_TRIPS * (tripMicros + leader.syncMicros) + TICK_MICROS;
+        long neededMicros = ROUND_TRIPS * (leader.tripMicros() + leader.syncMicros) + TICK_MICROS;
         return Math.min(FASTEST, timeoutTicks * TICK_MICROS / neededMicros);
     }
 
@@ -263,7 +266,7 @@ final class QuickFailover implements Component {
             suspect = Optional.empty();
         } else if (isConfirmed(run.get(), leader)) {
             long speed = speed(leader);
-            if (speed < FASTEST && leader.ticks <= MEASURING_TICKS) {
+            if (leader.tripMicros() > TICK_MICROS && leader.ticks <= MEASURING_TICKS) {
                 leader.witnesses.keySet().forEach(witness -> outbox.tell(witness, suspicion(leader)));
             }
             for (int i = 1; i < speed && lacksSuccessor(run.get(), leader); i++) {
