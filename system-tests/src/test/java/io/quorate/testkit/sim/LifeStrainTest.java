@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.examples.life.ServiceLife;
 import io.quorate.system.sim.Level;
-
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;

@@ -33,14 +33,16 @@ final class LifeStrain {
     /** The other members must serve beside such a member, for as long as it lasts. Then its machine is restarted. */
     boolean halfAlive() {
         Optional<SimNode> leader = life.cluster.leader().map(life.cluster::node).filter(life.members()::contains);
-        SimNode victim = leader.filter(any -> life.choices.chance(0.5)).orElseGet(() -> life.choices.any(life.members()));
+        SimNode victim =
+                leader.filter(any -> life.choices.chance(0.5)).orElseGet(() -> life.choices.any(life.members()));
         if (!life.trouble.canSpare(victim)) {
             return false;
         }
         Ailment ailment = life.choices.any(List.of(Ailment.values()));
         life.tell(victim.place + " is half alive: " + ailment);
         life.machines.impair(victim);
-        List<SimNode> others = life.machines.all().stream().filter(one -> one != victim).toList();
+        List<SimNode> others =
+                life.machines.all().stream().filter(one -> one != victim).toList();
         afflict(victim, ailment, others, true);
         life.majority.allServe();
         life.pass(life.choices.below(2 * LifeAutopilot.REPLACE_AFTER_MILLIS));
