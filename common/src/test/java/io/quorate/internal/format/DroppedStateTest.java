@@ -64,7 +64,10 @@ class DroppedStateTest {
         List<WeakReference<Object>> old = new ArrayList<>();
         Application<Object> application =
                 new Application<>(StateMachine.of(Object::new).snapshots(new Loading<>(() -> {
-                    System.gc();
+                    // The JVM may skip a collection, for instance while another thread reads a jar.
+                    for (int attempt = 0; attempt < 20 && !old.get(0).refersTo(null); attempt++) {
+                        System.gc();
+                    }
                     return old.get(0).refersTo(null) ? "one state" : "two states";
                 })));
         old.add(application.ask(WeakReference::new));

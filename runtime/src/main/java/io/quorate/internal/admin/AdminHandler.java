@@ -153,7 +153,8 @@ public final class AdminHandler {
         List<NodeId> plain = transport.peersWithoutTls();
         if (!plain.isEmpty()) {
             all = all.with(me.node() + " connects to " + plain
-                    + " without TLS: give these nodes certificates before you remove transport-tcp.tls.plain");
+                    + " without TLS: give these nodes certificates before you remove transport-tcp.tls.plain."
+                    + " If they have one, restart this node");
         }
         all = pilot.outlook().map(all::with).orElse(all);
         for (String zone : pilot.zones()) {

@@ -298,7 +298,7 @@ final class FormationProtocol {
             return "waits to become a member; add this node through a member. The cluster was formed by "
                     + names(first) + ". To add it as a learner, run "
                     + AdminHint.atAnother(known, self, "add-learner " + self)
-                    + " (without TLS, on that member's machine). To give it a vote, name it and all other voters in reconfigure --voters";
+                    + " (without TLS, on that member's machine). Any other member that runs can do it, too. To give it a vote, name it and all other voters in reconfigure --voters";
         }
         boolean isNeeded = known.isVoter(self)
                 && known.voters().size()

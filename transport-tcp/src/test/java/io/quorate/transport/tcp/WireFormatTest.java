@@ -122,7 +122,9 @@ final class WireFormatTest {
                         "(4, \"SAME_NODE\")",
                         "(5, \"TOO_MANY\")",
                         "(6, \"NO_VISITOR\")",
-                        "(7, \"NOT_CERTIFIED\")");
+                        "(7, \"NOT_CERTIFIED\")",
+                        "(8, \"NO_GROUP\")",
+                        "(9, \"WRONG_ADDRESS\")");
     }
 
     @Test
