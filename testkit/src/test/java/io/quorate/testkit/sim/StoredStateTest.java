@@ -22,6 +22,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runtime's rules for a stored state: commits, the length of the log, exports and checks. */
 @Tag("slow")
@@ -204,6 +206,20 @@ class StoredStateTest {
         assertThat(donors).hasSize(1);
         cluster.cut(donors.get(0), "n4");
         until("the state", () -> status("n4").applied() > 50);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"n1", "n2", "n3"})
+    void anotherMemberExportsIfTheStateMachineOfADonorHangs(String hung) {
+        write(50);
+        cluster.runFor(2 * SECOND);
+        String asked = leader();
+        cluster.join("n4");
+        until("n4 to wait", () -> !status(asked).waiting().isEmpty());
+        cluster.node(hung).hang(lanes -> List.of(lanes.applier()), 3_600L * SECOND * 1_000);
+        replica(asked).addLearner(NodeId.of("n4"), false);
+        assertThat(cluster.runUntil(() -> status("n4").applied() > 50, 30 * SECOND))
+                .isTrue();
     }
 
     @Test
