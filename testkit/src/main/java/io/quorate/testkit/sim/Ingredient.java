@@ -54,7 +54,7 @@ enum Ingredient {
     OLD_MAJORITY(Kind.CHORE),
     /** Machines and disks are lost and replaced, and only the autopilot repairs that. */
     CHURN(Kind.CHORE),
-    /** A member runs, but is deaf, mute, cannot be dialled, or hangs. */
+    /** A member runs, but has an {@link Ailment}. */
     HALF_ALIVE(Kind.CHORE),
     /** A caller sends more slow commands than the cluster can apply. */
     OVERLOAD(Kind.CHORE),
@@ -116,11 +116,20 @@ enum Ingredient {
 
     private boolean excludes(Ingredient other) {
         if (kind == Kind.CHORE && other.kind == Kind.TROUBLE) {
-            return this != BACKUP || (other != FAULTS && other != RIVAL);
+            return !admits(other);
         }
         return (this == CANCELLATION && other.kind == Kind.OPERATION)
                 || (this == STORED_STATE && other == MOVE_TO_DATABASE)
                 || (this == TIGHT_LIMITS && other == OVERLOAD);
+    }
+
+    /** True if a trouble can happen within this chore. */
+    private boolean admits(Ingredient trouble) {
+        return switch (this) {
+            case BACKUP -> trouble == FAULTS || trouble == RIVAL;
+            case OVERLOAD -> trouble == FAULTS || trouble == INTERRUPTION || trouble == RIVAL;
+            default -> false;
+        };
     }
 
     @Override

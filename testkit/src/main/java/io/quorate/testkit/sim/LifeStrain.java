@@ -1,6 +1,5 @@
 package io.quorate.testkit.sim;
 
-import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,21 +7,11 @@ import java.util.Optional;
 
 /** The steps of a {@link Life} in which nobody helps the cluster: a member is half alive, or a caller sends too much. */
 final class LifeStrain {
-    private static final long FOR_EVER_MICROS = 3_600_000_000L;
     /** Three times as many commands arrive as the state machine can apply. */
     private static final int HEAVY_MICROS = 60_000;
 
     private static final long HEAVY_PAUSE_MILLIS = 20;
     private static final int HEAVY_FOR_EACH_LIGHT = 25;
-
-    /** A process runs, but is of no use. */
-    private enum Ailment {
-        DEAF,
-        MUTE,
-        CLOSED_PORT,
-        HUNG_STATE_MACHINE,
-        HUNG_DISK
-    }
 
     private final Life life;
 
@@ -30,7 +19,7 @@ final class LifeStrain {
         this.life = life;
     }
 
-    /** The other members must serve beside such a member, for as long as it lasts. Then its machine is restarted. */
+    /** The other members must serve beside such a member. Like any absent machine, it may stay so during the next steps. */
     boolean halfAlive() {
         Optional<SimNode> leader = life.cluster.leader().map(life.cluster::node).filter(life.members()::contains);
         SimNode victim =
@@ -40,40 +29,16 @@ final class LifeStrain {
         }
         Ailment ailment = life.choices.any(List.of(Ailment.values()));
         life.tell(victim.place + " is half alive: " + ailment);
-        life.machines.impair(victim);
-        List<SimNode> others =
-                life.machines.all().stream().filter(one -> one != victim).toList();
-        afflict(victim, ailment, others, true);
+        life.machines.impair(victim, ailment);
         life.majority.allServe();
         life.pass(life.choices.below(2 * LifeAutopilot.REPLACE_AFTER_MILLIS));
-        life.majority.allServe();
-        life.tell(victim.place + " is restarted");
-        victim.crash();
-        afflict(victim, ailment, others, false);
-        life.machines.heal(List.of(victim));
         return true;
     }
 
-    private void afflict(SimNode victim, Ailment ailment, List<SimNode> others, boolean begins) {
-        SimNetwork network = life.cluster.world.network;
-        switch (ailment) {
-            case DEAF -> others.forEach(other -> block(other.place, victim.place, begins));
-            case MUTE -> others.forEach(other -> block(victim.place, other.place, begins));
-            case CLOSED_PORT -> others.forEach(other -> network.refuse(victim.place, other.place, begins));
-            case HUNG_STATE_MACHINE -> victim.hang(lanes -> List.of(lanes.applier()), FOR_EVER_MICROS);
-            case HUNG_DISK -> victim.hang(SimLanes::disk, FOR_EVER_MICROS);
-        }
-    }
-
-    private void block(NodeId from, NodeId to, boolean begins) {
-        if (begins) {
-            life.cluster.world.network.block(from, to);
-        } else {
-            life.cluster.world.network.unblock(from, to);
-        }
-    }
-
-    /** One member's caller sends too much for some seconds. The commands of another member's caller must not end as unknown. */
+    /**
+     * One member's caller sends too much for some seconds. Unless trouble comes in the middle, the commands of another member's
+     * caller must not end as unknown.
+     */
     boolean overload() {
         life.majority.allServe();
         List<SimNode> two = life.choices.some(life.majority.askable(), 2);
@@ -85,13 +50,21 @@ final class LifeStrain {
         world.claims.stormBegins();
         world.heavyMicros = HEAVY_MICROS;
         List<Operation> light = new ArrayList<>();
-        for (long left = life.choices.between(100, 400); left > 0; left--) {
+        long heavy = life.choices.between(100, 400);
+        for (long left = heavy; left > 0; left--) {
+            if (left == heavy / 2) {
+                life.trouble.strike();
+            }
             life.cluster.propose(two.get(0).id.text(), life.command(Ledger.HEAVY));
             if (left % HEAVY_FOR_EACH_LIGHT == 0) {
                 light.add(life.service.propose(two.get(1).id.text()));
             }
             life.pass(HEAVY_PAUSE_MILLIS);
         }
+        if (life.trouble.happened().isPresent()) {
+            light.clear();
+        }
+        life.trouble.end();
         life.must(() -> "the end of " + light, () -> light.stream().allMatch(this::isOver));
         world.heavyMicros = 0;
         life.majority.allServe();

@@ -5,8 +5,10 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.spi.LogWrite.Cell;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -18,12 +20,16 @@ import java.util.stream.Collectors;
  * <i>present</i> if it runs and is not cut off.
  */
 final class SimMachines {
+    private static final long FOR_EVER_MICROS = 3_600_000_000L;
+    private static final long LOOP_UP_MILLIS = 700;
+    private static final long LOOP_DOWN_MILLIS = 2_500;
+
     private final SimCluster cluster;
     private final List<SimNode> all = new ArrayList<>();
     private final Set<SimNode> cutOff = new LinkedHashSet<>();
     private final Set<SimNode> stopped = new LinkedHashSet<>();
-    private final Set<SimNode> impaired = new LinkedHashSet<>();
-    /** The links that {@link #cutOff} blocks. Faults may block others meanwhile. */
+    private final Map<SimNode, Ailment> impaired = new LinkedHashMap<>();
+    /** The links that {@link #cutOff} and {@link #impaired} block. Faults may block others meanwhile. */
     private final List<List<NodeId>> blocked = new ArrayList<>();
 
     private int places;
@@ -66,7 +72,7 @@ final class SimMachines {
     }
 
     boolean isPresent(SimNode machine) {
-        return machine.running() && !cutOff.contains(machine) && !impaired.contains(machine);
+        return machine.running() && !cutOff.contains(machine) && !impaired.containsKey(machine);
     }
 
     /** Returns the machines of some members, if they are present at their addresses. */
@@ -122,6 +128,7 @@ final class SimMachines {
         SimNode next = cluster.node(before.id.text());
         all.set(all.indexOf(before), next);
         before.destroy();
+        cure(before);
         cutOff.remove(before);
         stopped.remove(before);
         link();
@@ -131,6 +138,7 @@ final class SimMachines {
     /** Destroys a machine together with its directory. */
     void lose(SimNode machine) {
         machine.destroy();
+        cure(machine);
         all.remove(machine);
         stopped.remove(machine);
         cutOff.remove(machine);
@@ -155,17 +163,44 @@ final class SimMachines {
         link();
     }
 
-    /** Notes that a machine runs, but is of no use. It counts as absent until it is healed. */
-    void impair(SimNode machine) {
-        impaired.add(machine);
+    /** Makes a machine half alive. It counts as absent until it is healed, which restarts it. */
+    void impair(SimNode machine, Ailment ailment) {
+        impaired.put(machine, ailment);
+        switch (ailment) {
+            case DEAF, MUTE -> link();
+            case CLOSED_PORT -> cluster.world.network.closePort(machine.place);
+            case HUNG_STATE_MACHINE -> machine.hang(lanes -> List.of(lanes.applier()), FOR_EVER_MICROS);
+            case HUNG_DISK -> machine.hang(SimLanes::disk, FOR_EVER_MICROS);
+            case RESTART_LOOP -> restartInALoop(machine);
+        }
         cluster.world.claims.disturbed();
+    }
+
+    private void restartInALoop(SimNode machine) {
+        if (impaired.get(machine) == Ailment.RESTART_LOOP) {
+            machine.crash();
+            long start = cluster.nowMillis() + LOOP_DOWN_MILLIS;
+            cluster.at(start, () -> {
+                if (!stopped.contains(machine)) {
+                    machine.start();
+                }
+            });
+            cluster.at(start + LOOP_UP_MILLIS, () -> restartInALoop(machine));
+        }
+    }
+
+    private void cure(SimNode machine) {
+        if (impaired.remove(machine) != null) {
+            machine.crash();
+            cluster.world.network.openPort(machine.place);
+        }
     }
 
     /** Makes machines present. */
     void heal(List<SimNode> machines) {
         machines.forEach(cutOff::remove);
         machines.forEach(stopped::remove);
-        machines.forEach(impaired::remove);
+        machines.forEach(this::cure);
         link();
         machines.forEach(SimNode::start);
     }
@@ -176,12 +211,19 @@ final class SimMachines {
         blocked.clear();
         for (SimNode one : all) {
             for (SimNode other : all) {
-                if (one != other && (cutOff.contains(one) || cutOff.contains(other))) {
+                if (one != other && isBlocked(one, other)) {
                     cluster.world.network.block(one.place, other.place);
                     blocked.add(List.of(one.place, other.place));
                 }
             }
         }
+    }
+
+    private boolean isBlocked(SimNode from, SimNode to) {
+        return cutOff.contains(from)
+                || cutOff.contains(to)
+                || impaired.get(from) == Ailment.MUTE
+                || impaired.get(to) == Ailment.DEAF;
     }
 
     static String places(List<SimNode> machines) {
@@ -193,6 +235,7 @@ final class SimMachines {
         return all.stream()
                 .map(machine ->
                         "\n  " + machine.id + " at " + machine.place + (cutOff.contains(machine) ? ", cut off" : "")
+ + (impaired.containsKey(machine) ? ", " + impaired.get(machine) : "")
                                 + ", epoch " + machine.epoch() + ": "
                                 + machine.replicaStatus()
                                         .map(status -> status.role() + " of " + status.leader() + ", decided "

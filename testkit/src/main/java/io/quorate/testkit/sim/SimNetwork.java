@@ -328,6 +328,10 @@ final class SimNetwork {
         List.copyOf(up.keySet()).forEach(other -> reset(place, other));
     }
 
+    void openPort(NodeId place) {
+        closedPorts.remove(place);
+    }
+
     /** Lets a place refuse the connections of one other place, or ends that. Its own connection to that place works. */
     void refuse(NodeId place, NodeId dialler, boolean refuses) {
         if (refuses) {
