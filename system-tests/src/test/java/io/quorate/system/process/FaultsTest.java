@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Timeout;
 @Tag("process")
 @Tag("search")
 class FaultsTest {
-    private static final long FIRST_SEED = Long.getLong("faults.first", 1);
-    private static final long LAST_SEED = Long.getLong("faults.last", 1);
+    private static final long FIRST_SEED = Long.getLong("quorate.seed", 1);
+    private static final long SEEDS = Long.getLong("simulator.seeds", 1);
     /** The time after which no new round begins. */
     private static final long MINUTES = Long.getLong("faults.minutes", 60);
 
@@ -44,7 +44,7 @@ class FaultsTest {
         skipWithoutNetwork();
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);
         List<String> failures = new ArrayList<>();
-        for (long seed = FIRST_SEED; seed <= LAST_SEED && System.nanoTime() < end; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS && System.nanoTime() < end; seed++) {
             String result = play(seed);
             System.out.println(result);
             Files.writeString(
