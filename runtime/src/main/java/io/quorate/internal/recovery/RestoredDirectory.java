@@ -60,17 +60,12 @@ public record RestoredDirectory(NodeDirectory directory, Path file, BackupFile b
         return restore(false, () -> {});
     }
 
-    /** A check of the caller, which throws if it fails. */
-    public interface Check {
-        void run() throws IOException;
-    }
-
     /**
      * Works like {@link #restore()} or {@link #restoreAsCopy()}.
      *
-     * @param last runs after the checks of the settings and the log, and before the backup is copied
+     * @param last a check of the caller; runs after the checks of the settings and the log, and before the backup is copied
      */
-    public Configuration restore(boolean isSuccessor, Check last) throws IOException {
+    public Configuration restore(boolean isSuccessor, Runnable last) throws IOException {
         InitialCluster plan = directory.settings().initialCluster();
         NodeId node = directory.settings().node();
         checkSettings(plan, node);

@@ -114,20 +114,23 @@ final class RestoreCommand implements Callable<Integer> {
 
     private String restore(BackupFile backup, NodeDirectory node) throws IOException {
         try (RestoredDirectory directory = new RestoredDirectory(node, file, backup)) {
+            // Opening the log creates its directory, which may lie within that of the database.
+            Optional<Path> used = usedDatabase(node);
             return directory
-                    .restore(!copy, () -> checkDatabase(node))
+                    .restore(!copy, () -> used.ifPresent(RestoreCommand::refuse))
                     .voterIds()
                     .toString();
         }
     }
 
-    /** The node would refuse an earlier database, but only at its start, after the backup was copied. */
-    private static void checkDatabase(NodeDirectory node) throws IOException {
+    private static Optional<Path> usedDatabase(NodeDirectory node) throws IOException {
         Optional<Path> database = node.settings().stateDirectory();
-        if (database.isPresent() && !DatabaseDirectory.isEmpty(database.get())) {
-            throw new UsageException(
-                    "the directory of the database is not empty: " + database.get()
-                            + ". The node loads the backup into a new database, so name an empty directory in quorate.state.directory");
-        }
+        return database.isEmpty() || DatabaseDirectory.isEmpty(database.get()) ? Optional.empty() : database;
+    }
+
+    /** The node would refuse an earlier database, but only at its start, after the backup was copied. */
+    private static void refuse(Path database) {
+        throw new UsageException("the directory of the database is not empty: " + database
+                + ". The node loads the backup into a new database, so name an empty directory in quorate.state.directory");
     }
 }

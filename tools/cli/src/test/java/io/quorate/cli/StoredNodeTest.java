@@ -231,6 +231,9 @@ class StoredNodeTest {
                 .contains("belongs to node n1 of cluster orders", "and an empty one in quorate.state.directory");
         assertThat(ends(ExitCode.UNUSABLE, "restore", backup, "-c", file("copy", "n1", "db1")))
                 .contains("the directory of the database is not empty");
+        Path around = file("nested", "n1", "around");
+        Files.writeString(around, Files.readString(around).replace("/nested-n1", "/around/log"));
+        ends(ExitCode.OK, "restore", backup, "-c", around);
         Path one = file("copy", "n1", "copy-n1/state");
         Path other = file("copy", "n2", "new2");
         assertThat(ends(ExitCode.OK, "restore", backup, "-c", one, "--json"))
