@@ -8,7 +8,6 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.clients.RemoteCaller.Ticket;
 import io.quorate.internal.clients.RightNames.Rights;
 import io.quorate.internal.component.Component;
-import io.quorate.internal.component.Note;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.join.Lineage;
 import io.quorate.internal.lanes.Lanes;
@@ -304,8 +303,8 @@ public final class ClientServer implements Reception, Component {
         flush();
     }
 
-    @Override
-    public Optional<Note> healthNote() {
+    /** Tells an operator of recent refusals. They are no problem of this node, so its health does not have them. */
+    public Optional<String> statusNote() {
         return handler.nulls.note();
     }
 

@@ -238,20 +238,6 @@ class ClientServerTest extends ConfCase {
                 .isInstanceOf(Value.class);
     }
 
-    @Test
-    void theHealthShowsThatAnOlderClientIsRefused() {
-        serve();
-        FakeClient client = admitted("writer");
-        Note older = new Note(null, Map.of(), null);
-        assertRefused(client.ask(new Propose(2, session(client), 1, 0, bytes(older))), "needs @Since");
-        while (!replica.status().health().detail().contains("remote client") && !Thread.interrupted()) {
-            settle();
-        }
-        assertThat(replica.status().health().detail())
-                .contains("has refused a request", "component text of Note is null", "@Since");
-        assertThat(replica.status().canServe()).isTrue();
-    }
-
     /** A replica with version 1 could not read a third component, not even an empty one. */
     @Test
     void aCommandEntersTheLogInItsShortestForm() {

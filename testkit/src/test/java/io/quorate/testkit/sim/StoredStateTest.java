@@ -208,6 +208,23 @@ class StoredStateTest {
         until("the state", () -> status("n4").applied() > 50);
     }
 
+    @Test
+    void workThatIsSlowOnAllMembersCausesNoSecondExport() {
+        write(50);
+        cluster.runFor(2 * SECOND);
+        String asked = leader();
+        cluster.join("n4");
+        until("n4 to wait", () -> !status(asked).waiting().isEmpty());
+        cluster.others("n4")
+                .forEach(node -> cluster.node(node).hang(lanes -> List.of(lanes.applier()), 70L * SECOND * 1_000));
+        Change change = replica(asked).addLearner(NodeId.of("n4"), true);
+        cluster.runFor(69 * SECOND);
+        assertThat(await(change.result().toCompletableFuture())).isInstanceOf(Change.Result.Done.class);
+        assertThat(cluster.others("n4"))
+                .filteredOn(node -> status(node).snapshot() > 0)
+                .hasSize(1);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"n1", "n2", "n3"})
     void anotherMemberExportsIfTheStateMachineOfADonorHangs(String hung) {
