@@ -159,7 +159,7 @@ class TypeHistoryTest {
         assertRefused(second(Forgotten.Order.class, Size.class), "Commit it");
         assertRefused(
                 second(Order.class, Size.class),
-                "component note has moved from version 1 to 2. If this release adds a forgotten @Since, nothing is to do",
+                "component note has moved from version 1 to 2. If this release corrects a forgotten or wrong @Since, nothing is to do",
                 "Otherwise restore version 1");
         StateMachineCheck.types(second(Order.class, Size.class), file);
     }

@@ -26,7 +26,7 @@ public final class CommandFormat {
     private final Map<Class<?>, Kind> byType = new HashMap<>();
     private final Map<Integer, Kind> byNumber = new HashMap<>();
     private boolean hasVersions;
-    private final Map<String, Integer> marked;
+    private final Map<String, Integer> marked = new HashMap<>();
     private final Map<Integer, Class<?>> types = new HashMap<>();
     private final Map<Integer, CommandFormat> parts = new HashMap<>();
 
@@ -98,12 +98,12 @@ public final class CommandFormat {
                 this.types.put(type.number(), type.type());
             }
         }
-        marked = Map.copyOf(formats.marked);
+        marked.putAll(formats.marked);
     }
 
-    /** Returns the components and constants with {@code @Since} and their versions, without those of parts. */
+    /** Returns the components and constants with {@code @Since}, each with the version of the application that it needs. */
     public Map<String, Integer> marked() {
-        return marked;
+        return Map.copyOf(marked);
     }
 
     /** Returns the type of the result of a command or a query; {@code Object} if its class does not name it. */
@@ -128,6 +128,8 @@ public final class CommandFormat {
     void add(int number, SortedMap<Integer, Integer> versions, CommandFormat part) {
         parts.put(number, part);
         hasVersions |= part.hasVersions;
+        part.marked.forEach((name, own) ->
+                versions.tailMap(own).values().stream().findFirst().ifPresent(whole -> marked.put(name, whole)));
         part.byType.forEach((type, kind) -> {
             if (byType.putIfAbsent(type, kind.within(number, versions)) != null) {
                 throw new IllegalArgumentException("the command " + type.getName() + " of part " + number

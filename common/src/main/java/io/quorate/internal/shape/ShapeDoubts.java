@@ -74,7 +74,7 @@ public final class ShapeDoubts {
     private static String adviceOnMove(Element before, Element now) {
         String harm = "releases disagree about when commands may use it";
         return now.since() > before.since() && !now.path().equals(now.subject())
-                ? ". If this release adds a forgotten @Since, nothing is to do. Otherwise restore version "
+                ? ". If this release corrects a forgotten or wrong @Since, nothing is to do. Otherwise restore version "
                         + before.since() + ", because " + harm
                 : ", so " + harm + ". Restore version " + before.since()
                         + ", unless it was a mistake that this release corrects";

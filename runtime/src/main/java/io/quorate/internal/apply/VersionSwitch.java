@@ -199,7 +199,7 @@ public final class VersionSwitch implements Proposals.Versions {
                 .filter(one -> !one.equals(named) && version(one) < needed)
                 .map(one -> one.id() + (version(one) == 0 ? " (no report)" : " (version " + version(one) + ")"))
                 .toList();
-        return names.isEmpty() ? "" : ". Version " + needed + " is also missing on " + String.join(", ", names);
+        return names.isEmpty() ? "" : ". The switch also waits for " + String.join(", ", names);
     }
 
     /** Returns a member that does not support a version, if possible one that has reported another version. */

@@ -193,7 +193,7 @@ public final class Autopilot implements Pilot {
     private String zone(Member member) {
         return member.id().equals(me.node())
                 ? settings.zone()
-                : profiles.of(member).map(Profile::zone).orElse("");
+                : profiles.lastOf(member).map(Profile::zone).orElse("");
     }
 
     private String outlook(EpochRun run) {

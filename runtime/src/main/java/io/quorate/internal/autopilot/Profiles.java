@@ -34,6 +34,11 @@ final class Profiles {
         }
     }
 
+    /** Returns the last profile of a node, however old. */
+    Optional<Profile> lastOf(Member node) {
+        return Optional.ofNullable(told.get(DirectoryId.of(node))).map(Told::profile);
+    }
+
     /** Returns nothing if the node is silent, or runs without the autopilot. */
     Optional<Profile> of(Member node) {
         return Optional.ofNullable(told.get(DirectoryId.of(node)))

@@ -113,9 +113,9 @@ class VersionSwitchTest {
     void theRefusalNamesAllLaggingNodes() {
         reports("n2", 1);
         ticks(1);
-        assertThat(refusal(2, 0)).contains("but n2 has version 1", "Version 2 is also missing on n3 (no report)");
+        assertThat(refusal(2, 0)).contains("but n2 has version 1", "The switch also waits for n3 (no report)");
         reports("n3", 1);
-        assertThat(refusal(2, 0)).contains("but n2 has version 1", "Version 2 is also missing on n3 (version 1)");
+        assertThat(refusal(2, 0)).contains("but n2 has version 1", "The switch also waits for n3 (version 1)");
         assertThat(versions.waitsFor().orElseThrow()).contains("n2 has version 1", "n3 (version 1)");
         reports("n3", 2);
         assertThat(refusal(2, 0)).contains("but n2 has version 1").doesNotContain("n3", "also");

@@ -234,6 +234,9 @@ class AutopilotTest {
         assertThat(status("n1").lines())
                 .containsExactly(
                         "autopilot: nothing to do", "autopilot: zone of n1: east", "autopilot: zone of n2: west");
+        cluster.crash("n2");
+        cluster.runFor(3_000);
+        assertThat(status("n1").lines()).contains("autopilot: zone of n2: west");
     }
 
     @Test

@@ -136,7 +136,8 @@ final class RecoverCommand implements Callable<Integer> {
                         + ".\nStart " + newest.node()
                         + ". Then start the other nodes with empty directories"
                         + (newest.stateDirectory().isPresent() ? " for log and database" : "") + ", and add them:\n  "
-                        + AdminHint.at(newest.address(), "reconfigure --voters " + voters) + caution(newest),
+                        + AdminHint.at(newest.address(), "reconfigure --voters " + voters)
+ + "\nWith TLS, add --tls and the directory of your certificate." + caution(newest),
                 values);
     }
 
