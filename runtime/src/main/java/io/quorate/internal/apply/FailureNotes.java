@@ -129,7 +129,7 @@ public final class FailureNotes implements Component {
     public Optional<Note> healthNote() {
         String migration = hasFailedMigration()
                 ? "the migration to version " + failures.version() + " has failed, so version " + inForce
-                        + " stays in force until a release corrects it. The notes of admin status have the reason"
+                        + " stays in force until all members run a release that corrects it. The notes of admin status have the reason"
                 : "";
         if (!hasFailedTimer()) {
             return Note.of("failures", migration);

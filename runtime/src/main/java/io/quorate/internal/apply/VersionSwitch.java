@@ -95,10 +95,13 @@ public final class VersionSwitch implements Proposals.Versions {
 
     /** Notes the failures in the applied part of the log. */
     public void failed(Failures applied) {
-        if (applied.version() > Math.max(failures.version(), inForce)) {
-            LOG.warn("{}: {}", self, failureOf(applied));
-        }
+        boolean isNew = applied.version() > Math.max(failures.version(), inForce);
         failures = applied;
+        if (isNew && hasFailed()) {
+            LOG.warn("{}: {}", self, failureOf(applied));
+        } else if (isNew) {
+            LOG.info("{}: the switch to version {} has failed, and this node has a later version", self, applied.version());
+        }
     }
 
     private String failureOf(Failures all) {
@@ -225,6 +228,13 @@ public final class VersionSwitch implements Proposals.Versions {
                 ? Optional.empty()
                 : lagging(offered)
                         .map(one -> "version " + offered + " of the application is not in force yet: " + text(one)
-                                + others(one, offered));
+                                + others(one, offered) + earlierFailure());
+    }
+
+    private String earlierFailure() {
+        return failures.migration()
+                .filter(any -> failures.version() > inForce)
+                .map(failure -> ". The earlier failure was " + failure.text())
+                .orElse("");
     }
 }

@@ -123,6 +123,10 @@ class VersionMigrationTest {
                 .asString()
                 .contains("version 1 stays in force", ".version(3)", "the migration of version 2", "cannot handle bug");
         assertThat(refusal(cluster.replica("n1").propose(new Refund()))).contains("the switch to version 2 has failed");
+        Client<Shop> client = new SimClient<>(cluster.sim, second(Release.BUGGY), List.of("n1")).client();
+        assertThat(cluster.done(client.propose(new Refund())).join())
+                .isInstanceOf(Outcome.Dropped.class)
+                .matches(outcome -> !outcome.isRetryable(), "only another release can help");
         cluster.result(cluster.replica("n1").propose(new Put("meanwhile")));
         assertViews("created", "old", "meanwhile");
 
@@ -130,6 +134,10 @@ class VersionMigrationTest {
         StateMachine<Shop> corrected = second(Release.FIXED).version(3);
         roll(corrected, "n2", "n3");
         assertViews("created", "old", "meanwhile");
+        assertThat(cluster.admin("n2").status().notes())
+                .singleElement()
+                .asString()
+                .contains("n1 has version 1", "cannot handle bug");
         roll(corrected, "n1");
         assertThat(cluster.result(cluster.replica("n1").propose(new Refund()))).isTrue();
         assertViews("created", "old", "meanwhile", "migrated");

@@ -3,6 +3,12 @@ package io.quorate.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.quorate.internal.database.StoreCheck;
+import org.slf4j.LoggerFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
@@ -171,9 +177,19 @@ class StoredNodeTest {
         }
         Files.move(directory.resolve("db1"), directory.resolve("lost"));
         ends(ExitCode.OK, "recover", "--yes", "-c", one);
+        Logger logger = (Logger) LoggerFactory.getLogger(StoreCheck.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.start();
+        logger.setLevel(Level.INFO);
+        logger.addAppender(log);
         try (Replica<AtomicLong> alone = Quorate.start(one, STORED)) {
             assertThat(increment(alone)).isEqualTo(3);
+        } finally {
+            logger.detachAppender(log);
         }
+        assertThat(log.list)
+                .extracting(ILoggingEvent::getFormattedMessage)
+                .anyMatch(line -> line.contains(directory.resolve("db1") + " is missing or empty"));
     }
 
     @Test
