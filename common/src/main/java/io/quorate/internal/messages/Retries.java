@@ -11,8 +11,8 @@ public final class Retries {
     private static final String MARK = mark("");
 
     /** The refusals that can pass, as nodes of 0.2.0 word them. These nodes set no mark. */
-    private static final Pattern OF_RELEASED_NODE =
-            Pattern.compile("the command needs version [0-9]+ of the application on all members|it has [0-9]+ clients already, ");
+    private static final Pattern OF_RELEASED_NODE = Pattern.compile(
+            "the command needs version [0-9]+ of the application on all members|it has [0-9]+ clients already, ");
 
     private Retries() {}
 

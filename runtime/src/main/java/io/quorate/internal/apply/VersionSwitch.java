@@ -100,7 +100,10 @@ public final class VersionSwitch implements Proposals.Versions {
         if (isNew && hasFailed()) {
             LOG.warn("{}: {}", self, failureOf(applied));
         } else if (isNew) {
-            LOG.info("{}: the switch to version {} has failed, and this node has a later version", self, applied.version());
+            LOG.info(
+                    "{}: the switch to version {} has failed, and this node has a later version",
+                    self,
+                    applied.version());
         }
     }
 

@@ -26,9 +26,11 @@ class ForgottenSinceTest {
         }
     }
 
-    private static final StateMachine<Memos> MACHINE = StateMachine.of(Memos::new).command(1, Remember.class);
+    private static final StateMachine<Memos> MACHINE =
+            StateMachine.of(Memos::new).command(1, Remember.class);
 
-    private final SimCluster cluster = new SimCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), Optional.of(MACHINE));
+    private final SimCluster cluster =
+            new SimCluster(SimSetup.of(Quorate.with().protocol("raft"), 1), Optional.of(MACHINE));
     private final SimClient<Memos> process = new SimClient<>(cluster, MACHINE, cluster.names());
 
     @Test
@@ -37,7 +39,10 @@ class ForgottenSinceTest {
         CompletableFuture<Outcome<String>> outcome = process.client().propose(new Remember(null));
         cluster.runFor(1_000);
 
-        assertThat(outcome.getNow(null)).isInstanceOf(Outcome.Dropped.class).asString().contains("needs @Since");
+        assertThat(outcome.getNow(null))
+                .isInstanceOf(Outcome.Dropped.class)
+                .asString()
+                .contains("needs @Since");
         assertThat(notes()).contains("has refused a request", "component memo of Remember is null", "@Since");
         assertThat(cluster.replicaStatus(node()).orElseThrow().health()).isEqualTo(Health.SERVING);
         cluster.runFor(60_000);

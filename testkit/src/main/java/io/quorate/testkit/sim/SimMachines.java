@@ -235,7 +235,7 @@ final class SimMachines {
         return all.stream()
                 .map(machine ->
                         "\n  " + machine.id + " at " + machine.place + (cutOff.contains(machine) ? ", cut off" : "")
- + (impaired.containsKey(machine) ? ", " + impaired.get(machine) : "")
+                                + (impaired.containsKey(machine) ? ", " + impaired.get(machine) : "")
                                 + ", epoch " + machine.epoch() + ": "
                                 + machine.replicaStatus()
                                         .map(status -> status.role() + " of " + status.leader() + ", decided "

@@ -130,7 +130,8 @@ final class RestoreCommand implements Callable<Integer> {
 
     /** The node would refuse an earlier database, but only at its start, after the backup was copied. */
     private static void refuse(Path database) {
-        throw new UsageException("the directory of the database is not empty: " + database
-                + ". The node loads the backup into a new database, so name an empty directory in quorate.state.directory");
+        throw new UsageException(
+                "the directory of the database is not empty: " + database
+                        + ". The node loads the backup into a new database, so name an empty directory in quorate.state.directory");
     }
 }

@@ -7,14 +7,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.quorate.internal.database.StoreCheck;
-import org.slf4j.LoggerFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
+import io.quorate.internal.database.StoreCheck;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.fake.FakeStore;
 import java.io.IOException;
@@ -33,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 /** Tests the commands for operators on nodes whose state is in a database. */
 @Tag("slow")
