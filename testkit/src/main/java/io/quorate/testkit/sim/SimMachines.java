@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.spi.LogWrite.Cell;
+import io.quorate.testkit.internal.engine.SimThread;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -169,11 +171,19 @@ final class SimMachines {
         switch (ailment) {
             case DEAF, MUTE -> link();
             case CLOSED_PORT -> cluster.world.network.closePort(machine.place);
-            case HUNG_STATE_MACHINE -> machine.hang(lanes -> List.of(lanes.applier()), FOR_EVER_MICROS);
-            case HUNG_DISK -> machine.hang(SimLanes::disk, FOR_EVER_MICROS);
+            case HUNG_STATE_MACHINE -> keepHanging(machine, ailment, lanes -> List.of(lanes.applier()));
+            case HUNG_DISK -> keepHanging(machine, ailment, SimLanes::disk);
             case RESTART_LOOP -> restartInALoop(machine);
         }
         cluster.world.claims.disturbed();
+    }
+
+    /** A process that a fault or an upgrade has restarted soon hangs again. */
+    private void keepHanging(SimNode machine, Ailment ailment, Function<SimLanes, List<SimThread>> threads) {
+        if (impaired.get(machine) == ailment) {
+            machine.hang(threads, FOR_EVER_MICROS);
+            cluster.at(cluster.nowMillis() + LOOP_UP_MILLIS, () -> keepHanging(machine, ailment, threads));
+        }
     }
 
     private void restartInALoop(SimNode machine) {
