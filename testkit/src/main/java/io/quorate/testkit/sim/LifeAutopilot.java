@@ -1,6 +1,7 @@
 package io.quorate.testkit.sim;
 
 import io.quorate.api.Configuration;
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.internal.setup.AutopilotSettings;
@@ -85,13 +86,40 @@ final class LifeAutopilot {
         while (lacksMachines(count)) {
             start(newName());
         }
-        life.must(
-                () -> "enough voters that run",
-                () -> !life.latest().isJoint()
-                        && life.latest().voters().size() >= wanted
-                        && life.latest().members().stream()
-                                .allMatch(member -> machines.of(member).isPresent()),
-                2 * CALM_MILLIS);
+        while (!hasEnoughVoters()) {
+            life.must(() -> "enough voters that run", () -> hasEnoughVoters() || lacksAZone(), 2 * CALM_MILLIS);
+            if (lacksAZone()) {
+                life.tell("the standbys are in one zone, so " + start(newName()).place + " starts");
+            }
+        }
+    }
+
+    private boolean hasEnoughVoters() {
+        return !life.latest().isJoint()
+                && life.latest().voters().size() >= wanted
+                && life.latest().members().stream()
+                        .allMatch(member -> machines.of(member).isPresent());
+    }
+
+    /** Three voters in three zones do not become five, if one zone would then have a majority. All machines are members. */
+    private boolean lacksAZone() {
+        Configuration now = life.latest();
+        return !now.isJoint()
+                && now.voters().size() == 3
+                && wanted > 3
+                && machines.all().stream()
+                        .allMatch(machine -> now.member(machine.id).isPresent())
+                && zones(now.voters()) == 3
+                && zones(now.learners()) == 1;
+    }
+
+    private long zones(List<Member> members) {
+        return members.stream()
+                .flatMap(member -> machines.of(member).stream())
+                .map(settings(life.setup()))
+                .map(own -> own.autopilot().orElseThrow().zone())
+                .distinct()
+                .count();
     }
 
     /** The autopilot never gives up a voter, even if an operator has added more than it wants. */
