@@ -641,9 +641,11 @@ public final class Applier {
         isUnprepared = false;
         isLoading = true;
         SnapshotHead head;
+        boolean imports = false;
         try {
             head = SnapshotHead.read(in, mark);
             executions.adopt(head.version());
+            imports = isSnapshot && application.stored().isPresent();
             application.drop(); // The heap need not have room for two states.
             context.timers.become(Timers.Kept.NONE);
             sessions.become(SessionSnapshot.read(in));
@@ -656,10 +658,7 @@ public final class Applier {
             }
             in.transferTo(OutputStream.nullOutputStream()); // The end of the stream checks the whole snapshot.
         } catch (IOException | RuntimeException e) {
-            throw failed(
-                    isSnapshot && application.stored().isPresent()
-                            ? ApplyFailure.ofImport(mark.index(), e)
-                            : ApplyFailure.ofSnapshot(mark.index(), e));
+            throw failed(imports ? ApplyFailure.ofImport(mark.index(), e) : ApplyFailure.ofSnapshot(mark.index(), e));
         } catch (Error e) {
             throw failed(ApplyFailure.thrown(mark.index(), e));
         } finally {

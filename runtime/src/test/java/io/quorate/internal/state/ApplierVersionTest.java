@@ -117,6 +117,11 @@ class ApplierVersionTest {
         assertThatThrownBy(() -> older.load(new Mark(1, 1), new ByteArrayInputStream(snapshot.toByteArray())))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("this release has version 1; upgrade this node");
+        Applier stored = applier(new Application<>(StateMachine.<Seen>stored(directory -> {
+ throw new IOException("the load must end before it needs the store");
+})));
+        assertThatThrownBy(() -> stored.load(new Mark(1, 1), new ByteArrayInputStream(snapshot.toByteArray())))
+                .hasMessageContaining("this release has version 1; upgrade this node");
     }
 
     /** Older releases would not set the timer, so the states would differ. */
