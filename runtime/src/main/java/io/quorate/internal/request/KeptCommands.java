@@ -27,6 +27,12 @@ final class KeptCommands {
     /** The commands that were let go, until all before them have an outcome, too. */
     private final Queue<Pending> underWay = new ArrayDeque<>();
 
+    /**
+     * The commands that have missed their deadline in the log. They still count against the window. Otherwise each would let another
+     * one go just before its deadline, and all the excess would enter the log.
+     */
+    private final Queue<Pending> late = new ArrayDeque<>();
+
     /** The time of the last answer, in microseconds. */
     private int answeredAt;
 
@@ -41,7 +47,7 @@ final class KeptCommands {
     }
 
     void add(Pending command) {
-        if (kept.isEmpty() && underWay.size() < pressure.window()) {
+        if (kept.isEmpty() && hasRoom()) {
             letGo(command, command.began);
             return;
         }
@@ -61,6 +67,9 @@ final class KeptCommands {
 
     /** Lets go as many commands as the window has room for. */
     void release(long now) {
+        if (!late.isEmpty()) {
+            noteLateResults();
+        }
         long first = underWay.isEmpty() ? 0 : open.first();
         if (kept.isEmpty() && !hasEndedBefore(first)) {
             return;
@@ -76,9 +85,27 @@ final class KeptCommands {
                 answeredAt = micros;
             }
         }
-        while (!kept.isEmpty() && underWay.size() < pressure.window()) {
+        while (!kept.isEmpty() && hasRoom()) {
             letGo(kept.remove(), micros);
         }
+    }
+
+    private boolean hasRoom() {
+        return underWay.size() + late.size() < pressure.window();
+    }
+
+    private void noteLateResults() {
+        long reached = open.reached();
+        long workMicros = late.peek().sequence <= reached ? open.takeLateWorkMicros() : 0;
+        while (!late.isEmpty() && late.peek().sequence <= reached) {
+            long took = Integer.toUnsignedLong(open.counters().micros() - late.remove().released);
+            pressure.answered(took, workMicros, underWay.size() + late.size() + 1);
+        }
+    }
+
+    /** Frees the places of the commands that have missed their deadline, because they may be lost. Nobody sends them again. */
+    void forgetLate() {
+        late.clear();
     }
 
     private boolean hasEndedBefore(long firstOpen) {
@@ -113,7 +140,14 @@ final class KeptCommands {
         // Commands with later deadlines may have passed these.
         while (!underWay.isEmpty() && underWay.peek().deadline <= now) {
             Pending command = underWay.remove();
+            if (command.exposed && open.get(command.sequence) != null) {
+                late.add(command);
+            }
             open.settle(command.sequence, expired.apply(command));
+        }
+        // The window must open again even if a command was lost unnoticed.
+        while (!late.isEmpty() && late.peek().deadline + deadlineTicks <= now) {
+            late.remove();
         }
     }
 

@@ -28,6 +28,11 @@ public final class OpenCommands {
 
     private long next = 1;
     private long answered;
+    /** The newest sequence that the applier has reached, whether its command was still open or not. */
+    private long reached;
+    /** The time for which the state machine has worked on the last command that had ended before. */
+    private long lateWorkMicros;
+
     private final ByteBudget bytes = new ByteBudget();
     private final CommandCounters counters;
 
@@ -124,11 +129,29 @@ public final class OpenCommands {
         Pending command = find(sequence);
         if (command != null) {
             command.workMicros += micros;
+        } else {
+            lateWorkMicros = micros;
         }
+    }
+
+    private synchronized void reach(long sequence) {
+        reached = Math.max(reached, sequence);
+    }
+
+    synchronized long reached() {
+        return reached;
+    }
+
+    /** Returns the work of the last command that was applied after its deadline, once. */
+    synchronized long takeLateWorkMicros() {
+        long micros = lateWorkMicros;
+        lateWorkMicros = 0;
+        return micros;
     }
 
     /** Ends a command that the leader has refused. It has no effect, and may be repeated. Called on the applier's lane. */
     public void refused(long sequence) {
+        reach(sequence);
         settleEach(
                 sequence,
                 command -> true,
@@ -154,6 +177,7 @@ public final class OpenCommands {
 
     private synchronized Pending removeIfFirst(long sequence, long index) {
         answered = index; // Before the command is removed: see lastAnswered.
+        reached = sequence;
         return sequence == first ? remove(sequence) : null;
     }
 
@@ -184,6 +208,7 @@ public final class OpenCommands {
      * @param sequence the last sequence in the snapshot
      */
     public void crossed(long sequence) {
+        reach(sequence);
         String reason =
                 "the command was applied or dropped, but its result is lost: this replica was lagging and loaded"
                         + " a snapshot";

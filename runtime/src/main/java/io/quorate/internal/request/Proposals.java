@@ -266,6 +266,7 @@ public final class Proposals {
     }
 
     private void again() {
+        kept.forgetLate();
         sent = 0;
         taken = 0;
         sentBytes = 0;
