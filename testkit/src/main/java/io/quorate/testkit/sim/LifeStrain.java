@@ -11,9 +11,13 @@ final class LifeStrain {
     private static final int HEAVY_MICROS = 60_000;
 
     private static final long HEAVY_PAUSE_MILLIS = 20;
-    private static final int HEAVY_FOR_EACH_LIGHT = 25;
+    private static final long LIGHT_PAUSE_MILLIS = 500;
+    /** After a power cut, the nodes first replay the slow commands, and the new process of the sender fills a whole window. */
+    private static final long RECOVERY_MILLIS = 90_000;
 
     private final Life life;
+    /** Counts the beginnings and the ends of overloads. */
+    private int overloads;
 
     LifeStrain(Life life) {
         this.life = life;
@@ -36,8 +40,8 @@ final class LifeStrain {
     }
 
     /**
-     * One member's caller sends too much for some seconds. Unless trouble comes in the middle, the commands of another member's
-     * caller must not end as unknown.
+     * One member's caller sends too much for some seconds. The commands of another member's caller must not end as unknown. After
+     * trouble or beside slow queries, such commands must be decided again while the overload goes on.
      */
     boolean overload() {
         life.majority.allServe();
@@ -49,22 +53,19 @@ final class LifeStrain {
         life.tell("the caller of " + two.get(0).place + " sends too much");
         world.claims.stormBegins();
         world.heavyMicros = HEAVY_MICROS;
+        sendHeavy(two.get(0), ++overloads);
         List<Operation> light = new ArrayList<>();
-        long heavy = life.choices.between(100, 400);
-        for (long left = heavy; left > 0; left--) {
-            if (left == heavy / 2) {
-                life.trouble.strike();
-            }
-            life.cluster.propose(two.get(0).id.text(), life.command(Ledger.HEAVY));
-            if (left % HEAVY_FOR_EACH_LIGHT == 0) {
-                light.add(life.service.propose(two.get(1).id.text()));
-            }
-            life.pass(HEAVY_PAUSE_MILLIS);
+        for (long left = life.choices.between(4, 16); left > 0; left--) {
+            light.add(life.service.propose(two.get(1).id.text()));
+            life.pass(LIGHT_PAUSE_MILLIS);
         }
-        if (life.trouble.happened().isPresent()) {
-            light.clear();
-        }
+        life.trouble.strike();
         life.trouble.end();
+        if (life.trouble.happened().isPresent() || life.plan.has(Ingredient.SLOW_QUERIES)) {
+            light.clear();
+            awaitDecision(two.get(0));
+        }
+        overloads++;
         life.must(() -> "the end of " + light, () -> light.stream().allMatch(this::isOver));
         world.heavyMicros = 0;
         life.majority.allServe();
@@ -73,6 +74,26 @@ final class LifeStrain {
                 light.stream().noneMatch(one -> one.outcome().orElse(null) instanceof Outcome.Unknown),
                 () -> "an overload has cost another caller its deadline: " + light);
         return true;
+    }
+
+    private void sendHeavy(SimNode sender, int overload) {
+        if (overload == overloads) {
+            life.cluster.propose(sender.id.text(), life.command(Ledger.HEAVY));
+            life.cluster.at(life.cluster.nowMillis() + HEAVY_PAUSE_MILLIS, () -> sendHeavy(sender, overload));
+        }
+    }
+
+    /** Asks the other members again and again. A sender that has remained alone has nobody to disturb. */
+    private void awaitDecision(SimNode sender) {
+        long end = life.cluster.nowMillis() + RECOVERY_MILLIS;
+        List<Operation> asked = new ArrayList<>();
+        while (asked.stream().noneMatch(Operation::isDecided) && life.latest().members().size() > 1) {
+            life.check(life.cluster.nowMillis() < end, () -> "the overload lets no other command through");
+            life.majority.askable().stream()
+                    .filter(member -> member != sender)
+                    .forEach(member -> asked.add(life.service.propose(member.id.text())));
+            life.pass(LIGHT_PAUSE_MILLIS);
+        }
     }
 
     private boolean isOver(Operation command) {
