@@ -401,6 +401,7 @@ final class RaftContractMutantsTest {
         "theRestOfAShortenedMessageFollowsSoon, does not notice a shortened message",
         "aSnapshotMayComeFromALaterRound, stays in its term after a later snapshot",
         "aTransferDoesNotWaitForASnapshot, transfers to a node that needs a snapshot",
+        "aReplacedLeaderGrantsNoStaleRead, refuses only the reads that it has asked for",
         "learnersDoNotVote, learners vote",
         "aLearnerReplacesAVoter, a removed leader goes on",
         "aHealthyMajorityServes, a removed leader goes on",

@@ -11,6 +11,7 @@ import io.quorate.testkit.core.Envelope;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -253,12 +254,17 @@ abstract class RoundContract extends LeadershipContract {
 
             cluster.heal();
             cluster.cut(old, next);
-            cluster.readIndex(old, 1);
+            Admission first = cluster.readIndex(old, 1);
+            cluster.deliverAll(message -> message.from().equals(NodeId.of(old)));
+            // This read may still wait for its question when the node learns that it has been replaced.
+            long accepted = Stream.of(first, cluster.readIndex(old, 2)).filter(Admission.ACCEPTED::equals).count();
             cluster.deliverAll();
 
             assertThat(cluster.permits(old))
                     .as("the reads that %s grants after %s has decided index %d", old, next, decided)
                     .noneMatch(permit -> permit.granted() && permit.index() < decided);
+            cluster.heal();
+            until(cluster, old + " answers its reads", () -> cluster.permits(old).size() == accepted, PATIENCE);
         }
     }
 
