@@ -264,6 +264,11 @@ abstract class RoundContract extends LeadershipContract {
                     .as("the reads that %s grants after %s has decided index %d", old, next, decided)
                     .noneMatch(permit -> permit.granted() && permit.index() < decided);
             cluster.heal();
+            cluster.connected(next, old);
+            for (int i = 0; i < SHORT && leads.test(old); i++) {
+                rest.forEach(name -> cluster.tick(name, 1));
+                cluster.deliverAll();
+            }
             until(cluster, old + " answers its reads", () -> cluster.permits(old).size() == accepted, PATIENCE);
         }
     }
