@@ -42,7 +42,7 @@ class ComparisonTest {
                 .containsPattern("toy/stop-sign \\d")
                 .containsPattern("raft -> toy \\d")
                 .doesNotContain("[1/");
-        assertThat(progress.toString(UTF_8)).startsWith("[1/14] No fault").contains("[14/14] ");
+        assertThat(progress.toString(UTF_8)).startsWith("[1/15] No fault").contains("[15/15] ");
         assertThat(page).contains("Leader crashes, 3 nodes: writes per second", "\"highest\":[");
         assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<table>")))
                 .as("the page begins with a picture for each question")
