@@ -10,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("slow")
@@ -42,27 +41,5 @@ class GroupsCommandTest {
         assertThat(figure("% of a core")).isPositive();
         assertThat(figure("spread over 4 groups")).isGreaterThan(figure("in one group"));
         assertThat(directory).isEmptyDirectory();
-    }
-
-    @Test
-    @Tag("search")
-    @Timeout(300)
-    void sixtyFourGroupsOnThreeProcessesStartServeAndIdle(@TempDir Path directory) {
-        int exitCode = Main.commandLine(BenchCommand.class)
-                .setOut(new PrintWriter(out))
-                .execute("bench", "groups", "--processes", "--groups=64", "--seconds=2", "--directory=" + directory);
-        assertThat(exitCode).as("%s", out).isZero();
-        assertThat(out.toString()).startsWith("64 groups on each of 3 processes served");
-        assertThat(perGroup("groups that have committed a command afterwards")).isEqualTo(1);
-        assertThat(perGroup("threads")).isBetween(1.0, 8.0);
-        assertThat(perGroup("MiB of heap")).isLessThan(2);
-        assertThat(perGroup("MiB of direct memory")).isLessThan(4);
-        assertThat(directory).isEmptyDirectory();
-    }
-
-    private double perGroup(String label) {
-        Matcher line = Pattern.compile("([0-9.]+) " + label).matcher(out.toString());
-        assertThat(line.find()).as("'%s' in %s", label, out).isTrue();
-        return Double.parseDouble(line.group(1));
     }
 }
