@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
+import io.quorate.raft.RaftMessage.Append;
 import io.quorate.raft.RaftMessage.HigherTerm;
 import io.quorate.raft.RaftMessage.PreVoteRequest;
 import io.quorate.raft.RaftMessage.PreVoteResponse;
@@ -27,6 +28,11 @@ import java.util.Optional;
 final class Raft implements Protocol {
     private final Server server;
     private RaftRole role;
+
+    /** The last append without entries. A snapshot may close the gap before it. */
+    private Optional<Received> probe = Optional.empty();
+
+    private record Received(NodeId from, Append append) {}
 
     Raft(ProtocolSetup setup, RaftSettings settings) {
         server = new Server(setup, settings);
@@ -69,6 +75,9 @@ final class Raft implements Protocol {
         Invariant.check(received instanceof RaftMessage, () -> "not a message of Raft: " + received);
         RaftMessage message = (RaftMessage) received;
         if (isPlausible(message) && admitted(from, message)) {
+            if (message instanceof Append append && append.entries().isEmpty()) {
+                probe = Optional.of(new Received(from, append));
+            }
             play(message.deliver(from, role));
         }
     }
@@ -190,6 +199,10 @@ final class Raft implements Protocol {
         }
         server.install(mark, configuration);
         followAnew();
+        // For the core, this is a duplicate from the network. The next probe would come only after a heartbeat interval.
+        probe.filter(last -> last.append.term() == server.term() && last.append.previous().index() <= mark.index())
+                .ifPresent(last -> receive(last.from, last.append));
+        probe = Optional.empty();
         return true;
     }
 

@@ -292,6 +292,18 @@ class SnapshotTest {
     }
 
     @Test
+    @DisplayName("A follower that has installed a snapshot gets the next entries without waiting for another probe")
+    void theLastProbeIsAnsweredAgain() {
+        leaveBehind();
+        three.cores.propose("n1", "e", "f");
+        three.cores.run(2 * H);
+        snapshots.take("n2", 6);
+        assertThat(snapshots.install("n2", "n3")).isTrue();
+        three.cores.deliverAll();
+        assertThat(three.cores.decided("n3")).endsWith("f");
+    }
+
+    @Test
     @DisplayName("A new leader that still has the missing entries needs no snapshot")
     void anotherLeaderDoes() {
         leaveBehind();
