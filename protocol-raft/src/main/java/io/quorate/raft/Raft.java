@@ -199,8 +199,10 @@ final class Raft implements Protocol {
         }
         server.install(mark, configuration);
         followAnew();
-        // For the core, this is a duplicate from the network. The next probe would come only after a heartbeat interval.
-        probe.filter(last -> last.append.term() == server.term() && last.append.previous().index() <= mark.index())
+        // For the core, this is a duplicate from the network. The next probe would come only after a heartbeat
+        // interval.
+        probe.filter(last -> last.append.term() == server.term()
+                        && last.append.previous().index() <= mark.index())
                 .ifPresent(last -> receive(last.from, last.append));
         probe = Optional.empty();
         return true;

@@ -118,8 +118,8 @@ class ApplierVersionTest {
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("this release has version 1; upgrade this node");
         Applier stored = applier(new Application<>(StateMachine.<Seen>stored(directory -> {
- throw new IOException("the load must end before it needs the store");
-})));
+            throw new IOException("the load must end before it needs the store");
+        })));
         assertThatThrownBy(() -> stored.load(new Mark(1, 1), new ByteArrayInputStream(snapshot.toByteArray())))
                 .hasMessageContaining("this release has version 1; upgrade this node");
     }

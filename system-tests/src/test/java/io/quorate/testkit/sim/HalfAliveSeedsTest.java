@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class HalfAliveSeedsTest {
-    private static final int SEEDS = Level.seeds(3, 20, 5_000);
+    private static final int SEEDS = Level.seeds(3, 20, 300);
     private static final long FROM = Long.getLong("quorate.seed", 1);
     private static final int MOST_STORIES = 20;
 

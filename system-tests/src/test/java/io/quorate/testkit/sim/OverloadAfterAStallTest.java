@@ -40,7 +40,8 @@ class OverloadAfterAStallTest {
             String node = cluster.follower();
             Client<Shop> importer = cluster.client(node, isRemote);
             Client<Shop> payer = cluster.client(cluster.leader(), false);
-            Calls imports = new Calls(cluster.sim).every(WORK_MICROS / 3, () -> importer.propose(new Work(WORK_MICROS)));
+            Calls imports =
+                    new Calls(cluster.sim).every(WORK_MICROS / 3, () -> importer.propose(new Work(WORK_MICROS)));
             cluster.sim.runFor(2_000);
             stall(cluster.sim, node, stall);
             cluster.sim.runFor(5_000);

@@ -257,7 +257,9 @@ abstract class RoundContract extends LeadershipContract {
             Admission first = cluster.readIndex(old, 1);
             cluster.deliverAll(message -> message.from().equals(NodeId.of(old)));
             // This read may still wait for its question when the node learns that it has been replaced.
-            long accepted = Stream.of(first, cluster.readIndex(old, 2)).filter(Admission.ACCEPTED::equals).count();
+            long accepted = Stream.of(first, cluster.readIndex(old, 2))
+                    .filter(Admission.ACCEPTED::equals)
+                    .count();
             cluster.deliverAll();
 
             assertThat(cluster.permits(old))
@@ -269,7 +271,11 @@ abstract class RoundContract extends LeadershipContract {
                 rest.forEach(name -> cluster.tick(name, 1));
                 cluster.deliverAll();
             }
-            until(cluster, old + " answers its reads", () -> cluster.permits(old).size() == accepted, PATIENCE);
+            until(
+                    cluster,
+                    old + " answers its reads",
+                    () -> cluster.permits(old).size() == accepted,
+                    PATIENCE);
         }
     }
 

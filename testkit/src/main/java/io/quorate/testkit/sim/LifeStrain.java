@@ -87,7 +87,8 @@ final class LifeStrain {
     private void awaitDecision(SimNode sender) {
         long end = life.cluster.nowMillis() + RECOVERY_MILLIS;
         List<Operation> asked = new ArrayList<>();
-        while (asked.stream().noneMatch(Operation::isDecided) && life.latest().members().size() > 1) {
+        while (asked.stream().noneMatch(Operation::isDecided)
+                && life.latest().members().size() > 1) {
             life.check(life.cluster.nowMillis() < end, () -> "the overload lets no other command through");
             life.majority.askable().stream()
                     .filter(member -> member != sender)
