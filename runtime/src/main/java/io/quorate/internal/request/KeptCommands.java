@@ -67,9 +67,7 @@ final class KeptCommands {
 
     /** Lets go as many commands as the window has room for. */
     void release(long now) {
-        if (!late.isEmpty()) {
-            noteLateResults();
-        }
+        noteLateResults();
         long first = underWay.isEmpty() ? 0 : open.first();
         if (kept.isEmpty() && !hasEndedBefore(first)) {
             return;
@@ -95,6 +93,9 @@ final class KeptCommands {
     }
 
     private void noteLateResults() {
+        if (late.isEmpty()) {
+            return;
+        }
         long reached = open.reached();
         long workMicros = late.peek().sequence <= reached ? open.takeLateWorkMicros() : 0;
         while (!late.isEmpty() && late.peek().sequence <= reached) {
@@ -137,7 +138,11 @@ final class KeptCommands {
         if (!kept.isEmpty()) {
             shed(now);
         }
-        // Commands with later deadlines may have passed these.
+        expireUnderWay(now, expired);
+    }
+
+    /** Commands with later deadlines may have passed these. */
+    private void expireUnderWay(long now, Function<Pending, Outcome<Object>> expired) {
         while (!underWay.isEmpty() && underWay.peek().deadline <= now) {
             Pending command = underWay.remove();
             if (command.exposed && open.get(command.sequence) != null) {
