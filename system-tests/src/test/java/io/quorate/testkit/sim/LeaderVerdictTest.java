@@ -164,6 +164,17 @@ class LeaderVerdictTest {
     }
 
     @Test
+    void aTrialOfAnEntryThatTheNextLeaderHasReplacedIsUndone() {
+        sim.isolate(leader);
+        hang(leader, 4_000_000);
+        CompletableFuture<Outcome<Integer>> replaced = propose(leader, "replaced");
+        put(follower, "decided");
+        sim.heal();
+        cluster.result(replaced);
+        assertViews(sim.names(), "created", "first", "decided", "replaced");
+    }
+
+    @Test
     void aCorrectedFollowerSkipsWhatFailsOnTheLeader() {
         cluster.upgrade(third, machine(Release.FIXED));
         cluster.untilAllServe();
