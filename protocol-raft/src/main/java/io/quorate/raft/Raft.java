@@ -29,7 +29,7 @@ final class Raft implements Protocol {
     private final Server server;
     private RaftRole role;
 
-    /** The last append without entries. A snapshot may close the gap before it. */
+    /** The last append without entries that began after the end of the log. A snapshot may close that gap. */
     private Optional<Received> probe = Optional.empty();
 
     private record Received(NodeId from, Append append) {}
@@ -75,7 +75,9 @@ final class Raft implements Protocol {
         Invariant.check(received instanceof RaftMessage, () -> "not a message of Raft: " + received);
         RaftMessage message = (RaftMessage) received;
         if (isPlausible(message) && admitted(from, message)) {
-            if (message instanceof Append append && append.entries().isEmpty()) {
+            if (message instanceof Append append
+                    && append.entries().isEmpty()
+                    && append.previous().index() > server.log.last()) {
                 probe = Optional.of(new Received(from, append));
             }
             play(message.deliver(from, role));
