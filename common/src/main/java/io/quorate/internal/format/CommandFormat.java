@@ -11,6 +11,7 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -83,25 +84,26 @@ public final class CommandFormat {
      */
     CommandFormat(Formats formats, Iterable<StateMachine.Type> types) {
         hasVersions = formats.newest > 1;
+        Map<StateMachine.Type, Codec<Object>> codecs = new LinkedHashMap<>();
         for (StateMachine.Type type : types) {
             if (type.isCommand()) {
-                Kind kind = new Kind(
-                        encoded(type.number()).toBytes(),
-                        codec(formats, type),
-                        formats.of(
-                                resultOf(type.type()),
-                                "the result of " + type.type().getName()),
-                        type.version(),
-                        IntUnaryOperator.identity());
-                byType.put(type.type(), kind);
-                byNumber.put(type.number(), kind);
-                this.types.put(type.number(), type.type());
+                codecs.put(type, codec(formats, type));
             }
         }
+        // The results come later, because their marks never make a command wait for a version.
         marked.putAll(formats.marked);
+        codecs.forEach((type, codec) -> {
+            ValueFormat result = formats.of(
+                    resultOf(type.type()), "the result of " + type.type().getName());
+            Kind kind = new Kind(
+                    encoded(type.number()).toBytes(), codec, result, type.version(), IntUnaryOperator.identity());
+            byType.put(type.type(), kind);
+            byNumber.put(type.number(), kind);
+            this.types.put(type.number(), type.type());
+        });
     }
 
-    /** Returns the components and constants with {@code @Since}, each with the version of the application that it needs. */
+    /** Returns what has {@code @Since} within the commands, each with the version of the application that it needs. */
     public Map<String, Integer> marked() {
         return Map.copyOf(marked);
     }

@@ -2,9 +2,11 @@ package io.quorate.internal.format;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.entry;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Since;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.Texts;
@@ -83,6 +85,23 @@ class PartsTest {
 
     private long sum(Application<Texts> application) {
         return application.part(NAMES).part(SUM).<Long>ask(state -> state.sum);
+    }
+
+    record Receipt(long sum, @Since(2) String remark) {}
+
+    record Pay(long amount, @Since(2) String payer) implements Command<Sum, Receipt> {
+        @Override
+        public Receipt apply(Sum state, Context context) {
+            return new Receipt(state.sum += amount, payer);
+        }
+    }
+
+    @Test
+    void aNewComponentOfAPartNeedsTheVersionOfTheApplicationAndThatOfAResultNeedsNone() {
+        StateMachine<Sum> part = SUM.command(2, Pay.class).version(2);
+        StateMachine<Texts> machine = MACHINE.with(300, part, 1).version(2).version(3).with(300, part, 2);
+        assertThat(new Application<>(machine).commands().marked())
+                .containsOnly(entry("component payer of " + Pay.class.getName(), 3));
     }
 
     /** All three commands have the number 1 in their own state machine. */

@@ -196,7 +196,7 @@ public final class VersionSwitch implements Proposals.Versions {
                 .filter(name -> marked.get(name) == version)
                 .sorted()
                 .toList();
-        return names.isEmpty() ? "" : ". Marked with @Since(" + version + "): " + String.join(", ", names);
+        return names.isEmpty() ? "" : ". New in version " + version + ": " + String.join(", ", names);
     }
 
     /** Names the further members that do not support a version. */

@@ -174,7 +174,7 @@ public final class HealthMonitor implements Component {
 
     /** Work that is slow on all replicas does not make this one late, because no other node would serve its clients better. */
     private void compare(long applied, long known, Configuration configuration) {
-        if (!late && applied < goal && !hasAnotherApplied(configuration)) {
+        if (!late && applied < goal && !reports.hasAnotherApplied(configuration, goal)) {
             goalSince = now;
         }
         boolean inTime = now - goalSince <= LATE_TICKS;
@@ -191,12 +191,6 @@ public final class HealthMonitor implements Component {
         } else {
             backlogTicks = Math.max(lastGoalTicks, now - goalSetAt);
         }
-    }
-
-    private boolean hasAnotherApplied(Configuration configuration) {
-        return configuration.members().stream()
-                .flatMap(member -> reports.standing(member).stream())
-                .anyMatch(other -> other.applied() >= goal);
     }
 
     /** Notes if the next entry waits for a leader's verdict, which is no backlog of the state machine. */

@@ -129,6 +129,13 @@ public final class PeerReports implements Component {
         return fresh(member).map(Heard::standing);
     }
 
+    /** True if another member that can be reached has applied the entry with an index. */
+    public boolean hasAnotherApplied(Configuration configuration, long index) {
+        return configuration.members().stream()
+                .flatMap(member -> standing(member).stream())
+                .anyMatch(other -> other.applied() >= index);
+    }
+
     /**
      * Returns the index up to which no reachable member needs the log. Members that cannot be reached do not count.
      * Shortly after the start of this node, members that have not reported yet do count.

@@ -257,7 +257,7 @@ class ClientServerTest extends ConfCase {
         FakeClient client = admitted("writer");
         assertRefused(
                 client.ask(new Propose(2, session(client), 1, 0, bytes(new Note("", Map.of(), "anna")))),
-                "Marked with @Since(2): component author of " + Note.class.getName());
+                "New in version 2: component author of " + Note.class.getName());
     }
 
     @Test
