@@ -97,16 +97,23 @@ final class KeptCommands {
             return;
         }
         long reached = open.reached();
-        long workMicros = late.peek().sequence <= reached ? open.takeLateWorkMicros() : 0;
         while (!late.isEmpty() && late.peek().sequence <= reached) {
-            long took = Integer.toUnsignedLong(open.counters().micros() - late.remove().released);
-            pressure.answered(took, workMicros, underWay.size() + late.size() + 1);
+            Pending applied = removeLate();
+            long took = Integer.toUnsignedLong(open.counters().micros() - applied.released);
+            pressure.answered(took, applied.workMicros, underWay.size() + late.size() + 1);
         }
+    }
+
+    private Pending removeLate() {
+        open.unwatch(late.peek());
+        return late.remove();
     }
 
     /** Frees the places of the commands that have missed their deadline, because they may be lost. Nobody sends them again. */
     void forgetLate() {
-        late.clear();
+        while (!late.isEmpty()) {
+            removeLate();
+        }
     }
 
     private boolean hasEndedBefore(long firstOpen) {
@@ -126,8 +133,12 @@ final class KeptCommands {
         }
     }
 
-    /** Ends the commands that have waited too long. */
-    void tick(long now, Function<Pending, Outcome<Object>> expired) {
+    /**
+     * Ends the commands that have waited too long.
+     *
+     * @param sent the last sequence that the present leader may have in its log
+     */
+    void tick(long now, long sent, Function<Pending, Outcome<Object>> expired) {
         pressure.tick(kept.size());
         if (now % SECOND_TICKS == 0) {
             counts.replaceAll((kind, count) -> count / 2);
@@ -138,21 +149,22 @@ final class KeptCommands {
         if (!kept.isEmpty()) {
             shed(now);
         }
-        expireUnderWay(now, expired);
+        expireUnderWay(now, sent, expired);
     }
 
     /** Commands with later deadlines may have passed these. */
-    private void expireUnderWay(long now, Function<Pending, Outcome<Object>> expired) {
+    private void expireUnderWay(long now, long sent, Function<Pending, Outcome<Object>> expired) {
         while (!underWay.isEmpty() && underWay.peek().deadline <= now) {
             Pending command = underWay.remove();
-            if (command.exposed && open.get(command.sequence) != null) {
+            if (command.sequence <= sent && open.get(command.sequence) != null) {
+                open.watch(command);
                 late.add(command);
             }
             open.settle(command.sequence, expired.apply(command));
         }
         // The window must open again even if a command was lost unnoticed.
         while (!late.isEmpty() && late.peek().deadline + deadlineTicks <= now) {
-            late.remove();
+            removeLate();
         }
     }
 

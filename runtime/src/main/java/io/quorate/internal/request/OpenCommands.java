@@ -5,7 +5,9 @@ import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -30,8 +32,8 @@ public final class OpenCommands {
     private long answered;
     /** The newest sequence that the applier has reached, whether its command was still open or not. */
     private long reached;
-    /** The time for which the state machine has worked on the last command that had ended before. */
-    private long lateWorkMicros;
+    /** Commands that have ended, but whose work is still measured, by their sequences. */
+    private final Map<Long, Pending> watched = new HashMap<>();
 
     private final ByteBudget bytes = new ByteBudget();
     private final CommandCounters counters;
@@ -127,10 +129,11 @@ public final class OpenCommands {
     /** Notes the time for which the state machine has worked on a command. Called on the applier's lane, before its result. */
     public synchronized void worked(long sequence, long micros) {
         Pending command = find(sequence);
+        if (command == null) {
+            command = watched.get(sequence);
+        }
         if (command != null) {
             command.workMicros += micros;
-        } else {
-            lateWorkMicros = micros;
         }
     }
 
@@ -142,11 +145,13 @@ public final class OpenCommands {
         return reached;
     }
 
-    /** Returns the work of the last command that was applied after its deadline, once. */
-    synchronized long takeLateWorkMicros() {
-        long micros = lateWorkMicros;
-        lateWorkMicros = 0;
-        return micros;
+    /** Notes the work of a command also after its end, until {@link #unwatch}. */
+    synchronized void watch(Pending command) {
+        watched.put(command.sequence, command);
+    }
+
+    synchronized void unwatch(Pending command) {
+        watched.remove(command.sequence);
     }
 
     /** Ends a command that the leader has refused. It has no effect, and may be repeated. Called on the applier's lane. */

@@ -304,7 +304,7 @@ public final class Proposals {
             kept.releaseAll();
             dropAsOutside(outside.get());
         }
-        kept.tick(now, expired);
+        kept.tick(now, sent, expired);
         long first = open.first();
         for (Pending oldest = open.get(first); oldest != null && oldest.deadline <= now; oldest = open.get(first)) {
             open.settle(first, expired(oldest));
