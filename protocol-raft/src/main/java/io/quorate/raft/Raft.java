@@ -29,7 +29,7 @@ final class Raft implements Protocol {
     private final Server server;
     private RaftRole role;
 
-    /** The last append without entries that began after the end of the log. A snapshot may close that gap. */
+    /** The last append that began after the end of the log, without its entries. A snapshot may close that gap. */
     private Optional<Received> probe = Optional.empty();
 
     private record Received(NodeId from, Append append) {}
@@ -75,10 +75,8 @@ final class Raft implements Protocol {
         Invariant.check(received instanceof RaftMessage, () -> "not a message of Raft: " + received);
         RaftMessage message = (RaftMessage) received;
         if (isPlausible(message) && admitted(from, message)) {
-            if (message instanceof Append append
-                    && append.entries().isEmpty()
-                    && append.previous().index() > server.log.last()) {
-                probe = Optional.of(new Received(from, append));
+            if (message instanceof Append append && append.previous().index() > server.log.last()) {
+                probe = Optional.of(new Received(from, append.withEntries(EntryRange.EMPTY)));
             }
             play(message.deliver(from, role));
         }
@@ -202,8 +200,9 @@ final class Raft implements Protocol {
         server.install(mark, configuration);
         followAnew();
         // For the core, this is a duplicate from the network. The next probe would come only after a heartbeat
-        // interval.
+        // interval. A leader that this node has given up must not seem alive again.
         probe.filter(last -> last.append.term() == server.term()
+                        && server.leader().isPresent()
                         && last.append.previous().index() <= mark.index())
                 .ifPresent(last -> receive(last.from, last.append));
         probe = Optional.empty();

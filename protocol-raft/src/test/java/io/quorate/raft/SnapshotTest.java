@@ -304,6 +304,34 @@ class SnapshotTest {
     }
 
     @Test
+    @DisplayName("A snapshot that is installed before the first empty probe lets the leader continue at once, too")
+    void aProbeWithEntriesIsAnsweredAgain() {
+        three.elect("n1");
+        three.cores.crash("n3");
+        three.cores.propose("n1", "a", "b", "c", "d", "e", "f");
+        three.cores.run(2 * H);
+        snapshots.take("n1", 5);
+        three.cores.restart("n3");
+        three.cores.connected("n1", "n3");
+        three.cores.deliverAll();
+        assertThat(snapshots.install("n1", "n3")).isTrue();
+        three.cores.deliverAll();
+        assertThat(three.cores.decided("n3")).endsWith("f");
+    }
+
+    @Test
+    @DisplayName("The probe of a leader that has died during the download does not make it the leader again")
+    void theProbeOfALostLeaderIsNotAnsweredAgain() {
+        leaveBehind();
+        three.cores.run(2 * H);
+        three.cores.crash("n1");
+        three.cores.crash("n2");
+        three.cores.run(100 * H);
+        assertThat(snapshots.install("n1", "n3")).isTrue();
+        assertThat(three.cores.core("n3").status().leader()).isEmpty();
+    }
+
+    @Test
     @DisplayName("A new leader that still has the missing entries needs no snapshot")
     void anotherLeaderDoes() {
         leaveBehind();
