@@ -58,6 +58,8 @@
     <!-- Higher where tests mostly wait. -->
     <tests.per-core>1</tests.per-core>
     <tests.heap>1g</tests.heap>
+    <!-- After this time, a test counts as hung. A search of the deep level can take 5 minutes of one core. -->
+    <tests.timeout>10 m</tests.timeout>
     <!-- The level of the tests, which the profiles quick, gate and deep change. CONTRIBUTING.md explains the tags. -->
     <tests.level>verify</tests.level>
     <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
@@ -264,7 +266,7 @@
             <argLine>-Xmx${tests.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
-              <configurationParameters>junit.jupiter.execution.timeout.default = 10 m
+              <configurationParameters>junit.jupiter.execution.timeout.default = ${tests.timeout}
                 junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
                 junit.jupiter.extensions.autodetection.enabled = true
                 quorate.report-skips = true
@@ -415,6 +417,7 @@
       <id>deep</id>
       <properties>
         <tests.level>deep</tests.level>
+        <tests.timeout>30 m</tests.timeout>
         <tests.scenario-seeds/>
         <tests.search-seeds/>
         <maven.javadoc.skip>false</maven.javadoc.skip>
