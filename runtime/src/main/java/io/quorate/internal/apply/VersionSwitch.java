@@ -217,7 +217,7 @@ public final class VersionSwitch implements Proposals.Versions {
         int version = version(lagging);
         return lagging.id()
                 + (version == 0
-                        ? " does not report its version; start it, or remove it from the cluster"
+                        ? " does not report its version; start it, replace it, or remove it from the cluster"
                         : " has version " + version
                                 + "; upgrade it, or remove max-application-version from its settings and restart it");
     }

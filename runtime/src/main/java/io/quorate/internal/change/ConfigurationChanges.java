@@ -138,7 +138,8 @@ public final class ConfigurationChanges implements Component {
             if (voters < Math.min(least, context.newest().voters().size())) {
                 return Optional.of(
                         voters + " voters are fewer than autopilot.voters = " + least + ", so the autopilot would"
-                                + " undo this change. First lower or remove that setting on all nodes, and restart them one by one");
+                                + " undo this change. If a voter is lost, start a new node to replace it. To have fewer voters, first"
+                                + " lower or remove that setting on all nodes, and restart them one by one");
             }
         }
         return Optional.empty();
