@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.examples.recipes.Account.First;
 import io.quorate.examples.recipes.Account.Second;
 import io.quorate.testkit.TestCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class AccountTest {
@@ -58,6 +60,31 @@ class AccountTest {
         cluster.restart("n1", Second.MACHINE); // Replays the commands of both versions.
         assertThat(balances(cluster)).containsExactly(695L, 695L, 695L);
         // @end region=test
+    }
+
+    @Test
+    void theConditionMayGoWhenEachLogStartsAfterTheSwitch() {
+        var cluster = TestCluster.of(1, First.MACHINE);
+        cluster.replica("n1").propose(new First.Withdraw(100)).join().orThrow();
+        cluster.restart("n1", Second.MACHINE);
+        cluster.advance(Duration.ofSeconds(1));
+        Replica<Account> node = cluster.replica("n1");
+        assertThat(node.status().version()).isEqualTo(2);
+
+        long decided = node.status().decided();
+        while (node.status().base() <= decided) {
+            Stream.generate(() -> node.propose(new Second.Withdraw(1)))
+                    .limit(2_000)
+                    .toList()
+                    .forEach(outcome -> outcome.join().orThrow());
+            node.snapshot().join();
+            cluster.advance(Duration.ofSeconds(1));
+        }
+        long cents = node.propose(new Second.Withdraw(1)).join().orThrow();
+
+        cluster.restart("n1", Careless.MACHINE);
+        assertThat(cluster.replica("n1").read(account -> account.cents).join().orThrow())
+                .isEqualTo(cents);
     }
 
     @Test

@@ -2,10 +2,13 @@ package io.quorate.examples.recipes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.StateMachine;
 import io.quorate.examples.recipes.Sales.BestSellers;
 import io.quorate.examples.recipes.Sales.Line;
 import io.quorate.examples.recipes.Sales.Sell;
 import io.quorate.examples.recipes.Sales.Summary;
+import io.quorate.store.sqlite.Sql;
+import io.quorate.store.sqlite.SqliteStore;
 import io.quorate.testkit.TestCluster;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,5 +23,19 @@ class SalesTest {
 
         assertThat(shop.query(new BestSellers(2)).join().orThrow())
                 .isEqualTo(new Summary(95, List.of(new Line("tea", 50), new Line("milk", 40))));
+    }
+
+    @Test
+    void aServiceThatIsInUseGetsTheReportWithoutANewVersion() {
+        StateMachine<Sql> without = StateMachine.stored(SqliteStore::open)
+                .failingAlone()
+                .migration((db, context) -> db.update("create table sale(product text, cents integer)"))
+                .command(1, Sell.class);
+        var cluster = TestCluster.of(3, without);
+        cluster.client().propose(new Sell("tea", 30)).join().orThrow();
+
+        cluster.restart("n1", Sales.MACHINE);
+        assertThat(cluster.replica("n1").query(new BestSellers(1)).join().orThrow())
+                .isEqualTo(new Summary(30, List.of(new Line("tea", 30))));
     }
 }

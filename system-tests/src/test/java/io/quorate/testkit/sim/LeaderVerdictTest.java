@@ -298,6 +298,13 @@ class LeaderVerdictTest {
         assertViews(sim.names(), "created", "first", "after");
         assertThat(cluster.replica(third).metrics().value(Metric.COMMANDS_THROWN))
                 .isPositive();
+
+        for (String node : sim.names()) {
+            cluster.upgrade(node, second.version(3));
+            cluster.untilAllServe();
+        }
+        cluster.until("the switch", () -> cluster.replica(third).status().version() == 3);
+        assertViews(sim.names(), "created", "first", "after", "migrated");
     }
 
     @Test

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
+import io.quorate.api.Configuration;
 import io.quorate.api.Consistency;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StartException;
 import io.quorate.api.StateMachine;
@@ -141,6 +144,48 @@ class VersionMigrationTest {
         roll(corrected, "n1");
         assertThat(cluster.result(cluster.replica("n1").propose(new Refund()))).isTrue();
         assertViews("created", "old", "meanwhile", "migrated");
+    }
+
+    @Test
+    void aLostMemberPausesReadsOnceAndPreventsTheSwitchUntilItIsRemoved() throws IOException {
+        startWithData();
+        roll(second(Release.FIXED), "n1", "n2");
+        cluster.sim.switchOff("n3");
+        cluster.sim.runFor(5_000);
+        assertThat(millisOfARead()).isBetween(2_900L, 3_100L);
+        cluster.sim.runFor(10_000);
+        assertThat(millisOfARead()).isLessThan(100);
+        assertThat(cluster.admin("n1").status().notes()).anyMatch(note -> note.contains("n3 does not report"));
+
+        Replica<Shop> asked = cluster.replica("n1");
+        Configuration present = asked.status().configuration().orElseThrow();
+        Configuration next = present.withVoters("n1", "n2");
+        cluster.done(asked.reconfigure(next).result().toCompletableFuture());
+        cluster.until("the switch", () -> asked.status().version() == 2);
+        assertThat(cluster.view("n2")).containsExactly("created", "old", "migrated");
+    }
+
+    private long millisOfARead() {
+        long began = cluster.sim.nowMillis();
+        assertThat(cluster.view("n1")).containsExactly("created", "old");
+        return cluster.sim.nowMillis() - began;
+    }
+
+    @Test
+    void aNewNodeWithTheEarlierReleasePassesAFailedSwitchWithOneRestart() {
+        startWithData();
+        cluster.done(cluster.replica("n1").snapshot());
+        roll(second(Release.BUGGY), "n1", "n2", "n3");
+        cluster.sim.runFor(5_000);
+        roll(first(), "n1", "n2", "n3");
+
+        cluster.sim.join("n4");
+        cluster.replica("n1").addLearner(NodeId.of("n4"), false);
+        cluster.until("the failed switch", () -> cluster.is("n4", State.DEGRADED));
+        assertThat(cluster.health("n4").detail()).contains("start it again");
+        cluster.upgrade("n4", first());
+        cluster.result(cluster.replica("n1").propose(new Put("later")));
+        assertViews("created", "old", "later");
     }
 
     @Test
