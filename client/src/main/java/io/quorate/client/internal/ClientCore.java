@@ -93,6 +93,11 @@ public final class ClientCore {
         contact.dialIfDue();
     }
 
+    /** Returns the name of the cluster that the client follows; empty until a node has admitted it. */
+    public synchronized Optional<String> cluster() {
+        return history.name();
+    }
+
     /** Advances time by one tick. */
     public synchronized void tick() {
         now++;

@@ -273,6 +273,21 @@ class ClientHistoryTest {
         assertThat(service.write(client, "d")).isEqualTo("acd");
     }
 
+    @Test
+    void aClientThatHasMissedARestoredClusterDoesNotFollowItsSuccessor() {
+        start(Protocols.RAFT);
+        process.cutOff(25_000);
+        prepare(Loss.RESTORE).run();
+        service.until(() -> service.serves("n1"));
+        disasters.backUp("n1", directory.resolve("second"));
+        disasters.restore(directory.resolve("second"), "second");
+        cluster.runFor(40_000);
+
+        assertThat(service.await(client.propose(new Write("x")))).isInstanceOf(Outcome.Dropped.class);
+        assertThat(client.health().detail()).contains("belongs to cluster second, not to sim", "create a new client");
+        assertThat(service.write(service.process().client(), "b")).isEqualTo("ab");
+    }
+
     /** The first answer fixes the cluster, also without a quorum. Later, the address of a member means another cluster. */
     @Test
     void aClientThatHasNeverBeenServedEntersNoOtherClusterOfTheSameName() {

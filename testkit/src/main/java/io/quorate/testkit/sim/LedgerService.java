@@ -36,7 +36,8 @@ final class LedgerService implements LifeService {
     private Optional<RemoteJob> job = Optional.empty();
     private Optional<SimSessions> sessions = Optional.empty();
     private boolean isCalm;
-    private boolean hasSibling;
+    /** The cluster from whose backup the present one was restored; an empty text before the first restore. */
+    private String original = "";
 
     LedgerService(Life life, Optional<Supplier<LifeSearch.Part>> part) {
         this.life = life;
@@ -270,8 +271,8 @@ final class LedgerService implements LifeService {
     }
 
     @Override
-    public void restoredAsSibling() {
-        hasSibling = true;
+    public void restoredFrom(String original) {
+        this.original = original;
     }
 
     // The end
@@ -302,7 +303,11 @@ final class LedgerService implements LifeService {
     /** The manual asks the operator to restart a client that has none of the present addresses, or whose cluster has no successor. */
     private void restartIfLeftBehind(RemoteUser user) {
         boolean hasAddress = life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
-        if ((!hasAddress || hasSibling)
+        boolean hasSuccessor = user.process
+                .followed()
+                .map(own -> own.equals(life.cluster.name) || own.equals(original))
+                .orElse(true);
+        if ((!hasAddress || !hasSuccessor)
                 && !life.waitFor(() -> user.process.node().isPresent(), SEARCH_MILLIS)) {
             life.tell(user.process.name + " is restarted with the present addresses");
             user.process.kill();

@@ -109,9 +109,7 @@ final class LifeDisasters {
         long index = life.choices.any(List.copyOf(backups.keySet()));
         stopAll();
         life.machines.all().forEach(life.machines::lose);
-        if (!clusters.get(backups.get(index)).equals(life.cluster.name)) {
-            life.service.restoredAsSibling();
-        }
+        life.service.restoredFrom(clusters.get(backups.get(index)));
         life.cluster.name = "copy" + ++files;
         SortedMap<NodeId, String> members = new TreeMap<>();
         for (int left = life.choices.chance(0.2) ? 1 : 3; left > 0; left--) {

@@ -67,8 +67,8 @@ interface LifeService {
     /** Notes that the cluster has lost the entries after an index. */
     default void lost(long kept) {}
 
-    /** Notes that the next cluster begins with the backup of an ancestor. It is no successor, so no client follows it. */
-    default void restoredAsSibling() {}
+    /** Notes the cluster whose backup the next one begins with. Only the clients of that cluster follow. */
+    default void restoredFrom(String original) {}
 
     /** Checks after all faults that each user is served, and that each call ends. */
     default void finish() {}

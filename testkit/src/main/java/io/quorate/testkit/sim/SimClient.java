@@ -171,6 +171,11 @@ public final class SimClient<S> {
         return client.health().state() == Health.State.SERVING ? Optional.of(visit.node.text()) : Optional.empty();
     }
 
+    /** Returns the name of the cluster that the client follows; empty before the first answer. */
+    Optional<String> followed() {
+        return core.cluster();
+    }
+
     /** Lets the client reach another cluster wherever no node of its own one listens. */
     void learnOf(SimNeighbour other) {
         route.otherCluster = Optional.of(other);
