@@ -174,7 +174,7 @@ public final class HealthMonitor implements Component {
 
     /** Work that is slow on all replicas does not make this one late, because no other node would serve its clients better. */
     private void compare(long applied, long known, Configuration configuration) {
-        if (!late && applied < goal && !reports.hasAnotherApplied(configuration, goal)) {
+        if (applied < goal && !reports.hasAnotherApplied(configuration, goal)) {
             goalSince = now;
         }
         boolean inTime = now - goalSince <= LATE_TICKS;

@@ -18,6 +18,7 @@ import io.quorate.spi.Ballot;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -36,6 +37,7 @@ class HealthMonitorTest {
     private final HealthMonitor monitor = new HealthMonitor(hello(SELF), reports, member -> true);
     private EpochRun epoch = Epochs.withStatus(hello(SELF), FOLLOWING);
     private long applied;
+    private long decided;
 
     private static Hello hello(Member member) {
         return new Hello(
@@ -91,6 +93,27 @@ class HealthMonitorTest {
         healthAfterATick();
         assertThat(healthAfterATick().detail()).contains("have not accepted entry 1");
         assertThat(healthAfterATick().state()).isEqualTo(Health.State.NO_QUORUM);
+    }
+
+    @Test
+    void aLateReplicaServesAsSoonAsItIsAsFarAsTheOthersAlthoughAllHaveABacklog() {
+        int backlog = Ticks.ofMillis(2_000);
+        assertThat(statesWhileBehind(backlog, 2 * backlog)).containsOnly(Health.State.CATCHING_UP);
+        assertThat(statesWhileBehind(backlog, backlog)).containsOnly(Health.State.SERVING);
+        assertThat(statesWhileBehind(backlog, 2 * backlog)).containsOnly(Health.State.CATCHING_UP);
+    }
+
+    /** Decides an entry in each tick, while the leader and this replica lag by some entries. Returns the states of the last 10 s. */
+    private List<Health.State> statesWhileBehind(int leader, int own) {
+        List<Health.State> states = new ArrayList<>();
+        for (int i = 0; i < Ticks.ofMillis(20_000); i++) {
+            decided++;
+            applied = Math.max(applied, decided - own);
+            long ofLeader = Math.max(0, decided - leader);
+            reports.heard(hello(LEADER), new Standing(0, decided, ofLeader, DownloadProgress.NOTHING));
+            states.add(healthAfterATick().state());
+        }
+        return states.subList(states.size() / 2, states.size());
     }
 
     @Test
