@@ -6,6 +6,7 @@ import io.quorate.examples.life.ServiceLife;
 import io.quorate.testkit.sim.LifeSearch.Reach;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches the life of a service. A failure prints a short story, and the command that repeats it. */
 @Tag("slow")
+@Order(0)
 class LifeSeedsTest {
     private static final long FROM = Long.getLong("quorate.seed", 1);
     /** So many seeds for each protocol let all pairs meet. */

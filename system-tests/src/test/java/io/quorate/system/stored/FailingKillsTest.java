@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Timeout(value = 1, unit = TimeUnit.HOURS)
 @Tag("process")
 @Tag("search")
+@Isolated("Its load has a fixed rate, and a restarted node catches up only if the machine has time to spare")
 class FailingKillsTest {
     private static final int KILLS = Integer.getInteger("kills", 30);
     private static final List<String> PROTOCOLS =
