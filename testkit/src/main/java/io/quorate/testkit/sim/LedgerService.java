@@ -238,9 +238,10 @@ final class LedgerService implements LifeService {
         return life.members().stream().anyMatch(member -> user.process.node().equals(Optional.of(member.place.text())));
     }
 
+    /** Spares a client that searches. If its attempt at the last node failed, it would rightly take its cluster for gone. */
     @Override
     public void reconnect() {
-        users.forEach(user -> user.process.breakConnection());
+        users.stream().filter(this::isServed).forEach(user -> user.process.breakConnection());
     }
 
     @Override
