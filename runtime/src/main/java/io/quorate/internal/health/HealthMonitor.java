@@ -53,6 +53,8 @@ public final class HealthMonitor implements Component {
 
     private long goalSince;
     private long goalSetAt;
+    /** True once another member has applied the goal, even if that member has been lost since. */
+    private boolean isGoalPassed;
     /** The time that the last goal has taken. The backlog is no shorter until the next goal shows that. */
     private long lastGoalTicks;
 
@@ -170,12 +172,14 @@ public final class HealthMonitor implements Component {
         goal = index;
         goalSince = now;
         goalSetAt = now;
+        isGoalPassed = false;
     }
 
     /** Work that is slow on all replicas does not make this one late, because no other node would serve its clients better. */
     private void compare(long applied, long known, Configuration configuration) {
-        if (applied < goal && !reports.hasAnotherApplied(configuration, goal)) {
-            goalSince = now;
+        if (applied < goal && !isGoalPassed) {
+            isGoalPassed = reports.hasAnotherApplied(configuration, goal);
+            goalSince = isGoalPassed ? goalSince : now;
         }
         boolean inTime = now - goalSince <= LATE_TICKS;
         if (applied >= goal) {

@@ -103,6 +103,16 @@ class HealthMonitorTest {
         assertThat(statesWhileBehind(backlog, 2 * backlog)).containsOnly(Health.State.CATCHING_UP);
     }
 
+    @Test
+    void aLateReplicaStaysLateIfTheMemberThatWasAheadRestarts() {
+        assertThat(statesWhileBehind(0, Integer.MAX_VALUE)).containsOnly(Health.State.CATCHING_UP);
+        reports.heard(hello(LEADER), new Standing(0, decided, 0, DownloadProgress.NOTHING));
+        healthAfterATick();
+        applied = decided / 2;
+        assertThat(healthAfterATick().state()).isEqualTo(Health.State.CATCHING_UP);
+        assertThat(healthAfterATick().state()).isEqualTo(Health.State.CATCHING_UP);
+    }
+
     /** Decides an entry in each tick, while the leader and this replica lag by some entries. Returns the states of the last 10 s. */
     private List<Health.State> statesWhileBehind(int leader, int own) {
         List<Health.State> states = new ArrayList<>();
