@@ -98,7 +98,8 @@ class PartsTest {
 
     @Test
     void aNewComponentOfAPartNeedsTheVersionOfTheApplicationAndThatOfAResultNeedsNone() {
-        StateMachine<Sum> part = SUM.command(2, Pay.class).version(2);
+        StateMachine<Sum> part =
+                SUM.command(2, Pay.class).value(3, Receipt.class).version(2);
         StateMachine<Texts> machine =
                 MACHINE.with(300, part, 1).version(2).version(3).with(300, part, 2);
         assertThat(new Application<>(machine).commands().marked())
