@@ -36,8 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Connects as many clients as a node admits to the leader, and cuts all their connections at once. The test runs alone,
- * because the load of other tests could cause an election, too.
+ * Connects as many clients as a node admits to the leader, cuts all their connections, and lets them reconnect at once.
+ *
+ * <p>A leader that gets no processor time is replaced, too. So the test runs alone, and never lets all its clients compute at
+ * the same time: they share the machine with the nodes, and would keep the leader waiting for longer than the election timeout.
  */
 @Tag("process")
 @Tag("search")
@@ -48,6 +50,9 @@ class ClientCrowdTest {
 
     /** The clients that connect together while the crowd is built up. */
     private static final int GROUP = 32;
+
+    /** The default of {@code quorate.transport-tcp.max-handshakes}. With TLS, twice as many clients dial at a time. */
+    private static final int MOST_HANDSHAKES = 64;
 
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final KvCall COUNT = new KvCall(KvCall.Op.INCR, "count", "");
@@ -79,13 +84,18 @@ class ClientCrowdTest {
             String address = cluster.host(leader.orElseThrow()).address();
             Optional<Path> certificate =
                     tls ? Optional.of(certificates.issue(Role.CLIENT, "worker")) : Optional.empty();
-            connectAll(address, certificate);
+            DialGate gate = new DialGate(tls ? 2 * MOST_HANDSHAKES : MOST);
+            connectAll(address, certificate, gate);
             List<String> leaderChanges = leaderChanges();
 
-            reconnectAll(protocol + (tls ? " with TLS" : " without TLS"));
+            reconnectAll(gate, protocol + (tls ? " with TLS" : " without TLS"));
 
             assertThat(leaderChanges()).as(cluster::outputs).isEqualTo(leaderChanges);
             assertThat(cluster.leader()).isEqualTo(leader);
+            if (tls) {
+                assertThat(cluster.process(leader.orElseThrow()).output())
+                        .contains("more than " + MOST_HANDSHAKES + " connections have no finished handshake");
+            }
             assertOneMoreIsRefused(address, certificate);
         }
     }
@@ -119,11 +129,11 @@ class ClientCrowdTest {
     }
 
     /** Real clients would spread over all members. These come back to the same node, which is the worst case. */
-    private void connectAll(String address, Optional<Path> certificate) throws IOException {
+    private void connectAll(String address, Optional<Path> certificate, DialGate gate) throws IOException {
         Clients settings = Clients.to(address).deadline(PATIENCE);
         while (clients.size() < MOST) {
             for (int i = 0; i < GROUP; i++) {
-                WatchedDialer dialer = new WatchedDialer(dialer(certificate), chosen -> address);
+                WatchedDialer dialer = new WatchedDialer(gate.before(dialer(certificate)), chosen -> address);
                 dialers.add(dialer);
                 clients.add(settings.dialer(dialer).open(KvTransaction.MACHINE));
             }
@@ -131,10 +141,10 @@ class ClientCrowdTest {
         }
     }
 
-    private void reconnectAll(String description) {
+    private void reconnectAll(DialGate gate, String description) {
         int before = attempts();
+        gate.whileShut(() -> dialers.forEach(ClientCrowdTest::cutAndAwaitNextAttempt));
         long begin = System.nanoTime();
-        dialers.forEach(WatchedDialer::cut);
         assertEachIsServedOnce(clients);
         long millis = Duration.ofNanos(System.nanoTime() - begin).toMillis();
         int attempts = attempts() - before;
@@ -146,6 +156,15 @@ class ClientCrowdTest {
                 MOST,
                 millis,
                 attempts);
+    }
+
+    private static void cutAndAwaitNextAttempt(WatchedDialer dialer) {
+        int before = dialer.attempts();
+        dialer.cut();
+        await().pollInSameThread()
+                .pollInterval(Duration.ofMillis(1))
+                .atMost(PATIENCE)
+                .until(() -> dialer.attempts() > before);
     }
 
     private int attempts() {
