@@ -38,8 +38,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * Connects as many clients as a node admits to the leader, cuts all their connections, and lets them reconnect at once.
  *
- * <p>A leader that gets no processor time is replaced, too. So the test runs alone, and never lets all its clients compute at
- * the same time: they share the machine with the nodes, and would keep the leader waiting for longer than the election timeout.
+ * <p>A leader that gets no processor time is replaced, too. So the test runs alone, cuts one connection after another, and
+ * limits the handshakes of TLS. The clients share the machine with the nodes, and could otherwise keep the leader waiting
+ * for longer than the election timeout.
  */
 @Tag("process")
 @Tag("search")
