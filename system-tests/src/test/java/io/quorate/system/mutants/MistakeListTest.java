@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,10 +35,22 @@ class MistakeListTest {
                     .ifPresent(nested -> assertThat(source.contains("class " + nested + " "))
                             .as("%s: %s has a class %s", mistake, test.source(), nested)
                             .isTrue());
+            String methods = source + sourceOfSuperclass(test, source);
             test.method()
-                    .ifPresent(method -> assertThat(source.contains("void " + method + "("))
-                            .as("%s: %s declares a method %s", mistake, test.source(), method)
+                    .ifPresent(method -> assertThat(methods.contains("void " + method + "("))
+                            .as("%s: %s has a method %s", mistake, test.source(), method)
                             .isTrue());
         }
+    }
+
+    /** Returns an empty text if the test has no superclass in this repository. */
+    private static String sourceOfSuperclass(NamedTest test, String source) throws IOException {
+        String name = test.binaryName().replaceFirst(".*[.$]", "");
+        Optional<Path> file = Pattern.compile("class " + name + " extends (\\w+)")
+                .matcher(source)
+                .results()
+                .findFirst()
+                .flatMap(superclass -> SourceFiles.nearest(test.module(), superclass.group(1)));
+        return file.isPresent() ? Files.readString(file.get()) : "";
     }
 }

@@ -9,14 +9,12 @@ import java.util.regex.Pattern;
 record NamedTest(Path source, Optional<String> nestedClass, Optional<String> method) {
     private static final Pattern FORM = Pattern.compile("(\\w+)(?:\\.(\\w+))?(?:#(\\w+))?");
 
-    /** Looks in the module of the mistake first, because several modules have tests with the same name. */
     static NamedTest find(String name, String module) {
         Matcher parts = FORM.matcher(name);
         if (!parts.matches()) {
             throw new IllegalArgumentException("'" + name + "' does not have the form Class[.Nested][#method]");
         }
-        Path source = SourceFiles.in(module, parts.group(1))
-                .or(() -> SourceFiles.anywhere(parts.group(1)))
+        Path source = SourceFiles.nearest(module, parts.group(1))
                 .orElseThrow(() -> new IllegalArgumentException("There is no test " + name));
         return new NamedTest(source, Optional.ofNullable(parts.group(2)), Optional.ofNullable(parts.group(3)));
     }

@@ -20,8 +20,9 @@ final class SourceFiles {
         return single(named(className).filter(file -> moduleOf(file).equals(module)));
     }
 
-    static Optional<Path> anywhere(String className) {
-        return single(named(className));
+    /** Looks in the given module first, because several modules have tests with the same name. */
+    static Optional<Path> nearest(String module, String className) {
+        return in(module, className).or(() -> single(named(className)));
     }
 
     static String moduleOf(Path file) {
