@@ -7,7 +7,11 @@
     <file><source>src/main/archive/quorate</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
     <file><source>src/main/archive/quorate.cmd</source><outputDirectory>bin</outputDirectory><lineEnding>crlf</lineEnding></file>
     <file><source>../../LICENSE</source></file>
+    <file><source>src/main/archive/NOTICE</source></file>
   </files>
+  <fileSets>
+    <fileSet><directory>src/main/archive/licenses</directory><outputDirectory>licenses</outputDirectory></fileSet>
+  </fileSets>
   <dependencySets>
     <dependencySet><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></dependencySet>
   </dependencySets>

@@ -14,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -109,11 +110,29 @@ class ArchiveTest {
     @Test
     void itContainsNoToolsOfDevelopers() throws IOException {
         Path home = program.toRealPath().getParent().getParent();
-        assertThat(names(home)).containsExactlyInAnyOrder("LICENSE", "bin", "lib");
+        assertThat(names(home)).containsExactlyInAnyOrder("LICENSE", "NOTICE", "bin", "lib", "licenses");
         assertThat(names(home.resolve("bin"))).containsExactlyInAnyOrder("quorate", "quorate.cmd");
         assertThat(names(home.resolve("lib")))
                 .anyMatch(name -> name.startsWith("quorate-cli-"))
                 .noneMatch(name -> name.matches(".*(testkit|benchmarks|examples|junit|archunit|assertj|jmh).*"));
+    }
+
+    @Test
+    void theNoticeNamesExactlyTheLibrariesOfTheArchive() throws IOException {
+        Path home = program.toRealPath().getParent().getParent();
+        String notice = Files.readString(home.resolve("NOTICE"));
+        List<String> prefixes = Pattern.compile("lib/(.+)\\*\\.jar")
+                .matcher(notice)
+                .results()
+                .map(jar -> jar.group(1))
+                .toList();
+        List<String> libraries = names(home.resolve("lib")).stream()
+                .filter(jar -> !jar.startsWith("quorate-"))
+                .toList();
+
+        assertThat(libraries).allMatch(jar -> prefixes.stream().anyMatch(jar::startsWith), "named in NOTICE");
+        assertThat(prefixes).allMatch(prefix -> libraries.stream().anyMatch(jar -> jar.startsWith(prefix)), "in lib");
+        assertThat(names(home.resolve("licenses"))).allMatch(notice::contains, "named in NOTICE");
     }
 
     @Test
