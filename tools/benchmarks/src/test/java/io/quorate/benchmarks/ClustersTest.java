@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs short trials with real clusters. The tests check counts, not speed. */
-@Tag("slow")
+@Tag("search")
 class ClustersTest {
     private static Candidate candidate(String name) {
         return name.equals(Ideal.NAME) ? new Ideal() : new Quorates(name);

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Checks the error messages of the command line. No test measures anything. */
-@Tag("slow")
+@Tag("search")
 class BenchCommandTest {
     @TempDir
     Path directory;

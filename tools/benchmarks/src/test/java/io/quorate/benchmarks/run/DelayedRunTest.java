@@ -112,6 +112,7 @@ class DelayedRunTest {
 
     /** A slow machine only lowers the share. A share above 1 shows a link without its delay. */
     @Tag("process")
+    @Tag("search")
     @Test
     void noCandidateInProcessesExceedsWhatTheDistanceAllows() throws IOException {
         assertThat(bench(
@@ -127,7 +128,7 @@ class DelayedRunTest {
                 .allSatisfy(share -> assertThat(share).isLessThanOrEqualTo(1));
     }
 
-    @Tag("slow")
+    @Tag("search")
     @Test
     void theCatchUpHasARowForEachDelayAndBacklog() {
         assertThat(bench("catch-up --protocol=raft --delay=0.5ms --entries=1000 --snapshot-mib=1"))

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks that a trial always ends. Shell scripts and a planted candidate play the trial, and the test sets the clock. */
 @Tag("process")
+@Tag("search")
 @Timeout(value = 50, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class TrialProcessTest {
     private static final Duration DEADLINE = Duration.ofSeconds(200);
@@ -125,7 +126,6 @@ class TrialProcessTest {
         return TrialProcess.run(command, place, limits(expired, 0), done::add);
     }
 
-    @Tag("search")
     @ParameterizedTest
     @CsvSource({"START_BLOCKS, false, starting the replicas", "SUBMIT_BLOCKS, true, warming up"})
     void aBlockedCandidateIsVoidWithItsStep(Fault fault, boolean processes, String step) throws IOException {
@@ -133,7 +133,6 @@ class TrialProcessTest {
         assertThat(trial.voids()).singleElement().asString().startsWith("while " + step + ", the trial missed");
     }
 
-    @Tag("search")
     @ParameterizedTest
     @CsvSource({
         "HEAP, false, Java heap space",
@@ -146,7 +145,6 @@ class TrialProcessTest {
         assertThat(trial.voids()).singleElement().asString().contains("ran out of memory", which);
     }
 
-    @Tag("search")
     @Test
     void aBlockedCloseKeepsTheResults() throws IOException {
         TrialProcess trial = planted(Fault.CLOSE_BLOCKS, false, () -> false);
@@ -154,7 +152,6 @@ class TrialProcessTest {
         assertThat(trial.measured()).hasSize(1);
     }
 
-    @Tag("search")
     @Test
     void aBlockedCloseKeepsTheReasonOfAVoidTrial() throws IOException {
         TrialProcess trial = planted(Fault.CLOSE_BLOCKS_AFTER_A_LOSS, false, () -> false);

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("search")
 class ScalingTrialTest {
     private static final Speed SLOW_APPLIER = new Speed(1_000, 100);
     private static final Speed SLOW_DISK = new Speed(1, 2_000);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Plays runs with the autopilot. {@link SceneTest} checks the takeover from a follower. */
-@Tag("slow")
+@Tag("search")
 class AutopilotRunTest {
     private static final View.Autopilot AT_REST = new View.Autopilot(1, "autopilot: nothing to do");
 
@@ -61,7 +61,6 @@ class AutopilotRunTest {
                 .hasMessage("autopilot must be a number from 0 to 1, not 'on'");
     }
 
-    @Tag("search")
     @Test
     void aStandbyTakesOverOnRealSockets() {
         Script script = Script.of(new Query("nodes=4&autopilot=1&do=0:kill:n3"));

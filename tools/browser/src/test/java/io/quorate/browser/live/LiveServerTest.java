@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@Tag("slow")
+@Tag("search")
 class LiveServerTest {
     private final LiveServer server = new LiveServer(0, false);
     private final List<Socket> sockets = new ArrayList<>();

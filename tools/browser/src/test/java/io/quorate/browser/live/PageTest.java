@@ -24,6 +24,7 @@ import org.openqa.selenium.Keys;
 
 /** Uses the pages in a real browser. */
 @Tag("process")
+@Tag("search")
 class PageTest {
     private static Browser browser;
     private LiveServer server;
@@ -170,7 +171,6 @@ class PageTest {
                         .isEqualTo(List.of(340L, true)));
     }
 
-    @Tag("search")
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
             toy;                         toy
@@ -188,7 +188,6 @@ class PageTest {
                     .map(of => new Set([...document.querySelectorAll('.cluster h2')].map(of)).size)""")).isEqualTo(List.of(1L, (long) protocols.size()));
     }
 
-    @Tag("search")
     @Test
     void theWordsOfAPluginStayText() throws IOException {
         show(List.of(StubbornPlugin.NAME));
@@ -236,7 +235,6 @@ class PageTest {
         savePicture(name);
     }
 
-    @Tag("search")
     @Test
     void picturedThreeProtocolsRun() throws IOException {
         show(List.of("omnipaxos", "raft", "toy"));

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("slow")
+@Tag("search")
 class RunTest {
     static LongStream seeds() {
         return LongStream.rangeClosed(1, Integer.getInteger("simulator.seeds", 2));

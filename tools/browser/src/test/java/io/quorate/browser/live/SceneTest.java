@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks the text of each scene. {@code -Dsimulator.seeds=50} tries more seeds than that of the story. */
-@Tag("slow")
+@Tag("search")
 class SceneTest {
     private static void play(Scene scene, Consumer<Run> check) {
         for (int seed = 1; seed <= Integer.getInteger("simulator.seeds", 1); seed++) {
@@ -70,7 +70,6 @@ class SceneTest {
         });
     }
 
-    @Tag("search")
     @ParameterizedTest
     @EnumSource
     void theToyStopsExactlyWhereTheTextSaysSo(Scene scene) {
