@@ -62,13 +62,17 @@
     <tests.timeout>10 m</tests.timeout>
     <!-- The level of the tests, which the profiles quick, gate and deep change. CONTRIBUTING.md explains the tags. -->
     <tests.level>verify</tests.level>
-    <tests.excluded>mutant,search,slow,process,compatibility</tests.excluded>
-    <tests.left-out>the linters, the slow tests, the compatibility with the releases, the browser, and all real processes except one cluster. .ci/run runs them</tests.left-out>
+    <tests.excluded>release,mutant,search,slow,life,process,compatibility</tests.excluded>
+    <tests.left-out>the linters, the slow tests, the compatibility with the releases, and all real processes except one cluster. .ci/run runs them</tests.left-out>
     <!-- Limits on the seeds of each scenario, and of the searches within one module. Empty for the numbers of the tests. -->
     <tests.scenario-seeds>1</tests.scenario-seeds>
     <tests.search-seeds>10</tests.search-seeds>
     <!-- The number of seeds of every search. A module whose tests do not choose it by the level sets the limit above. -->
     <simulator.seeds/>
+    <!-- Tests provoke many errors. Their output is in target/surefire-reports; failures and skips reach the console. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- The profile coverage sets this option of the JVM. -->
+    <tests.agent/>
     <!-- With -Dtest=NAME, most modules have no such test. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <!-- Most tests are over before the optimizing JIT compiler pays off. Only Linux knows the huge pages. -->
@@ -112,6 +116,7 @@
     <gson.version>2.15.0</gson.version>
     <uplot.version>1.6.30</uplot.version>
     <selenium.version>4.53.0</selenium.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <japicmp.version>0.27.0</japicmp.version>
     <errorprone.version>2.42.0</errorprone.version>
     <palantir.version>2.103.0</palantir.version>
@@ -263,7 +268,7 @@
               <contract.seeds>${tests.search-seeds}</contract.seeds>
               <simulator.seeds>${simulator.seeds}</simulator.seeds>
             </systemPropertyVariables>
-            <argLine>-Xmx${tests.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
+            <argLine>@{tests.agent} -Xmx${tests.heap} -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED ${tests.jvm} ${tests.defaults} -Djava.awt.headless=true</argLine>
             <properties>
               <!-- A test that hangs is a failure, not a long build. Long classes begin first, with @Order. -->
               <configurationParameters>junit.jupiter.execution.timeout.default = ${tests.timeout}
@@ -389,7 +394,7 @@
       <id>quick</id>
       <properties>
         <tests.level>quick</tests.level>
-        <tests.excluded>mutant,search,slow,process,compatibility,smoke</tests.excluded>
+        <tests.excluded>release,mutant,search,slow,life,process,compatibility,smoke</tests.excluded>
         <tests.left-out>the linters, the slow tests, the compatibility with the releases, the browser, and the clusters of real processes</tests.left-out>
         <enforcer.skip>true</enforcer.skip>
       </properties>
@@ -405,8 +410,8 @@
       <id>gate</id>
       <properties>
         <tests.level>gate</tests.level>
-        <tests.excluded>mutant,search</tests.excluded>
-        <tests.left-out>the mutants and the long searches. .ci/run -Pdeep runs them</tests.left-out>
+        <tests.excluded>release,mutant,search</tests.excluded>
+        <tests.left-out>the mutants, the long searches and the browser. .ci/run -Pdeep runs them</tests.left-out>
         <linters.skip>false</linters.skip>
         <errorprone>${errorprone.main}</errorprone>
         <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings</errorprone.tests>
@@ -422,8 +427,8 @@
         <tests.search-seeds/>
         <maven.javadoc.skip>false</maven.javadoc.skip>
         <tests.jvm>${tests.optimizing-jvm}</tests.jvm>
-        <tests.excluded>none</tests.excluded>
-        <tests.left-out>no test</tests.left-out>
+        <tests.excluded>release</tests.excluded>
+        <tests.left-out>only the figures that a release renews. .ci/run comparison checks them</tests.left-out>
         <linters.skip>false</linters.skip>
         <errorprone>${errorprone.main}</errorprone>
         <errorprone.tests>-Xplugin:ErrorProne -XepDisableAllWarnings</errorprone.tests>
@@ -440,6 +445,28 @@
                 <goals><goal>build-classpath</goal></goals>
                 <configuration>
                   <outputFile>${project.build.directory}/test-class-path.txt</outputFile>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Records the code that the tests reach. The last module, system-tests, writes one report to target/coverage. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals><goal>prepare-agent</goal></goals>
+                <configuration>
+                  <propertyName>tests.agent</propertyName>
+                  <includes><include>io.quorate.*</include></includes>
                 </configuration>
               </execution>
             </executions>

@@ -14,7 +14,7 @@
     <module.name>io.quorate.system</module.name>
     <maven.deploy.skip>true</maven.deploy.skip>
     <maven.install.skip>true</maven.install.skip>
-    <!-- Simulations compute while the tests of real processes wait. -->
+    <!-- The tests of real processes and sockets mostly wait. -->
     <tests.per-core>2</tests.per-core>
     <tests.heap>2g</tests.heap>
     <!-- The simulations pay for the optimizing JIT compiler, if it compiles only their hottest methods. -->
@@ -64,8 +64,6 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- The option of .ci/run would slow down the short builds that tests start. -->
-          <excludedEnvironmentVariables>MAVEN_DEBUG_OPTS</excludedEnvironmentVariables>
           <!-- The compatibility tests build earlier commits with the same Maven, settings and repository. -->
           <systemPropertyVariables>
             <outer.home>${maven.home}</outer.home>
@@ -106,6 +104,44 @@
             <configuration>
               <systemPropertyVariables><mutants.class-paths>true</mutants.class-paths></systemPropertyVariables>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- JaCoCo's goal report-aggregate leaves out dependencies in the scope test, so its task for Ant writes the report. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <dependencies>
+              <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.ant</artifactId><version>${jacoco.version}</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <id>coverage</id>
+                <phase>verify</phase>
+                <goals><goal>run</goal></goals>
+                <configuration>
+                  <target>
+                    <taskdef name="report" classname="org.jacoco.ant.ReportTask" classpathref="maven.plugin.classpath"/>
+                    <report>
+                      <executiondata><fileset dir=".." includes="**/target/jacoco.exec"/></executiondata>
+                      <structure name="Quorate">
+                        <classfiles>
+                          <fileset dir=".." includes="**/target/classes/io/quorate/**/*.class"
+                                   excludes=".quorate/** examples/** tools/benchmarks/** tools/browser/** system-tests/**"/>
+                        </classfiles>
+                        <sourcefiles encoding="UTF-8"><dirset dir=".." includes="**/src/main/java" excludes=".quorate/**"/></sourcefiles>
+                      </structure>
+                      <html destdir="../target/coverage"/>
+                    </report>
+                    <echo level="info" message="The coverage of the published modules is in target/coverage/index.html."/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

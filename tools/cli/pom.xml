@@ -60,7 +60,7 @@
             <id>archive</id>
             <phase>integration-test</phase>
             <goals><goal>test</goal></goals>
-            <configuration><test>ArchiveTest</test></configuration>
+            <configuration><includes><include>**/ArchiveTest.java</include></includes></configuration>
           </execution>
         </executions>
       </plugin>

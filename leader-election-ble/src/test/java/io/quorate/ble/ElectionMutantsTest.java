@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Elections with one deliberate bug. The contract must detect every one. {@link #harmless} lists changes that it cannot
  * detect, with the reasons.
  */
+@Tag("contract")
 final class ElectionMutantsTest {
 
     private static final String FILE = "BallotLeaderElection.java";

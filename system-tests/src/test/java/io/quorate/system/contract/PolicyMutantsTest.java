@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Policies with one deliberate bug. The contract must detect every one. The list contains no bug that makes another
  * valid policy, for instance one with another number of voters. Only the policy's own test can know its purpose.
  */
+@Tag("contract")
 final class PolicyMutantsTest {
     private static final String FLOOR = "FloorPolicy.java";
     private static final String EXAMPLE = FloorPolicy.class.getPackageName();

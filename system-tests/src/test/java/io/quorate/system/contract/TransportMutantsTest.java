@@ -40,6 +40,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
  * Transports with deliberate bugs. The named clause of the contract must fail for each of them.
  */
 @Isolated("it counts threads and open files, which other tests also use")
+@Tag("contract")
 final class TransportMutantsTest {
     /** The clause, a description of the bug, the class, the text to replace, and the new text. */
     private static final String BUGS = """

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Searches for defects with remote clients. A failure prints the command that repeats its seed. */
-@Tag("slow")
+@Tag("life")
 class ClientSeedsTest {
     private static final int SEEDS = Level.seeds(3, 6, 200);
     private static final long FROM = Long.getLong("quorate.seed", 1);

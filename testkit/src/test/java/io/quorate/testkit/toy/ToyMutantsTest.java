@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The list lacks a harmless bug: a follower accepts entries after some that it has not compared. The leader skips
  * only entries that this follower has confirmed in the same round.
  */
+@Tag("contract")
 final class ToyMutantsTest {
     static Stream<Mutant> mutants() {
         return Mutant.sample(1, all());
