@@ -145,7 +145,7 @@ public final class Rewind {
         tasks.step(
                 () -> {
                     work.run();
-                    return applier.isStopped() ? () -> {} : () -> next(last);
+                    return applier.activity().isStopped() ? () -> {} : () -> next(last);
                 },
                 this::failed);
     }

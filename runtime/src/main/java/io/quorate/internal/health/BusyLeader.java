@@ -7,7 +7,7 @@ import io.quorate.internal.change.LeadershipRelease;
 import io.quorate.internal.component.Component;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.epoch.EpochRun;
-import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.ApplierActivity;
 
 /**
  * Lets another voter lead while the state machine does not return, because only the leader's state machine finds due
@@ -17,7 +17,7 @@ import io.quorate.internal.state.Applier;
 public final class BusyLeader implements Component {
     private final StateReports reports;
     private final LeadershipRelease release;
-    private final Applier applier;
+    private final ApplierActivity applier;
     private final Feeder feeder;
     private final CurrentEpoch epoch;
     private final IdleStamps stamps;
@@ -25,7 +25,7 @@ public final class BusyLeader implements Component {
     public BusyLeader(
             StateReports reports,
             LeadershipRelease release,
-            Applier applier,
+            ApplierActivity applier,
             Feeder feeder,
             CurrentEpoch epoch,
             IdleStamps stamps) {

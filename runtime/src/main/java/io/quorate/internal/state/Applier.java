@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Applies decided commands, each at most once. Runs on the applier's lane.
@@ -82,15 +81,8 @@ public final class Applier {
     private final SessionTable sessions = new SessionTable();
     private final SessionCommand asked = new SessionCommand();
     final PositionChanges changes;
-    /** The index of the entry that is being applied, or 0. Written without a memory barrier, because this happens for each entry. */
-    private final AtomicLong current = new AtomicLong();
-
-    private volatile boolean isStopped;
+    private final ApplierActivity activity;
     private long beforeTrial;
-    private volatile boolean isMigrating;
-    private volatile boolean isLoading;
-    private volatile boolean isInterrupted;
-    private volatile boolean isHurried;
 
     private Optional<ApplyFailure> failure = Optional.empty();
     /** False from that failure until a replay begins. */
@@ -121,6 +113,12 @@ public final class Applier {
         this.meter = new WorkMeter(open, context.timers);
         this.results = application.keepsResults() ? Optional.of(new AppliedResults()) : Optional.empty();
         this.executions = new Executions(application, context, changes, results, withheld);
+        this.activity = new ApplierActivity(
+                () -> application.stored().ifPresent(stored -> stored.store().interrupt()));
+    }
+
+    public ApplierActivity activity() {
+        return activity;
     }
 
     /**
@@ -168,7 +166,7 @@ public final class Applier {
             withheld.discard();
             exceptions.clear();
         }
-        isInterrupted = false;
+        activity.clearInterrupt();
         isWhole = true;
         executions.replay(true);
         changes.restart(false);
@@ -207,35 +205,12 @@ public final class Applier {
     public void beginTrial() {
         withheld.begin();
         beforeTrial = context.index;
-        isHurried = false;
-    }
-
-    /** Ends a trial after the present entry. Any thread may call this. */
-    public void hurry() {
-        isHurried = true;
+        activity.clearHurry();
     }
 
     public void confirmTrial() {
         checkIsWhole();
         withheld.confirm();
-    }
-
-    /** Ends the work of a store in a trial, which must be undone afterwards. Any thread may call this. */
-    public void interrupt() {
-        if (!isInterrupted) {
-            isInterrupted = true;
-            application.stored().ifPresent(state -> state.store().interrupt());
-        }
-    }
-
-    /** True while a migration runs. Any thread may call this. */
-    public boolean isMigrating() {
-        return isMigrating;
-    }
-
-    /** True while a snapshot is loaded. Any thread may call this. */
-    public boolean isLoading() {
-        return isLoading;
     }
 
     /**
@@ -261,11 +236,11 @@ public final class Applier {
             applyEach(block);
         } catch (Thrown e) {
             exceptions.remove(context.index);
-            current.lazySet(0);
+            activity.applying(0);
             throw e;
         } catch (ApplyFailure e) {
-            if (isInterrupted) {
-                current.lazySet(0);
+            if (activity.isInterrupted()) {
+                activity.applying(0);
                 throw new Thrown(0, CommandFailure.of(context.index, "an interrupted entry", e), "", e);
             }
             throw failed(e);
@@ -273,7 +248,7 @@ public final class Applier {
             failed(e);
             throw e;
         } finally {
-            isMigrating = false;
+            activity.migrating(false);
         }
     }
 
@@ -287,11 +262,11 @@ public final class Applier {
     private void applyEach(EntryBlock block) {
         ByteBuffer bytes = block.bytes();
         ByteBuffer payloads = block.bytes().asReadOnlyBuffer();
-        for (int i = 0; i < block.count() && !isStopped && !isCutShort(); i++) {
+        for (int i = 0; i < block.count() && !activity.isStopped() && !isCutShort(); i++) {
             boolean migrates = migrates(block, i);
             if (migrates) {
                 aroundMigration.run();
-                isMigrating = true;
+                activity.migrating(true);
             }
             advance(block, i, bytes);
             switch (block.kind(i)) {
@@ -307,15 +282,15 @@ public final class Applier {
                 case NOOP -> {}
             }
             if (migrates) {
-                isMigrating = false;
+                activity.migrating(false);
                 withheld.show(aroundMigration);
             }
         }
-        current.lazySet(0);
+        activity.applying(0);
     }
 
     private boolean isCutShort() {
-        return withheld.isOn() && context.index > beforeTrial && isHurried;
+        return withheld.isOn() && context.index > beforeTrial && activity.isHurried();
     }
 
     /** Moves the index, the digest and the era to the next entry. The era of a stamp follows when it is decoded. */
@@ -323,7 +298,7 @@ public final class Applier {
         long epoch = origins.epoch() + (block.kind(position) == EntryKind.STOP_SIGN ? 1 : 0);
         log.add(bytes, block.size(position, position + 1), epoch, block.round(position));
         context.advance();
-        current.lazySet(context.index);
+        activity.applying(context.index);
         long index = context.index;
         long round = block.round(position);
         if (eras.mayBegin(epoch, round) && !SystemEntry.is(SystemEntry.STAMP, block, position)) {
@@ -336,25 +311,6 @@ public final class Applier {
                 && SystemEntry.is(SystemEntry.SWITCH, block, position)
                 && SystemEntry.find(block.payload(position)).orElse(null) instanceof SystemEntry.Switch next
                 && executions.migratesTo(next.version());
-    }
-
-    /** Skips all entries after the present one, because the replica is closed. Any thread may call this. */
-    public void stop() {
-        isStopped = true;
-    }
-
-    /** True after {@link #stop}. Any thread may call this. */
-    public boolean isStopped() {
-        return isStopped;
-    }
-
-    /**
-     * Returns the index of the entry that is being applied. Any thread may call this.
-     *
-     * @return 0 if no entry is being applied
-     */
-    public long current() {
-        return current.get();
     }
 
     /** Keeps the last origin, because consecutive commands mostly have the same one. */
@@ -639,7 +595,7 @@ public final class Applier {
     private void replace(Mark mark, InputStream in, Optional<LaterChanges> ofPosition) {
         boolean isSnapshot = ofPosition.isEmpty();
         isUnprepared = false;
-        isLoading = true;
+        activity.loading(true);
         SnapshotHead head;
         boolean imports = false;
         try {
@@ -662,7 +618,7 @@ public final class Applier {
         } catch (Error e) {
             throw failed(ApplyFailure.thrown(mark.index(), e));
         } finally {
-            isLoading = false;
+            activity.loading(false);
         }
         continueAt(head);
         if (!executions.isReplaying() && isSnapshot && mark.index() != startIndex) {

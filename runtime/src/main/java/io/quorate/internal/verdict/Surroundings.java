@@ -10,7 +10,7 @@ import io.quorate.internal.peers.PeerFacts;
 import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.ClientRequests;
-import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.ApplierActivity;
 import io.quorate.spi.Hello;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -20,7 +20,7 @@ public record Surroundings(
         Hello me,
         Application<?> application,
         CurrentEpoch epoch,
-        Applier applier,
+        ApplierActivity applier,
         Feeder feeder,
         ApplyPipeline pipeline,
         Rewind rewind,

@@ -104,7 +104,7 @@ class ApplierTest {
             if (text.equals("timer")) {
                 context.after(Duration.ZERO, new Spoken(test, "rings"));
             }
-            test.current = test.applier.current();
+            test.current = test.applier.activity().current();
             return text;
         }
     }
@@ -177,7 +177,7 @@ class ApplierTest {
     void theCommandThatKeepsTheStateMachineBusyIsKnown() {
         apply(commands("n2", 1, 1, "a", "b"));
         assertThat(current).isEqualTo(2);
-        assertThat(applier.current()).isZero();
+        assertThat(applier.activity().current()).isZero();
     }
 
     @Test
