@@ -109,7 +109,7 @@ public final class Rewind {
                     if (newest.isPresent()) {
                         tasks.read(newest.get());
                     } else {
-                        applier.empty();
+                        applier.state().empty();
                     }
                     return () -> {
                         newest.ifPresent(snapshot -> scheduler.catalog().unpin(snapshot.mark()));

@@ -26,7 +26,7 @@ import io.quorate.internal.request.SessionProposal;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionVerdict;
 import io.quorate.internal.setup.ReplicaSettings;
-import io.quorate.internal.state.Applier;
+import io.quorate.internal.state.ReplicatedState;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +38,7 @@ import java.util.function.Supplier;
 public final class RequestHandler {
     private final ReplicaSettings settings;
     private final Application<?> application;
-    private final Applier applier;
+    private final ReplicatedState state;
     private final ClientRequests<?> requests;
     private final Subscriptions subscriptions;
     private final SchemaWait schema;
@@ -56,7 +56,7 @@ public final class RequestHandler {
     public RequestHandler(
             ReplicaSettings settings,
             Application<?> application,
-            Applier applier,
+            ReplicatedState state,
             ClientRequests<?> requests,
             Subscriptions subscriptions,
             SchemaWait schema,
@@ -66,7 +66,7 @@ public final class RequestHandler {
             Supplier<ReplicaStatus> status) {
         this.settings = settings;
         this.application = application;
-        this.applier = applier;
+        this.state = state;
         this.requests = requests;
         this.subscriptions = subscriptions;
         this.schema = schema;
@@ -86,12 +86,12 @@ public final class RequestHandler {
 
     /** Returns the era of the last applied entry. Any thread may call this. */
     Era newestEra() {
-        return applier.eras().newest();
+        return state.eras().newest();
     }
 
     /** Returns the room in the table of sessions. Any thread may call this. */
     long freeSessionBytes() {
-        return applier.freeSessionBytes();
+        return state.freeSessionBytes();
     }
 
     /** Begins a request. Nothing that it contains can make this method throw. */
@@ -200,7 +200,7 @@ public final class RequestHandler {
     private void ask(Ticket ticket, RemoteRequest.Ask ask, Query<?, ?> query) {
         ticket.report = application.isReport(query) ? new CompletableFuture<>() : null;
         read(ticket, ask.isLinearizable() ? Long.MAX_VALUE : ask.atLeast(), () -> {
-            if (applier.applied() < ask.atLeast()) {
+            if (state.applied() < ask.atLeast()) {
                 fail(ticket, Cause.REFUSED, "the cluster has not reached index " + ask.atLeast());
             } else if (ticket.report == null) {
                 answer(ticket, evaluate(ticket, query, false).orElseThrow());
@@ -228,13 +228,12 @@ public final class RequestHandler {
     }
 
     private RemoteAnswer compare(RemoteRequest.Resume seen) {
-        if (applier.failure().isPresent()) { // A replay that has failed leaves the state at any earlier index.
-            return new Failure(seen.id(), Cause.DROPPED, applier.failure().get().getMessage());
+        if (state.failure().isPresent()) { // A replay that has failed leaves the state at any earlier index.
+            return new Failure(seen.id(), Cause.DROPPED, state.failure().get().getMessage());
         }
-        return applier.applied() >= seen.index()
-                        && !applier.eras().at(seen.index()).differsFrom(seen.era())
+        return state.applied() >= seen.index() && !state.eras().at(seen.index()).differsFrom(seen.era())
                 ? new RemoteAnswer.InEra(seen.id(), newestEra())
-                : new RemoteAnswer.Behind(seen.id(), applier.applied());
+                : new RemoteAnswer.Behind(seen.id(), state.applied());
     }
 
     /**
@@ -243,7 +242,7 @@ public final class RequestHandler {
      */
     private void read(Ticket ticket, long enough, Runnable fromState) {
         long id = ticket.request.id();
-        if (status.get().canServe() && !schema.isHolding() && applier.applied() >= enough) {
+        if (status.get().canServe() && !schema.isHolding() && state.applied() >= enough) {
             fromState.run();
         } else if (requests.reads().admit()) {
             PendingRead<Void> read = new PendingRead<>(() -> {
@@ -270,9 +269,9 @@ public final class RequestHandler {
         if (ticket.caller().isGone()) {
             return Optional.of(new Failure(id, Cause.DROPPED, "the client has left"));
         }
-        if (applier.failure().isPresent()) {
+        if (state.failure().isPresent()) {
             return Optional.of(
-                    new Failure(id, Cause.DROPPED, applier.failure().get().getMessage()));
+                    new Failure(id, Cause.DROPPED, state.failure().get().getMessage()));
         }
         Optional<String> early = tooEarly(query);
         if (early.isPresent()) {
@@ -284,7 +283,7 @@ public final class RequestHandler {
             if (isWatch && ((Optional<?>) answer).isEmpty()) {
                 return Optional.empty();
             }
-            return Optional.of(new Value(id, applier.applied(), Optional.of(ByteBuffer.wrap(encode(query, answer)))));
+            return Optional.of(new Value(id, state.applied(), Optional.of(ByteBuffer.wrap(encode(query, answer)))));
         } catch (Throwable e) {
             return Optional.of(failed(id, e));
         } finally {
@@ -293,7 +292,7 @@ public final class RequestHandler {
     }
 
     private Optional<String> tooEarly(Query<?, ?> query) {
-        return application.tooEarly(query, applier.version(), applier.failures().version(), settings.maxVersion());
+        return application.tooEarly(query, state.version(), state.failures().version(), settings.maxVersion());
     }
 
     private byte[] encode(Query<?, ?> query, Object answer) {
@@ -313,7 +312,7 @@ public final class RequestHandler {
             return;
         }
         Supplier<Optional<RemoteAnswer>> question =
-                () -> applier.applied() >= atLeast ? evaluate(ticket, query, true) : Optional.empty();
+                () -> state.applied() >= atLeast ? evaluate(ticket, query, true) : Optional.empty();
         answerAfterWait(ticket);
         loop.execute(() -> requests.questions().addPatient(question, ticket.wait, Runnable::run));
     }
@@ -331,14 +330,14 @@ public final class RequestHandler {
         if (!ticket.rights().maySubscribe()) {
             throw new Refusal(ticket.rights().refusalToSubscribe());
         }
-        if (pull.withResults() && applier.results().isEmpty()) {
+        if (pull.withResults() && state.results().isEmpty()) {
             throw new Refusal(settings.node() + " keeps no results: add .keepingResults() to its state machine");
         }
         answerAfterWait(ticket);
         PulledCommands receiver = new PulledCommands(
                 pull.id(),
                 ticket.caller().largestAnswer(),
-                applier.results().filter(results -> pull.withResults()),
+                state.results().filter(results -> pull.withResults()),
                 ticket.wait);
         var subscription = subscriptions.pull(pull.after(), RemoteLimits.FRAME_BYTES, receiver);
         CompletionStage<RemoteAnswer> end = ticket.wait;

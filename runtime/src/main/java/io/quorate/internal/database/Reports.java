@@ -9,8 +9,8 @@ import io.quorate.internal.component.Note;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Lanes;
-import io.quorate.internal.state.Applier;
 import io.quorate.internal.state.Committer;
+import io.quorate.internal.state.ReplicatedState;
 import io.quorate.spi.support.Ticks;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -33,7 +33,7 @@ final class Reports implements ReportQueue {
     private static final long LONG_TICKS = Ticks.ofMillis(60_000);
     private static final long NO_VIEWS = Long.MAX_VALUE;
 
-    private final Applier applier;
+    private final ReplicatedState state;
     private final Committer committer;
     private final Store<?> store;
     private final Lanes lanes;
@@ -53,14 +53,14 @@ final class Reports implements ReportQueue {
     private long viewedSince = NO_VIEWS;
 
     Reports(
-            Applier applier,
+            ReplicatedState state,
             Committer committer,
             Store<?> store,
             Lanes lanes,
             ReplicaLimits limits,
             CommitTimes times,
             SlowReads slowReads) {
-        this.applier = applier;
+        this.state = state;
         this.committer = committer;
         this.store = store;
         this.lanes = lanes;
@@ -75,7 +75,7 @@ final class Reports implements ReportQueue {
             outcome.complete(new Outcome.Overloaded<>(limits.waitingReads(), limits.waitingReads()));
             return;
         }
-        ReportRun<T> run = new ReportRun<>(applier.applied(), report, finish, outcome);
+        ReportRun<T> run = new ReportRun<>(state.applied(), report, finish, outcome);
         run.since = now;
         waiting.add(run);
         CompletionStage<Outcome<T>> end = outcome;
@@ -112,10 +112,10 @@ final class Reports implements ReportQueue {
 
     /** Returns false if the report must go on waiting. */
     private boolean start(ReportRun<?> run) {
-        Optional<String> refusal = ended.or(() -> applier.failure().map(Throwable::getMessage));
+        Optional<String> refusal = ended.or(() -> state.failure().map(Throwable::getMessage));
         if (refusal.isPresent()) {
             run.drop(refusal.get(), false);
-        } else if (applier.applied() == 0) { // There is no commit before the first entry, and nothing to read.
+        } else if (state.applied() == 0) { // There is no commit before the first entry, and nothing to read.
             run.ask(store::readOnlyState, 0);
         } else if (running.size() >= MOST_RUNNING) {
             return false;
@@ -142,7 +142,7 @@ final class Reports implements ReportQueue {
         } else if (viewedSince != NO_VIEWS) {
             return false;
         } else {
-            run.askBetweenCommands(slowReads, store::readOnlyState, applier.applied());
+            run.askBetweenCommands(slowReads, store::readOnlyState, state.applied());
         }
         return true;
     }

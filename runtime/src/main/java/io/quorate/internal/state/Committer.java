@@ -21,6 +21,7 @@ public final class Committer {
             Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private final Applier applier;
+    private final ReplicatedState state;
     private final Store<?> store;
     private final PositionWriter positions;
     private long cluster;
@@ -54,8 +55,9 @@ public final class Committer {
      */
     public Committer(Applier applier, Application<?> application, int pieceBytes) {
         this.applier = applier;
+        this.state = applier.state();
         this.store = application.stored().orElseThrow().store();
-        this.positions = new PositionWriter(applier, application, store, pieceBytes);
+        this.positions = new PositionWriter(state, application, store, pieceBytes);
         applier.aroundMigration(this::commitAroundMigration);
     }
 
@@ -100,18 +102,18 @@ public final class Committer {
                     store.clear();
                 }
             });
-            applier.empty();
+            state.empty();
         }
         return OptionalLong.of(committed);
     }
 
     /** A migration has a transaction of its own, so this commit cannot wait for more heap. */
     private void commitAroundMigration() {
-        if (applier.applied() > committed || !isComplete) {
+        if (state.applied() > committed || !isComplete) {
             commit(mark -> positions.prepare(cluster, mark));
         }
-        if (applier.applied() > committed || !isComplete) {
-            throw ApplyFailure.ofStore(applier.applied(), new OutOfMemoryError("no room for the position"));
+        if (state.applied() > committed || !isComplete) {
+            throw ApplyFailure.ofStore(state.applied(), new OutOfMemoryError("no room for the position"));
         }
     }
 
@@ -129,16 +131,16 @@ public final class Committer {
      * @return false if the heap had no room for the position. The transaction then stays open
      */
     public boolean commit() {
-        applier.checkIsWhole();
-        if (applier.applied() > committed || mustRepeat) {
+        state.checkIsWhole();
+        if (state.applied() > committed || mustRepeat) {
             commit(mark -> positions.prepare(cluster, mark));
         }
-        return applier.applied() <= committed;
+        return state.applied() <= committed;
     }
 
     /** Commits like {@link #commit}, but leaves no commands of parts in the position, as a snapshot in memory would. */
     public boolean commitWhole() {
-        if (positions.mayKeepCommands() && (positions.wouldChange(0) || applier.applied() > committed)) {
+        if (positions.mayKeepCommands() && (positions.wouldChange(0) || state.applied() > committed)) {
             commit(mark -> positions.prepareWhole(cluster, mark, 0));
         }
         return commit();
@@ -146,18 +148,18 @@ public final class Committer {
 
     /** Commits before the replica closes, in the form that the next start reads most easily. */
     public void commitAtEnd() {
-        if (positions.wouldChange(MOST_BYTES_AT_END) || applier.applied() > committed) {
+        if (positions.wouldChange(MOST_BYTES_AT_END) || state.applied() > committed) {
             commit(mark -> positions.prepareWhole(cluster, mark, MOST_BYTES_AT_END));
         }
     }
 
     private void commit(Preparation preparation) {
-        long index = applier.applied();
+        long index = state.applied();
         guarded(() -> {
             store.check(); // The database may have failed during a read, and dropped the transaction.
             PositionWriter.Prepared position;
             try {
-                position = preparation.at(new Mark(index, applier.round(index).round()));
+                position = preparation.at(new Mark(index, state.round(index).round()));
             } catch (OutOfMemoryError e) {
                 return;
             }
@@ -169,19 +171,19 @@ public final class Committer {
     }
 
     private void guarded(Step step) {
-        applier.checkIsWhole();
+        state.checkIsWhole();
         try {
             step.run();
         } catch (ApplyFailure e) {
             throw e;
         } catch (Throwable e) {
-            throw applier.failed(ApplyFailure.ofStore(applier.applied(), e));
+            throw state.failed(ApplyFailure.ofStore(state.applied(), e));
         }
     }
 
     /** True if the state contains entries after an index. */
     public boolean isBeyond(long index) {
-        return applier.applied() > index;
+        return state.applied() > index;
     }
 
     /** True if a view of the last commit may serve a report that must see an index. */

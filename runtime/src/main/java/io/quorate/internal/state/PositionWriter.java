@@ -18,7 +18,7 @@ final class PositionWriter {
     /** The room that a store needs for a piece, apart from its bytes. */
     private static final int BYTES_PER_PIECE = 32;
 
-    private final Applier applier;
+    private final ReplicatedState state;
     private final Application<?> application;
     private final Store<?> store;
     private final Optional<PositionPieces> pieces;
@@ -62,8 +62,8 @@ final class PositionWriter {
         }
     }
 
-    PositionWriter(Applier applier, Application<?> application, Store<?> store, int pieceBytes) {
-        this.applier = applier;
+    PositionWriter(ReplicatedState state, Application<?> application, Store<?> store, int pieceBytes) {
+        this.state = state;
         this.application = application;
         this.store = store;
         this.pieces = store.pieces().map(PositionPieces::new);
@@ -72,22 +72,22 @@ final class PositionWriter {
 
     private void adopt(Form next) {
         form = next;
-        applier.changes.restart(next.range.isPresent());
+        state.changes.restart(next.range.isPresent());
     }
 
     /** Gives the applier the state of a complete position. */
     void resume(StorePosition position, Mark mark) {
         adopt(Form.array(0));
         if (position.range().isEmpty()) {
-            applier.resume(mark, position.body(), () -> {});
+            state.resume(mark, position.body(), () -> {});
             return;
         }
         Range range = position.range().get();
         PositionPieces.Input rest = pieces.orElseThrow().read(range.first(), range.changes());
         PositionPieces.Input changes = pieces.orElseThrow().read(range.changes(), range.end());
-        applier.resume(mark, new SequenceInputStream(position.body(), rest), () -> {
+        state.resume(mark, new SequenceInputStream(position.body(), rest), () -> {
             while (changes.hasMore()) {
-                applier.changes.repeat(changes);
+                state.changes.repeat(changes);
             }
         });
         adopt(new Form(position.range(), rest.size(), changes.size()));
@@ -112,7 +112,7 @@ final class PositionWriter {
             return prepareWhole(cluster, mark, pieceBytes);
         }
         PositionPieces.Output out = new PositionPieces.Output(pieces, range.end(), pieceBytes, 0);
-        applier.changes.write(out);
+        state.changes.write(out);
         out.endPiece();
         Range longer = new Range(range.first(), range.changes(), out.end());
         return inPieces(cluster, mark, new Form(Optional.of(longer), form.bytes, form.changedBytes + out.size()));
@@ -120,7 +120,7 @@ final class PositionWriter {
 
     /** Prepares the present position without changes: as one array up to a size, and otherwise in pieces. */
     Prepared prepareWhole(long cluster, Mark mark, long mostArrayBytes) throws IOException {
-        SnapshotPreface preface = applier.preface(mark);
+        SnapshotPreface preface = state.preface(mark);
         PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, mostArrayBytes);
         preface.sessions().write(out);
         preface.timers().write(out);
@@ -139,7 +139,7 @@ final class PositionWriter {
 
     private byte[] head(Mark mark) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        applier.head(mark).write(bytes);
+        state.head(mark).write(bytes);
         return bytes.toByteArray();
     }
 

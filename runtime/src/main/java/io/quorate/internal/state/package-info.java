@@ -1,6 +1,7 @@
 /**
  * The replicated state: applies decided entries to the state machine, equally on all replicas. Owned by the applier's
- * lane.
+ * lane. {@code Applier} applies the entries, {@code ReplicatedState} holds, saves and loads the state, and other threads
+ * watch and stop the work through {@code ApplierActivity}.
  *
  * <p>The replicated state has one row for each member, with its start and the last applied sequence. A replica applies
  * a command only if its origin is a member and its sequence is higher than the one in the row. The rows of the last 128

@@ -128,7 +128,7 @@ class ApplierTest {
 
     @BeforeEach
     void begin() {
-        applier.begin(GENESIS, List.of(), Long.MAX_VALUE);
+        applier.state().begin(GENESIS, List.of(), Long.MAX_VALUE);
     }
 
     private void apply(EntryBlock block) {
@@ -145,7 +145,7 @@ class ApplierTest {
         apply(commands("n2", 1, 1, "a", "b"));
         apply(commands("n2", 1, 1, "a", "b", "c"));
         assertThat(state).containsExactly("1a", "2b", "5c");
-        assertThat(applier.applied()).isEqualTo(5);
+        assertThat(applier.state().applied()).isEqualTo(5);
     }
 
     /** Subscribers find the applied commands in the log, except for these. */
@@ -206,7 +206,7 @@ class ApplierTest {
     void commandsOfStrangersAreSkipped() {
         apply(commands("n9", 1, 1, "a"));
         assertThat(state).isEmpty();
-        assertThat(applier.applied()).isEqualTo(1);
+        assertThat(applier.state().applied()).isEqualTo(1);
     }
 
     @Test
@@ -276,14 +276,14 @@ class ApplierTest {
     void aSnapshotRemembersTheDeparted() throws IOException {
         apply(commands("n2", 1, 1, "a", "b"));
         configure(EntryKind.CONFIGURATION, member("n1", 1));
-        SnapshotPreface preface = applier.preface(new Mark(3, 1));
+        SnapshotPreface preface = applier.state().preface(new Mark(3, 1));
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
         preface.write(snapshot);
-        applier.save(snapshot);
+        applier.state().save(snapshot);
         snapshot.write(1);
         begin();
         applier.load(new Mark(3, 1), new ByteArrayInputStream(snapshot.toByteArray()));
-        assertThat(applier.preface(new Mark(3, 1)).head()).isEqualTo(preface.head());
+        assertThat(applier.state().preface(new Mark(3, 1)).head()).isEqualTo(preface.head());
         configure(EntryKind.CONFIGURATION, member("n1", 1), member("n2", 1));
         apply(commands("n2", 1, 2, "late", "c"));
         assertThat(state).containsExactly("6c");
@@ -294,8 +294,8 @@ class ApplierTest {
     void aCommandThatWasSentDuringTheLoadGetsItsResult() throws IOException {
         apply(commands("n1", 1, 1, "before"));
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-        applier.preface(new Mark(1, 1)).write(snapshot);
-        applier.save(snapshot);
+        applier.state().preface(new Mark(1, 1)).write(snapshot);
+        applier.state().save(snapshot);
         snapshot.write(1);
         NodeId n2 = NodeId.of("n2");
         Tasks loop = new Tasks();
@@ -318,9 +318,9 @@ class ApplierTest {
         Applier restarted = applier(2, sent.open());
         CompletionStage<Outcome<Object>> outcome = sent.propose(new byte[] {'a'}, 1);
         loop.runAll();
-        restarted.begin(Configuration.genesis("toy", List.of(member("n1", 9))), List.of(), Long.MAX_VALUE);
+        restarted.state().begin(Configuration.genesis("toy", List.of(member("n1", 9))), List.of(), Long.MAX_VALUE);
         restarted.apply(commands("n1", 2, 1, "another directory"));
-        restarted.begin(GENESIS, List.of(), Long.MAX_VALUE);
+        restarted.state().begin(GENESIS, List.of(), Long.MAX_VALUE);
         restarted.apply(commands("n1", 1, 1, "an earlier start"));
         restarted.apply(commands("n1", 2, 1, "a"));
         assertThat(state).hasSize(3);
@@ -338,8 +338,10 @@ class ApplierTest {
             }
         }
         configure(EntryKind.CONFIGURATION, member("n1", 1));
-        List<DepartedOrigin> departed =
-                applier.preface(new Mark(applier.applied(), 1)).head().departed();
+        List<DepartedOrigin> departed = applier.state()
+                .preface(new Mark(applier.state().applied(), 1))
+                .head()
+                .departed();
         assertThat(departed).hasSize(Origins.MOST_DEPARTED);
         assertThat(departed.subList(0, 2))
                 .extracting(one -> one.incarnation().getLeastSignificantBits())
@@ -359,13 +361,13 @@ class ApplierTest {
         new SnapshotHead(new Mark(9, 1), 0, LogTime.BEGIN, 1, GENESIS, new TreeMap<>(), List.of()).write(snapshot);
         SessionSnapshot.NONE.write(snapshot);
         Timers.Kept.NONE.write(snapshot);
-        applier.save(snapshot);
+        applier.state().save(snapshot);
         assertThatThrownBy(() -> applier.load(new Mark(9, 1), new ByteArrayInputStream(snapshot.toByteArray())))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessage(
                         "the snapshot at index 9 cannot be read: cut off; upgrade this node to the release that runs on the"
                                 + " other nodes. If it has the newest release, correct that release");
-        assertThat(applier.failure()).map(ApplyFailure::index).contains(9L);
+        assertThat(applier.state().failure()).map(ApplyFailure::index).contains(9L);
     }
 
     @Test
@@ -384,9 +386,9 @@ class ApplierTest {
                 .hasMessage(
                         "the command at index 2, proposed by n2, cannot be read: an unknown kind of text; upgrade this"
                                 + " node to the release that runs on n2. If that is the same one, start a release that still has this command");
-        assertThat(applier.failure()).map(ApplyFailure::index).contains(2L);
+        assertThat(applier.state().failure()).map(ApplyFailure::index).contains(2L);
         Applier other = applier(1, new OpenCommands(System::nanoTime));
-        other.begin(GENESIS, List.of(), Long.MAX_VALUE);
+        other.state().begin(GENESIS, List.of(), Long.MAX_VALUE);
         assertThatThrownBy(() -> other.apply(ofSession(1, new byte[] {99})))
                 .isInstanceOf(ApplyFailure.class)
                 .hasMessageContaining("at index 1, proposed by n2, cannot be read");
@@ -417,8 +419,8 @@ class ApplierTest {
         apply(ofSession(2, command(1, "a")));
         apply(ofSession(3, command(1, "a")));
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-        applier.preface(new Mark(3, 1)).write(snapshot);
-        applier.save(snapshot);
+        applier.state().preface(new Mark(3, 1)).write(snapshot);
+        applier.state().save(snapshot);
         snapshot.write(1);
         apply(ofSession(4, command(2, "b")));
         applier.load(new Mark(3, 1), new ByteArrayInputStream(snapshot.toByteArray()));

@@ -73,7 +73,7 @@ class ApplierTimeTest {
 
     @BeforeEach
     void begin() {
-        applier.begin(GENESIS, List.of(), Long.MAX_VALUE);
+        applier.state().begin(GENESIS, List.of(), Long.MAX_VALUE);
     }
 
     private void propose(Command<Bells, ?> command) {
@@ -116,8 +116,8 @@ class ApplierTimeTest {
 
     private byte[] snapshot() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        applier.preface(new Mark(applier.applied(), 1)).write(out);
-        applier.save(out);
+        applier.state().preface(new Mark(applier.state().applied(), 1)).write(out);
+        applier.state().save(out);
         return out.toByteArray();
     }
 
@@ -129,7 +129,7 @@ class ApplierTimeTest {
         pass(900);
         fire(1);
         applier.load(new Mark(2, 1), new ByteArrayInputStream(snapshot));
-        assertThat(applier.time().time().running()).isEqualTo(100);
+        assertThat(applier.state().time().time().running()).isEqualTo(100);
         pass(160);
         fire(1);
         assertThat(rung()).containsExactly("2 at 160");
@@ -139,8 +139,9 @@ class ApplierTimeTest {
     void theTimeNeverGoesBack() {
         applier.apply(ofLeader(SystemEntry.OF_LEADER, stamp(100, 5_000)));
         applier.apply(ofLeader(SystemEntry.OF_LEADER, stamp(90, 4_000)));
-        assertThat(applier.time().time().running()).isEqualTo(100);
-        assertThat(Instant.ofEpochMilli(applier.time().time().calendar())).isEqualTo(Instant.ofEpochSecond(5));
+        assertThat(applier.state().time().time().running()).isEqualTo(100);
+        assertThat(Instant.ofEpochMilli(applier.state().time().time().calendar()))
+                .isEqualTo(Instant.ofEpochSecond(5));
     }
 
     /** A leader refuses the sequence of its own entries. The content alone has no effect. */
@@ -149,7 +150,7 @@ class ApplierTimeTest {
         propose(new Wait(0));
         applier.apply(ofLeader(++sequence, stamp(100, 0)));
         applier.apply(ofLeader(++sequence, SystemEntry.due(1)));
-        assertThat(applier.time().time().running()).isZero();
+        assertThat(applier.state().time().time().running()).isZero();
         assertThat(rung()).isEmpty();
     }
 
@@ -158,7 +159,7 @@ class ApplierTimeTest {
         propose(new Wait(0));
         byte[] snapshot = snapshot();
         Applier later = applier(new Application<>(StateMachine.of(Bells::new).command(1, Wait.class)));
-        later.begin(GENESIS, List.of(), Long.MAX_VALUE);
+        later.state().begin(GENESIS, List.of(), Long.MAX_VALUE);
         later.load(new Mark(1, 1), new ByteArrayInputStream(snapshot));
         assertThatThrownBy(() -> later.apply(ofLeader(SystemEntry.OF_LEADER, SystemEntry.due(1))))
                 .isInstanceOf(ApplyFailure.class)

@@ -68,7 +68,7 @@ class ApplierVersionTest {
 
     private static Applier applier(Application<Seen> application) {
         Applier applier = new Applier(N1.id(), N1.incarnation(), 1, application, new OpenCommands(System::nanoTime));
-        applier.begin(Configuration.genesis("toy", List.of(N1, N2)), List.of(), Long.MAX_VALUE);
+        applier.state().begin(Configuration.genesis("toy", List.of(N1, N2)), List.of(), Long.MAX_VALUE);
         return applier;
     }
 
@@ -108,11 +108,11 @@ class ApplierVersionTest {
     void aSnapshotContainsTheVersion() throws IOException {
         applier.apply(switchTo(2));
         ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
-        applier.preface(new Mark(1, 1)).write(snapshot);
-        applier.save(snapshot);
+        applier.state().preface(new Mark(1, 1)).write(snapshot);
+        applier.state().save(snapshot);
         Applier other = applier(new Application<>(NEXT));
         other.load(new Mark(1, 1), new ByteArrayInputStream(snapshot.toByteArray()));
-        assertThat(other.version()).isEqualTo(2);
+        assertThat(other.state().version()).isEqualTo(2);
         Applier older = applier(new Application<>(FIRST));
         assertThatThrownBy(() -> older.load(new Mark(1, 1), new ByteArrayInputStream(snapshot.toByteArray())))
                 .isInstanceOf(ApplyFailure.class)
@@ -135,6 +135,6 @@ class ApplierVersionTest {
         upgraded.apply(new EntryBlock.Builder()
                 .add(ORIGIN, 1, application.commands().encode(new Later()))
                 .build());
-        assertThat(upgraded.timers().count()).isEqualTo(1);
+        assertThat(upgraded.state().timers().count()).isEqualTo(1);
     }
 }

@@ -127,7 +127,7 @@ class CommitterTest {
                         .committer
                         .commit())
                 .isFalse();
-        assertThat(node.applier.failure()).isEmpty();
+        assertThat(node.applier.state().failure()).isEmpty();
         assertThat(node.committer.committed()).isEqualTo(1);
         assertThat(node.committer.commit()).isTrue();
         assertThat(start().state()).isEqualTo(node.state()).isNotEqualTo(before);

@@ -41,7 +41,8 @@ class LogErasTest {
     void anotherThreadSeesOnlyErasThatTheLogHas() {
         Application<Object> application = new Application<>(StateMachine.of(Object::new));
         Applier applier = new Applier(NODE, OWN, 1, application, new OpenCommands(System::nanoTime));
-        applier.begin(Configuration.genesis("toy", List.of(new Member(NODE, OWN, "n1:1"))), List.of(), Long.MAX_VALUE);
+        applier.state()
+                .begin(Configuration.genesis("toy", List.of(new Member(NODE, OWN, "n1:1"))), List.of(), Long.MAX_VALUE);
         Set<Era> told = new HashSet<>();
 
         CompletableFuture<Void> applied = CompletableFuture.runAsync(() -> {
@@ -50,12 +51,12 @@ class LogErasTest {
             }
         });
         do {
-            told.add(applier.eras().newest());
+            told.add(applier.state().eras().newest());
         } while (!applied.isDone());
         applied.join();
 
         assertThat(told.stream()
-                        .filter(era -> !era.equals(applier.eras().at(era.first())))
+                        .filter(era -> !era.equals(applier.state().eras().at(era.first())))
                         .count())
                 .isZero();
     }

@@ -61,7 +61,7 @@ class PositionSearchTest {
                 }
                 restartsWithChanges += hasChanges(store) ? 1 : 0;
                 node = new StoredNode(store, 1, pieceBytes);
-                log.subList((int) node.applier.applied(), log.size()).forEach(node.applier::apply);
+                log.subList((int) node.applier.state().applied(), log.size()).forEach(node.applier::apply);
                 assertThat(node.state()).as("the state at %d", log.size()).isEqualTo(model.state());
             }
         }
@@ -76,7 +76,7 @@ class PositionSearchTest {
     }
 
     private EntryBlock entry(Randomness random, StoredNode model) {
-        long timers = model.applier.timers().next();
+        long timers = model.applier.state().timers().next();
         Command<?, ?> command = random.any(List.<Command<?, ?>>of(
                 new Schedule((int) random.below(4)), new Cancel(random.below(timers)), new Note((int)
                         random.below(3))));

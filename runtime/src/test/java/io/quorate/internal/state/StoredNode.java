@@ -78,7 +78,7 @@ public final class StoredNode {
                 .with(100, PART));
         application.stored().orElseThrow().open(Path.of("unused"));
         applier = new Applier(NodeId.of("n2"), new UUID(0, 2), 1, application, new OpenCommands(System::nanoTime));
-        applier.begin(GENESIS, List.of(), DATED_FROM);
+        applier.state().begin(GENESIS, List.of(), DATED_FROM);
         committer = new Committer(applier, application, pieceBytes);
         committer.begin(cluster);
         if (store.position.isPresent()) {
@@ -94,11 +94,15 @@ public final class StoredNode {
 
     EntryBlock entry(Command<?, ?> command) {
         return stamped(new EntryBlock.Builder()
-                .add(ORIGIN, applier.applied() + 1, application.commands().encode(command)));
+                .add(
+                        ORIGIN,
+                        applier.state().applied() + 1,
+                        application.commands().encode(command)));
     }
 
     EntryBlock ofSession(byte[] payload) {
-        return stamped(new EntryBlock.Builder().addOfSession(ORIGIN, applier.applied() + 1, payload));
+        return stamped(
+                new EntryBlock.Builder().addOfSession(ORIGIN, applier.state().applied() + 1, payload));
     }
 
     static EntryBlock ofLeader(byte[] payload) {
@@ -114,8 +118,8 @@ public final class StoredNode {
     /** Returns the state in the heap, as a snapshot has it. */
     byte[] state() throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        applier.preface(new Mark(applier.applied(), ROUND)).write(out);
-        applier.save(out);
+        applier.state().preface(new Mark(applier.state().applied(), ROUND)).write(out);
+        applier.state().save(out);
         return out.toByteArray();
     }
 }

@@ -49,7 +49,7 @@ final class LogSamples {
         Applier applier = applier(new Application<>(SampleState.MACHINE));
         applier.apply(commands);
         applier.apply(changes);
-        Mark end = new Mark(applier.applied(), ROUND);
+        Mark end = new Mark(applier.state().applied(), ROUND);
         return Stream.of(
                 Sample.of("log/commands", commands, block -> Values.bytes(block.bytes()), LogSamples::readAndApply),
                 Sample.of(
@@ -70,7 +70,7 @@ final class LogSamples {
     /** Returns an applier that accepts the commands of {@link #ORIGIN}. */
     static Applier applier(Application<?> application) {
         Applier applier = new Applier(N2, new UUID(2, -2), 1, application, new OpenCommands(System::nanoTime));
-        applier.begin(GENESIS, List.of(), Long.MAX_VALUE);
+        applier.state().begin(GENESIS, List.of(), Long.MAX_VALUE);
         return applier;
     }
 
@@ -139,8 +139,8 @@ final class LogSamples {
 
     static byte[] snapshot(Applier applier, Mark end) throws IOException {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        Internals.call(Internals.call(applier, "preface", end), "write", bytes);
-        applier.save(bytes);
+        Internals.call(Internals.call(applier.state(), "preface", end), "write", bytes);
+        applier.state().save(bytes);
         return bytes.toByteArray();
     }
 

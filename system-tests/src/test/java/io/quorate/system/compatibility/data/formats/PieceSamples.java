@@ -101,8 +101,8 @@ final class PieceSamples {
 
         byte[] state() throws IOException {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            applier.preface(new Mark(applier.applied(), ROUND)).write(bytes);
-            applier.save(bytes);
+            applier.state().preface(new Mark(applier.state().applied(), ROUND)).write(bytes);
+            applier.state().save(bytes);
             return bytes.toByteArray();
         }
     }

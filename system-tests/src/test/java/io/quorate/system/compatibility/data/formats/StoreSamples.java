@@ -151,9 +151,9 @@ final class StoreSamples {
 
         byte[] snapshot() throws IOException {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-            Internals.call(Internals.call(applier, "preface", END), "write", bytes);
+            Internals.call(Internals.call(applier.state(), "preface", END), "write", bytes);
             committer.commit();
-            applier.save(bytes);
+            applier.state().save(bytes);
             try (Frozen view = store().freeze()) {
                 view.save(bytes);
             }
