@@ -3,10 +3,13 @@ package io.quorate.internal.admin;
 import io.quorate.api.Change.Progress;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.internal.apply.Rewind;
 import io.quorate.internal.apply.StateHome;
+import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.lanes.Lanes;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.snapshot.SnapshotCatalog;
+import io.quorate.internal.state.ApplyFailure;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
@@ -22,14 +25,16 @@ import java.util.function.Supplier;
 /** Gives administrators the snapshot and the types of a backup in parts. Any thread may call it. */
 public record BackupSource(
         Replica<?> api,
-        Supplier<CompletionStage<Long>> localSnapshot,
+        Supplier<Optional<ApplyFailure>> failure,
+        Rewind rewind,
+        CurrentEpoch epoch,
         SnapshotCatalog catalog,
         StateHome home,
         LogWriter writer,
         Lanes lanes) {
     CompletionStage<?> serve(AdminRequest.OfBackup request, Consumer<Progress> listener) {
         if (request instanceof AdminRequest.Backup backup) {
-            CompletionStage<Long> taken = backup.local() ? localSnapshot.get() : currentSnapshot();
+            CompletionStage<Long> taken = backup.local() ? localSnapshot() : currentSnapshot();
             Consumer<String> told = note -> listener.accept(
                     new Progress(Progress.Step.CATCHING_UP, api.status().node() + " " + note));
             lanes.loop().execute(() -> home.watchExport(taken.toCompletableFuture(), told));
@@ -43,6 +48,21 @@ public record BackupSource(
         }
         AdminRequest.Part part = (AdminRequest.Part) request;
         return CompletableFuture.supplyAsync(() -> read(catalog.store(), part), lanes.snapshots());
+    }
+
+    /** Takes a snapshot of the last good state, even if this replica is degraded. */
+    private CompletionStage<Long> localSnapshot() {
+        return CompletableFuture.supplyAsync(failure, lanes.loop())
+                .thenComposeAsync(this::snapshotBefore, lanes.loop());
+    }
+
+    private CompletionStage<Long> snapshotBefore(Optional<ApplyFailure> failed) {
+        if (failed.isEmpty() || epoch.running().isEmpty()) {
+            return api.snapshot();
+        }
+        CompletableFuture<Long> result = new CompletableFuture<>();
+        rewind.snapshotBefore(failed.get(), result);
+        return result;
     }
 
     /** Takes a snapshot after a linearizable read. So it contains all writes that were acknowledged before. */

@@ -2,6 +2,7 @@ package io.quorate.internal.apply;
 
 import io.quorate.internal.data.ClusterTime;
 import io.quorate.internal.data.LeaderRound;
+import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.lanes.Backpressure;
 import io.quorate.internal.request.ClusterClock;
 import io.quorate.internal.state.Timers;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Adds the timers of the application to the log as soon as they are due, while this replica leads. Each replica then
@@ -22,6 +24,11 @@ public final class DueTimers {
     public interface Log {
         /** Appends timers by their numbers. Returns the index of the last one; empty if this replica cannot do so. */
         OptionalLong append(List<Long> timers);
+
+        /** Returns the log of whichever epoch is running. */
+        static Log of(CurrentEpoch epoch) {
+            return due -> epoch.running().map(now -> now.requests().fire(due)).orElse(OptionalLong.empty());
+        }
     }
 
     private final ClusterClock clock;
@@ -31,6 +38,7 @@ public final class DueTimers {
     private final Executor applierLane;
     private final Executor loop;
     private final Log log;
+    private final BooleanSupplier hasLeases;
     private ClusterTime next = ClusterTime.NEVER;
     /** True after a tick, or when the last timers are applied. The clock is not read in other turns. */
     private boolean looks;
@@ -47,18 +55,20 @@ public final class DueTimers {
     /** The round in which it was added. Another leader may have removed it. */
     private LeaderRound round;
 
-    public DueTimers(ClusterClock clock, Timers timers, Executor applierLane, Executor loop, Log log) {
+    public DueTimers(
+            ClusterClock clock,
+            Timers timers,
+            Executor applierLane,
+            Executor loop,
+            Log log,
+            BooleanSupplier hasLeases) {
         this.clock = clock;
         this.timers = timers;
         this.applierLane = applierLane;
         this.loop = loop;
         this.log = log;
+        this.hasLeases = hasLeases;
         this.round = clock.round();
-    }
-
-    /** Notes if anybody holds a lease, which a long log would endanger. */
-    public void besideLeases(boolean hasLeases) {
-        pressure.besideLeases(hasLeases);
     }
 
     void tick() {
@@ -74,6 +84,7 @@ public final class DueTimers {
             looks = true;
             long work = timers.workMicros() - workBefore;
             long each = work / batch;
+            pressure.besideLeases(hasLeases.getAsBoolean());
             for (int i = 0; i < batch; i++) { // The last timer of a batch has waited for the work of all others.
                 pressure.answered(Math.max(0, Backpressure.micros(batchTicks) - work) + each, each, batch);
             }

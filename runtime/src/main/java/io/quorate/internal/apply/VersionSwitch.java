@@ -3,6 +3,7 @@ package io.quorate.internal.apply;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.CommandFailure;
+import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.format.CommandFormat;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.Proposals;
@@ -134,6 +135,14 @@ public final class VersionSwitch implements Proposals.Versions {
         return next != null && !isBlocked() && lagging(next).map(this::version).orElse(0) == 0;
     }
 
+    /** Advances time by one tick. The leader proposes no switch during a change of the members. */
+    public void tick(EpochRun epoch, boolean canServe) {
+        tick(
+                epoch.configuration().members(),
+                canServe,
+                next -> epoch.isSettled() && epoch.requests().switchTo(next));
+    }
+
     /**
      * Advances time by one tick.
      *
@@ -141,7 +150,7 @@ public final class VersionSwitch implements Proposals.Versions {
      * @param canServe true if this replica can answer clients
      * @param propose adds a switch to the log; returns false if this replica does not lead
      */
-    public void tick(List<Member> all, boolean canServe, IntPredicate propose) {
+    void tick(List<Member> all, boolean canServe, IntPredicate propose) {
         members = all;
         serves = canServe;
         waited += isAwaited && serves ? 1 : 0;

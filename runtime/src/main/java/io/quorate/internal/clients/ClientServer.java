@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Admits remote clients, reads their frames, and tells them how this node stands. Thread-safe. */
@@ -47,6 +48,7 @@ public final class ClientServer implements Reception, Component {
     private final Supplier<ReplicaStatus> status;
     private final Supplier<Optional<Configuration>> genesis;
     private final RequestHandler handler;
+    private final BooleanSupplier hasLeases;
     private final Map<String, Rights> rights = new HashMap<>();
     private final String types;
     private final int typesChecksum;
@@ -60,7 +62,6 @@ public final class ClientServer implements Reception, Component {
     private final Queue<RemoteCaller> unflushed = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean flushIsComing = new AtomicBoolean();
     private volatile long lineage;
-    private volatile boolean hasLeases;
     private volatile Descent descent = Descent.of("");
 
     /** What the clients were told last. Owned by the loop. */
@@ -73,6 +74,7 @@ public final class ClientServer implements Reception, Component {
      * Creates a server without clients.
      *
      * @param genesis returns the first configuration of the cluster, once it is known; called on the loop
+     * @param hasLeases true if anybody holds a lease, which clients learn with their answers; called on any thread
      */
     public ClientServer(
             ReplicaSettings replica,
@@ -80,13 +82,15 @@ public final class ClientServer implements Reception, Component {
             Lanes lanes,
             Supplier<ReplicaStatus> status,
             Supplier<Optional<Configuration>> genesis,
-            RequestHandler handler) {
+            RequestHandler handler,
+            BooleanSupplier hasLeases) {
         this.cluster = replica.initialCluster().cluster();
         this.settings = replica.clients();
         this.lanes = lanes;
         this.status = status;
         this.genesis = genesis;
         this.handler = handler;
+        this.hasLeases = hasLeases;
         this.budgetBytes = replica.limits().pendingBytes() / 2;
         if (!settings.allowed().isEmpty()) {
             RightNames names = new RightNames(machine);
@@ -95,11 +99,6 @@ public final class ClientServer implements Reception, Component {
         this.types = rights.isEmpty() ? "" : RequestFormats.of(machine).shape().sharedText();
         this.typesChecksum = RemoteCodec.checksum(types);
         handler.afterAnswers(this::flushSoon);
-    }
-
-    /** Notes if anybody holds a lease. Clients that ask for room are told so. */
-    public void besideLeases(boolean areInUse) {
-        hasLeases = areInUse;
     }
 
     // Admission
@@ -206,7 +205,7 @@ public final class ClientServer implements Reception, Component {
         } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
             caller.noteNewer(handler::newestEra);
         } else if (request.equals(RemoteRequest.Cancel.READS_DESCENT)) {
-            caller.noteReadsDescent(() -> hasLeases);
+            caller.noteReadsDescent(hasLeases);
         } else if (request instanceof RemoteRequest.Cancel) {
             caller.cancel(id -> id == request.id()).forEach(ticket -> work.add(() -> handler.cancel(ticket)));
         } else {

@@ -5,7 +5,7 @@ import io.quorate.internal.peers.Usability.Use;
 import io.quorate.spi.support.Ticks;
 
 /** Tells a replica that only needs time from one that is stuck. Owned by the loop. */
-public final class OwnUse {
+final class OwnUse {
     /** The longest pause in the progress of a replica that catches up. */
     private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
 
@@ -22,7 +22,7 @@ public final class OwnUse {
      * @param progress a number that changes while entries are applied or a snapshot arrives
      * @param hasLongTask true during work that shows no progress and may take any time, such as a migration or the load of a snapshot
      */
-    public Use tick(State state, long progress, boolean hasLongTask) {
+    Use tick(State state, long progress, boolean hasLongTask) {
         boolean isBusy = state == State.STATE_MACHINE_BUSY;
         beforeBusy = isBusy ? beforeBusy : state;
         hasServed |= state == State.SERVING;

@@ -7,6 +7,7 @@ import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
 import io.quorate.internal.data.InitialCluster;
+import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.request.Outside;
 import io.quorate.internal.wire.RuntimeMessage;
@@ -37,6 +38,7 @@ public final class ClusterFormation implements Component {
     private final Hello me;
     private final LogWriter writer;
     private final BiConsumer<NodeId, RuntimeMessage> tell;
+    private final Consumer<NodeId> knocked;
     private final Consumer<Epoch> open;
     private final Exclusion exclusion = new Exclusion();
     private Identity identity;
@@ -48,6 +50,7 @@ public final class ClusterFormation implements Component {
      * Creates the formation for an identity from disk.
      *
      * @param tell sends a message to another node
+     * @param knocked called after this node has asked another one to let it join
      * @param open called when the first epoch is on disk
      */
     public ClusterFormation(
@@ -55,18 +58,27 @@ public final class ClusterFormation implements Component {
             Identity identity,
             LogWriter writer,
             BiConsumer<NodeId, RuntimeMessage> tell,
+            Consumer<NodeId> knocked,
             Consumer<Epoch> open) {
         this.me = me;
         this.identity = identity;
         this.writer = writer;
         this.tell = tell;
+        this.knocked = knocked;
         this.open = open;
     }
 
     /** Starts the formation, because the directory has no epoch. */
     public void begin(InitialCluster plan, List<String> join) {
-        forming = Optional.of(new FormationProtocol(me.node(), me.incarnation(), plan, join, tell));
+        forming = Optional.of(new FormationProtocol(me.node(), me.incarnation(), plan, join, this::send));
         formIfPossible();
+    }
+
+    private void send(NodeId to, RuntimeMessage message) {
+        tell.accept(to, message);
+        if (message instanceof Blank) {
+            knocked.accept(to);
+        }
     }
 
     /** Returns the first configuration of the cluster, once it is known. */
@@ -184,6 +196,11 @@ public final class ClusterFormation implements Component {
     /** Returns the message that tells which epoch is the newest. A new node also needs the first configuration. */
     public EpochAnnouncement announcement(Epoch newest) {
         return new EpochAnnouncement(newest, identity.genesis().orElseThrow());
+    }
+
+    /** Sends that message to a node, if this replica takes part in an epoch. */
+    public void announce(NodeId to, CurrentEpoch epoch) {
+        epoch.running().ifPresent(now -> tell.accept(to, announcement(now.newestEpoch())));
     }
 
     /** Returns the addresses of the nodes that this node contacts, or empty if the formation is complete. */

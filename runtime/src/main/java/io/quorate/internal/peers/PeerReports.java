@@ -8,6 +8,7 @@ import io.quorate.internal.component.Component;
 import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
@@ -154,6 +155,11 @@ public final class PeerReports implements Component {
             }
         }
         return held;
+    }
+
+    /** The same for the other members of the current epoch; 0 before the first epoch. */
+    public long heldByOthers(CurrentEpoch epoch) {
+        return epoch.running().map(run -> heldByAll(run.others())).orElse(0L);
     }
 
     /** Returns the index up to which each reachable one of some members has the log. */

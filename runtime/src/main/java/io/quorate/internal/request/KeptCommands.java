@@ -8,6 +8,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -20,6 +21,7 @@ final class KeptCommands {
     final Backpressure pressure = Backpressure.ofCommands();
     private final OpenCommands open;
     private final int deadlineTicks;
+    private final BooleanSupplier hasLeases;
     private final Deque<Pending> kept = new ArrayDeque<>();
     /** The recent commands of each class that have found the window full. The numbers halve each second. */
     private final Map<Class<?>, Integer> counts = new HashMap<>();
@@ -36,9 +38,10 @@ final class KeptCommands {
     /** The time of the last answer, in microseconds. */
     private int answeredAt;
 
-    KeptCommands(OpenCommands open, int deadlineTicks) {
+    KeptCommands(OpenCommands open, int deadlineTicks, BooleanSupplier hasLeases) {
         this.open = open;
         this.deadlineTicks = deadlineTicks;
+        this.hasLeases = hasLeases;
     }
 
     /** Any thread may call this, and gets a recent number. */
@@ -79,13 +82,18 @@ final class KeptCommands {
             if (ended.exposed && ended.deadline > now) {
                 long took = Integer.toUnsignedLong(micros - ended.released);
                 long sinceLast = Integer.toUnsignedLong(micros - answeredAt);
-                pressure.answered(took, ended.hasFailed ? Math.min(took, sinceLast) : ended.workMicros, before);
+                answered(took, ended.hasFailed ? Math.min(took, sinceLast) : ended.workMicros, before);
                 answeredAt = micros;
             }
         }
         while (!kept.isEmpty() && hasRoom()) {
             letGo(kept.remove(), micros);
         }
+    }
+
+    private void answered(long micros, long workMicros, int together) {
+        pressure.besideLeases(hasLeases.getAsBoolean());
+        pressure.answered(micros, workMicros, together);
     }
 
     private boolean hasRoom() {
@@ -100,7 +108,7 @@ final class KeptCommands {
         while (!late.isEmpty() && late.peek().sequence <= reached) {
             Pending applied = removeLate();
             long took = Integer.toUnsignedLong(open.counters().micros() - applied.released);
-            pressure.answered(took, applied.workMicros, underWay.size() + late.size() + 1);
+            answered(took, applied.workMicros, underWay.size() + late.size() + 1);
         }
     }
 

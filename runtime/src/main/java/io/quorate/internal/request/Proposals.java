@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -95,6 +96,7 @@ public final class Proposals {
      * @param versions the rules for commands of newer versions
      * @param loop runs the tasks that change the state
      * @param callbacks completes the futures of commands and sessions
+     * @param hasLeases true if anybody holds a lease, which a long log would endanger
      */
     public Proposals(
             NodeId self,
@@ -103,14 +105,15 @@ public final class Proposals {
             OpenCommands open,
             Versions versions,
             Executor loop,
-            Callbacks callbacks) {
+            Callbacks callbacks,
+            BooleanSupplier hasLeases) {
         this.origin = new Origin(self, start);
         this.limits = limits;
         this.open = open;
         this.versions = versions;
         this.loop = loop;
         this.callbacks = callbacks;
-        this.kept = new KeptCommands(open, limits.deadlineTicks());
+        this.kept = new KeptCommands(open, limits.deadlineTicks(), hasLeases);
         this.arrived = new ArrivedCommands(loop, this::takeIn);
     }
 
@@ -457,11 +460,6 @@ public final class Proposals {
     /** Notes if decided entries have waited for the state machine for long, so that an outcome can name the cause. */
     public void applierLags(boolean lags) {
         applierLags = lags;
-    }
-
-    /** Notes if anybody holds a lease, which a long log would endanger. */
-    public void besideLeases(boolean hasLeases) {
-        kept.pressure.besideLeases(hasLeases);
     }
 
     /** Returns the number of commands that wait until earlier ones have ended. Any thread may call this. */

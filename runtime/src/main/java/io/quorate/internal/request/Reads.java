@@ -65,9 +65,9 @@ public final class Reads {
         }
     }
 
+    private final NodeId self;
     private final ReplicaLimits limits;
     private final Executor applier;
-    private final Predicate<NodeId> mayAsk;
     private final Predicate<NodeId> keepsSeveral;
     private Deque<Waiting> waiting = new ArrayDeque<>();
     private final PriorityQueue<Granted> granted =
@@ -99,21 +99,15 @@ public final class Reads {
      *
      * @param limits the limits; that on waiting reads includes local ones
      * @param applier runs the reads
-     * @param mayAsk false for a leader that gets no requests from this replica
-     * @param keepsSeveral false for a leader that keeps only the newest request of each replica, as those before 0.4.0 do
+     * @param keepsSeveral false for another node that keeps only the newest request of each replica, as those before 0.4.0 do
      * @param earlier the number before the first request. Each directory of a node uses other numbers, so that a late
      *     answer to an earlier directory is ignored
      */
-    public Reads(
-            ReplicaLimits limits,
-            Executor applier,
-            Predicate<NodeId> mayAsk,
-            Predicate<NodeId> keepsSeveral,
-            long earlier) {
+    public Reads(NodeId self, ReplicaLimits limits, Executor applier, Predicate<NodeId> keepsSeveral, long earlier) {
         this.keepsSeveral = keepsSeveral;
         this.limits = limits;
         this.applier = applier;
-        this.mayAsk = mayAsk;
+        this.self = self;
         this.request = earlier;
     }
 
@@ -282,12 +276,14 @@ public final class Reads {
     /** Over a distance, reads need not wait for earlier ones. A near leader answers within the tick, so its batches stay as large. */
     private boolean mayBegin(NodeId leader) {
         return asked.isEmpty()
-                || (now > askedAt && asked.size() < LeaderReads.MOST_OF_ONE && keepsSeveral.test(leader));
+                || (now > askedAt
+                        && asked.size() < LeaderReads.MOST_OF_ONE
+                        && (leader.equals(self) || keepsSeveral.test(leader)));
     }
 
     /** Begins a request for all waiting reads. Returns false if they must go to the leader themselves. */
     private boolean begin(NodeId leader) {
-        if (!mayAsk.test(leader)) {
+        if (!limits.forward() && !leader.equals(self)) {
             open.addAndGet(-waiting.size());
             waiting.forEach(read -> read.read.notLeader(leader));
             waiting.clear();

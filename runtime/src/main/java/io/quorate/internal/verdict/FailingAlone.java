@@ -3,6 +3,7 @@ package io.quorate.internal.verdict;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.apply.AppliedChunk;
+import io.quorate.internal.apply.ApplyPipeline;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.component.Component;
 import io.quorate.internal.data.Rulings;
@@ -40,9 +41,9 @@ public interface FailingAlone extends Component {
         return true;
     }
 
-    /** Takes a chunk from the feeder, if it needs a trial. Otherwise, the caller applies it. */
-    default boolean tries(Feeder.Chunk chunk) {
-        return false;
+    /** Passes a chunk from the feeder to the pipeline, as a trial if it needs one. */
+    default void apply(Feeder.Chunk chunk, ApplyPipeline pipeline) {
+        pipeline.apply(chunk);
     }
 
     /** Returns what the log says about the entries from one index to another. */

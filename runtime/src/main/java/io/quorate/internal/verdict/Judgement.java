@@ -4,6 +4,7 @@ import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.apply.AppliedChunk;
+import io.quorate.internal.apply.ApplyPipeline;
 import io.quorate.internal.apply.Feeder;
 import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.Rulings;
@@ -128,11 +129,13 @@ public final class Judgement implements FailingAlone {
     }
 
     @Override
-    public boolean tries(Feeder.Chunk chunk) {
+    public void apply(Feeder.Chunk chunk, ApplyPipeline pipeline) {
         if (!isMarked) {
             beforeMarker.handed();
         }
-        return isMarked && trials.tries(chunk);
+        if (!isMarked || !trials.tries(chunk)) {
+            pipeline.apply(chunk);
+        }
     }
 
     @Override

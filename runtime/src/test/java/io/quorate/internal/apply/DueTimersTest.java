@@ -19,7 +19,9 @@ class DueTimersTest {
     /** The timers of each attempt to append. */
     private final List<List<Long>> offered = new ArrayList<>();
 
-    private final DueTimers timers = new DueTimers(leader.clock(), table.timers(), lane, loop, this::append);
+    private boolean hasLeases;
+    private final DueTimers timers =
+            new DueTimers(leader.clock(), table.timers(), lane, loop, this::append, () -> hasLeases);
     private boolean isRefused;
     private long last;
 
@@ -139,5 +141,19 @@ class DueTimersTest {
         table.timers().worked(32 * 50_000);
         applyLastBatch();
         assertThat(offered).map(List::size).containsExactly(8, 16, 32, 5);
+    }
+
+    @Test
+    void leasesLimitTheBatches() {
+        hasLeases = true;
+        for (int i = 0; i < 2_500; i++) {
+            set(500);
+        }
+        leader.lead(1, 600);
+        tick();
+        for (int i = 0; i < 7; i++) {
+            applyLastBatch();
+        }
+        assertThat(offered).map(List::size).endsWith(256, 384, 384);
     }
 }

@@ -9,16 +9,19 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Role;
 import io.quorate.internal.Tasks;
 import io.quorate.internal.Texts;
+import io.quorate.internal.apply.VersionSwitch;
 import io.quorate.internal.catchup.LearnerCore;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.data.Epoch;
 import io.quorate.internal.data.KnownLeader;
+import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.log.ConfigurationHistory;
 import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.log.LocalLog;
 import io.quorate.internal.log.LogCache;
+import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.request.ClientRequests;
 import io.quorate.internal.request.ClusterClock;
 import io.quorate.internal.request.OpenQuestions;
@@ -66,11 +69,13 @@ class EpochRunTest {
 
     private final List<String> calls = new ArrayList<>();
     private KnownLeader leadership = KnownLeader.NONE;
+    private Role role = Role.FOLLOWER;
+    private long decided = 5;
     private final Tasks loop = new Tasks();
     private final Tasks applier = new Tasks();
     private final Proposals proposals = Requests.proposals(
             N1.id(), OriginNumber.of(hello(N1)), new ReplicaLimits(true, 1_000, 1_000, 100, 1_000, 0, 0, 0), loop);
-    private final Reads reads = new Reads(ReplicaLimits.DEFAULT, applier, leader -> true, leader -> false, 0);
+    private final Reads reads = new Reads(N1.id(), ReplicaLimits.DEFAULT, applier, leader -> false, 0);
     private final ClientRequests<Texts> requests = new ClientRequests<>(
             proposals,
             reads,
@@ -129,8 +134,7 @@ class EpochRunTest {
             calls.add(method);
             return method.equals("propose")
                     ? Admission.ACCEPTED
-                    : new Status(
-                            Role.FOLLOWER, leadership.leader(), leadership.round(), Ballot.BOTTOM, SECOND, 5, 5, 5);
+                    : new Status(role, leadership.leader(), leadership.round(), Ballot.BOTTOM, SECOND, 5, 5, decided);
         });
     }
 
@@ -265,5 +269,25 @@ class EpochRunTest {
         assertThat(current.active()).isEmpty();
         current.resume();
         assertThat(current.active()).contains(epoch);
+    }
+
+    @Test
+    void aLeaderSwitchesTheVersionOnlyWhenItsConfigurationIsDecided() {
+        PeerReports reports = new PeerReports();
+        reports.heard(hello(N2), new RuntimeMessage.Standing(1, 5, 5, RuntimeMessage.DownloadProgress.NOTHING, 2));
+        VersionSwitch versions = new VersionSwitch(N1.id(), 2, reports);
+        requests.clock().applied(5, LogTime.BEGIN);
+        role = Role.LEADER;
+        EpochRun epoch = second(core());
+        lead(N1, 1);
+        epoch.route(epoch.status(), false);
+        calls.clear();
+
+        decided = 4;
+        versions.tick(epoch, true);
+        assertThat(calls).doesNotContain("propose");
+        decided = 5;
+        versions.tick(epoch, true);
+        assertThat(calls).contains("propose");
     }
 }

@@ -34,6 +34,7 @@ class ClusterFormationTest {
     private final Tasks disk = new Tasks();
     private final Tasks loop = new Tasks();
     private final List<Epoch> opened = new ArrayList<>();
+    private final List<NodeId> knocked = new ArrayList<>();
 
     private ClusterFormation begun(String... nodes) {
         Hello me = hello("n1");
@@ -42,6 +43,7 @@ class ClusterFormationTest {
                 new Identity("orders", me.node(), DIRECTORY, me.start(), "raft", Optional.empty(), Optional.empty()),
                 new LogWriter(new FakeStorage(), 0, disk, loop, System::nanoTime, failure -> {}),
                 (to, message) -> {},
+                knocked::add,
                 opened::add);
         TreeMap<NodeId, String> members = new TreeMap<>();
         List.of(nodes).forEach(node -> members.put(NodeId.of(node), node + ":1"));
@@ -86,5 +88,11 @@ class ClusterFormationTest {
         assertThat(lines.list)
                 .extracting(ILoggingEvent::getFormattedMessage)
                 .anyMatch(line -> line.startsWith("n1 does not take part yet: the settings of [n2] differ"));
+    }
+
+    @Test
+    void theAutopilotLearnsWhichNodesWereAsked() {
+        begun("n1", "n2", "n3").tick();
+        assertThat(knocked).containsExactly(NodeId.of("n2"), NodeId.of("n3"));
     }
 }

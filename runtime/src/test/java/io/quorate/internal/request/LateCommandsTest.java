@@ -14,7 +14,7 @@ class LateCommandsTest {
 
     private long nanos;
     private final OpenCommands open = new OpenCommands(() -> nanos);
-    private final KeptCommands kept = new KeptCommands(open, DEADLINE);
+    private final KeptCommands kept = new KeptCommands(open, DEADLINE, () -> false);
     private final int window = kept.pressure.window();
 
     @BeforeEach

@@ -16,6 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReadsTest {
+    private static final NodeId N1 = NodeId.of("n1");
     private static final NodeId N2 = NodeId.of("n2");
     private static final KnownLeader LED = new KnownLeader(Optional.of(N2), Ballot.of(1, 0, N2));
 
@@ -23,9 +24,12 @@ class ReadsTest {
     private final List<Long> asked = new ArrayList<>();
     private final List<String> heard = new ArrayList<>();
     private boolean answers = true;
-    private boolean open = true;
-    private final Reads reads =
-            new Reads(new ReplicaLimits(true, 100, 0, 0, 0, 0, 0, 3), applier, leader -> open, leader -> false, 0);
+    private Reads reads = reads(N1, true);
+
+    /** All other nodes keep only one request of each replica. */
+    private Reads reads(NodeId self, boolean forwards) {
+        return new Reads(self, new ReplicaLimits(forwards, 100, 0, 0, 0, 0, 0, 3), applier, leader -> false, 0);
+    }
 
     private void route() {
         reads.next().ifPresent(request -> {
@@ -285,7 +289,7 @@ class ReadsTest {
 
     @Test
     void whereNothingIsForwardedTheLeaderIsNamed() {
-        open = false;
+        reads = reads(N1, false);
         reads.lead(LED);
         add("a");
         route();
@@ -344,5 +348,17 @@ class ReadsTest {
         reads.bar(Optional.empty());
         add("later");
         assertThat(heard).hasSize(3);
+    }
+
+    @Test
+    void aLeaderAsksItselfWithoutForwardingAndKeepsSeveralRequests() {
+        reads = reads(N2, false);
+        reads.lead(LED);
+        add("a");
+        route();
+        reads.tick();
+        add("b");
+        route();
+        assertThat(asked).containsExactly(1L, 2L);
     }
 }

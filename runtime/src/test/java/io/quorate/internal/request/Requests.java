@@ -30,6 +30,7 @@ public final class Requests {
 
     static Proposals proposals(
             NodeId self, long start, ReplicaLimits limits, Executor loop, Proposals.Versions versions) {
-        return new Proposals(self, start, limits, new OpenCommands(System::nanoTime), versions, loop, Callbacks.DIRECT);
+        return new Proposals(
+                self, start, limits, new OpenCommands(System::nanoTime), versions, loop, Callbacks.DIRECT, () -> false);
     }
 }

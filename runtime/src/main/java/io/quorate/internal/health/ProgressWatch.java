@@ -1,0 +1,75 @@
+package io.quorate.internal.health;
+
+import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.epoch.CurrentEpoch;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.peers.Usability.Use;
+import io.quorate.internal.state.ApplierActivity;
+import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/**
+ * Reports the progress of this replica to the {@link HealthMonitor} and to {@link OwnUse}, and knows the tasks that excuse a lack
+ * of progress. The autopilot takes the vote from a replica that is stuck without such a task. Owned by the loop.
+ */
+public final class ProgressWatch implements Component {
+    /**
+     * The work of this replica.
+     *
+     * @param applied the end of the last chunk that the applier has finished
+     * @param lacksVerdict true if the replica has waited for a verdict for long
+     * @param imports true while a store imports a snapshot
+     */
+    public record Work(
+            ApplierActivity applier,
+            LongSupplier applied,
+            Supplier<DownloadProgress> download,
+            BooleanSupplier lacksVerdict,
+            BooleanSupplier imports) {}
+
+    private final OwnUse ownUse = new OwnUse();
+    private final Work work;
+    private final HealthMonitor monitor;
+    private final CurrentEpoch epoch;
+    private final PeerReports peers;
+    private final Consumer<Use> judged;
+
+    public ProgressWatch(
+            Work work, HealthMonitor monitor, CurrentEpoch epoch, PeerReports peers, Consumer<Use> judged) {
+        this.work = work;
+        this.monitor = monitor;
+        this.epoch = epoch;
+        this.peers = peers;
+        this.judged = judged;
+    }
+
+    @Override
+    public void tick() {
+        monitor.awaitsVerdict(awaitsVerdict());
+        // Within a chunk of slow commands, only the applier knows how far it is.
+        long applied = Math.max(work.applied.getAsLong(), work.applier.current() - 1);
+        monitor.tick(epoch.get(), applied);
+        State state = monitor.state();
+        DownloadProgress download = work.download.get();
+        judged.accept(
+                ownUse.tick(state, applied + download.bytes(), !state.canServe() && hasLongTask(state, download)));
+    }
+
+    private boolean awaitsVerdict() {
+        return work.lacksVerdict.getAsBoolean() && work.applier.current() == 0;
+    }
+
+    /** True while this replica, or the member that it waits for, does work that may take any time. */
+    private boolean hasLongTask(State state, DownloadProgress download) {
+        return work.applier.isMigrating()
+                || work.applier.isLoading()
+                || awaitsVerdict()
+                || work.imports.getAsBoolean()
+                || (download.length() > 0 && download.bytes() >= download.length())
+                || (state != State.STATE_MACHINE_BUSY && !peers.exporters().isEmpty());
+    }
+}
