@@ -9,6 +9,7 @@ import io.quorate.internal.component.Component;
 import io.quorate.internal.data.Rulings;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Thrown;
+import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.spi.Status;
 import java.util.List;
 import java.util.Optional;
@@ -77,12 +78,12 @@ public interface FailingAlone extends Component {
 
     /** Describes what {@link #skip} would do, or throws its {@link IllegalStateException}. */
     default List<String> plan(long index) {
-        throw Skips.notAwaited(index, Optional.empty());
+        throw VerdictMessages.notAwaited(index, Optional.empty());
     }
 
     /** Carries out {@code admin skip}. The result completes when the entry has failed. */
     default void skip(long index, CompletableFuture<Long> result) {
-        result.completeExceptionally(Skips.notAwaited(index, Optional.empty()));
+        result.completeExceptionally(VerdictMessages.notAwaited(index, Optional.empty()));
     }
 
     /** Says goodbye before the replica closes. Returns the ticks that this message needs to leave. */

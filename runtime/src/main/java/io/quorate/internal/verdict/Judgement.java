@@ -11,6 +11,9 @@ import io.quorate.internal.data.Rulings;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Thrown;
+import io.quorate.internal.verdict.legacy.VerdictExchange;
+import io.quorate.internal.verdict.shared.LoggedVerdicts;
+import io.quorate.internal.verdict.shared.Surroundings;
 import io.quorate.spi.Status;
 import java.util.List;
 import java.util.Optional;
@@ -190,7 +193,9 @@ public final class Judgement implements FailingAlone {
 
     @Override
     public Optional<String> explain(Optional<String> busy) {
-        return isMarked ? skips.explain(busy) : busy.isPresent() ? busy : beforeMarker.skips.longWait();
+        return isMarked
+                ? skips.explain(busy)
+                : busy.isPresent() ? busy : beforeMarker.skips().longWait();
     }
 
     @Override
@@ -200,7 +205,7 @@ public final class Judgement implements FailingAlone {
 
     @Override
     public List<String> plan(long index) {
-        return skipsOpenEntries() ? skips.plan(index) : beforeMarker.skips.plan(index);
+        return skipsOpenEntries() ? skips.plan(index) : beforeMarker.skips().plan(index);
     }
 
     @Override
@@ -208,7 +213,7 @@ public final class Judgement implements FailingAlone {
         if (skipsOpenEntries()) {
             skips.skip(index, result);
         } else {
-            beforeMarker.skips.skip(index, result);
+            beforeMarker.skips().skip(index, result);
         }
     }
 }

@@ -4,6 +4,8 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerFacts;
+import io.quorate.internal.verdict.shared.LoggedVerdicts;
+import io.quorate.internal.verdict.shared.Surroundings;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;

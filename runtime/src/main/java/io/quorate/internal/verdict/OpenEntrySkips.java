@@ -1,6 +1,9 @@
 package io.quorate.internal.verdict;
 
 import io.quorate.internal.data.AdminHint;
+import io.quorate.internal.verdict.shared.LoggedVerdicts;
+import io.quorate.internal.verdict.shared.Surroundings;
+import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -93,7 +96,7 @@ final class OpenEntrySkips {
     List<String> plan(long index) {
         long held = trials.isOpen(trials.current()) ? trials.current() : firstOpen();
         if (index != held && index != firstOpen()) {
-            throw Skips.notAwaited(index, Optional.of(held).filter(one -> one < Long.MAX_VALUE));
+            throw VerdictMessages.notAwaited(index, Optional.of(held).filter(one -> one < Long.MAX_VALUE));
         }
         return List.of(
                 "let " + name(index) + " fail (nobody has seen its effects), unless the leader gives its verdict first",

@@ -7,6 +7,9 @@ import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Thrown;
+import io.quorate.internal.verdict.shared.LoggedVerdicts;
+import io.quorate.internal.verdict.shared.Surroundings;
+import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Ticks;
@@ -133,7 +136,7 @@ final class Trials {
     void threw(Thrown thrown) {
         Trial ended = trial.orElseThrow();
         if (!isVoid(ended)) {
-            VerdictExchange.log(replica, thrown);
+            VerdictMessages.log(replica, thrown);
             shares.failing(thrown.index());
         }
         ended.threw(thrown, now);

@@ -33,17 +33,6 @@
  *
  * <p>Nodes of release 0.3.0 answer a success without a verdict. So the rules above hold only after the <em>marker</em>, which the leader
  * appends when it has heard that every member runs a later release, and only if the application needs it. Earlier entries keep the rule
- * of 0.3.0, in {@code VerdictExchange}, {@code Jury}, {@code LookAhead} and {@code Skips}:
- *
- * <ol>
- *   <li>Every replica applies each decided entry. If that throws, it reports the entry to all members, and undoes it.
- *   <li>The verdict is <em>applied</em> if any member has applied the entry. It is <em>failed</em> if the leader and a majority of the
- *       voters have thrown, and so has the origin of every entry from this one to the end of the log. These are all who could have
- *       acknowledged the entry, or anything that builds on it.
- *   <li>An origin that closes or is degraded says which results it has given. One that has crashed cannot, and the cluster waits until an
- *       operator waives its report.
- *   <li>A replica that lags applies an entry only when it would know a verdict on it. The state counts the skipped entries, and each
- *       verdict has its ordinal. A replica whose count is too low has applied a failed entry, and is degraded.
- * </ol>
+ * of 0.3.0, in the package {@code legacy}. {@code Judgement} chooses the rule, and the package {@code shared} has what both rules use.
  */
 package io.quorate.internal.verdict;

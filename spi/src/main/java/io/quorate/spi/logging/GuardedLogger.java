@@ -27,6 +27,16 @@ public final class GuardedLogger {
     }
 
     /**
+     * Creates a logger whose name does not depend on a class.
+     *
+     * @param name the name of the logger; not null
+     * @since 0.5.0
+     */
+    public GuardedLogger(String name) {
+        this.logger = LoggerFactory.getLogger(name);
+    }
+
+    /**
      * Logs a detail for developers.
      *
      * @param format the line

@@ -2,18 +2,21 @@ package io.quorate.system.assembly;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import io.quorate.internal.verdict.Judgement;
 import io.quorate.system.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,9 +41,45 @@ class StructureTest {
             "storage-file",
             "transport-tcp");
 
-    private static final Pattern ROW_OF_PACKAGE = Pattern.compile("(?m)^\\| \\[`(\\w+)`]\\((?:runtime|common)/");
-    private static final Pattern INTERNAL_PACKAGE = Pattern.compile("io\\.quorate\\.internal\\.(\\w+)");
-    private static final Pattern COMMENT = Pattern.compile("(?s)/\\*\\*.*?\\*/");
+    private static final String INTERNAL = "io.quorate.internal";
+
+    /** The packages of the runtime, from top to bottom. */
+    private static final List<String> LAYERS = List.of(
+            "config",
+            "replica",
+            "recovery",
+            "database",
+            "clients",
+            "admin",
+            "autopilot",
+            "health",
+            "join",
+            "verdict",
+            "verdict.legacy",
+            "verdict.shared",
+            "apply",
+            "change",
+            "peers",
+            "epoch",
+            "setup",
+            "catchup",
+            "snapshot",
+            "state",
+            "request",
+            "wire",
+            "log",
+            "component",
+            "session",
+            "format",
+            "shape",
+            "data",
+            "messages",
+            "lanes",
+            "plugin");
+
+    private static final JavaClasses RUNTIME = new ClassFileImporter()
+            .withImportOption(new ImportOption.DoNotIncludeTests())
+            .importPackages(INTERNAL);
 
     private static List<Path> sources(String module) throws IOException {
         try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
@@ -74,28 +113,37 @@ class StructureTest {
     }
 
     @Test
-    void aPackageOfTheRuntimeUsesOnlyThoseBelowItInTheArchitecture() throws IOException {
-        List<String> order = matches(ROW_OF_PACKAGE, Files.readString(ROOT.resolve("ARCHITECTURE.md")));
-        List<Path> internal = Stream.concat(sources("runtime").stream(), sources("common").stream())
-                .filter(file -> file.getParent().getParent().endsWith("internal"))
-                .toList();
-        assertThat(internal.stream().map(StructureTest::packageOf).distinct())
-                .as("the packages, compared with the table in ARCHITECTURE.md")
-                .containsExactlyInAnyOrderElementsOf(order);
-        for (Path file : internal) {
-            String code = COMMENT.matcher(Files.readString(file)).replaceAll("");
-            assertThat(matches(INTERNAL_PACKAGE, code))
-                    .as("the packages that %s uses", ROOT.relativize(file))
-                    .isSubsetOf(order.subList(order.indexOf(packageOf(file)), order.size()));
+    void aPackageOfTheRuntimeUsesOnlyThoseBelowItInTheArchitecture() {
+        LayeredArchitecture rule = layeredArchitecture().consideringOnlyDependenciesInLayers();
+        for (int i = 0; i < LAYERS.size(); i++) {
+            String layer = LAYERS.get(i);
+            String[] itselfAndAbove = LAYERS.subList(0, i + 1).toArray(String[]::new);
+            rule = rule.layer(layer).definedBy(INTERNAL + "." + layer);
+            rule = rule.whereLayer(layer).mayOnlyBeAccessedByLayers(itselfAndAbove);
         }
+        rule.ensureAllClassesAreContainedInArchitecture().check(RUNTIME);
     }
 
-    private static String packageOf(Path file) {
-        return file.getParent().getFileName().toString();
+    @Test
+    void theArchitectureListsTheLayersInTheirOrder() {
+        assertThat(ROOT.resolve("ARCHITECTURE.md"))
+                .content(UTF_8)
+                .containsSubsequence(
+                        LAYERS.stream().map(layer -> "| [`" + layer + "`](").toList());
     }
 
-    private static List<String> matches(Pattern pattern, String text) {
-        return pattern.matcher(text).results().map(match -> match.group(1)).toList();
+    @Test
+    void onlyJudgementRefersToTheLegacyRule() {
+        String legacy = INTERNAL + ".verdict.legacy";
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(legacy)
+                .and()
+                .doNotBelongToAnyOf(Judgement.class)
+                .should()
+                .dependOnClassesThat()
+                .resideInAPackage(legacy)
+                .check(RUNTIME);
     }
 
     /** The logging backend belongs to the application, and may block or throw. */

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
-import io.quorate.internal.verdict.VerdictExchange;
+import io.quorate.internal.verdict.shared.VerdictMessages;
 import org.junit.jupiter.api.Test;
 
 /** Checks the Logback configuration of the command line. */
@@ -22,7 +22,7 @@ class LogFormatTest {
         JoranConfigurator configurator = new JoranConfigurator();
         configurator.setContext(context);
         configurator.doConfigure(Main.class.getResource("/logback.xml"));
-        Logger logger = context.getLogger(VerdictExchange.class);
+        Logger logger = context.getLogger(VerdictMessages.LOGGER);
         ILoggingEvent event = new LoggingEvent("", logger, Level.WARN, "undone", new ArithmeticException("bug"), null);
         assertThat(logger.iteratorForAppenders()).toIterable().singleElement().satisfies(appender -> {
             byte[] line = ((OutputStreamAppender<ILoggingEvent>) appender)

@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict;
+package io.quorate.internal.verdict.legacy;
 
 import io.quorate.api.Member;
 import io.quorate.internal.data.OriginNumber;

@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict;
+package io.quorate.internal.verdict.legacy;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -12,6 +12,9 @@ import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.state.ApplyFailure;
 import io.quorate.internal.state.Thrown;
+import io.quorate.internal.verdict.shared.LoggedVerdicts;
+import io.quorate.internal.verdict.shared.Surroundings;
+import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.internal.wire.RuntimeMessage.OfVerdict;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.Stopped;
@@ -19,7 +22,6 @@ import io.quorate.internal.wire.RuntimeMessage.Threw;
 import io.quorate.internal.wire.RuntimeMessage.Waived;
 import io.quorate.spi.Origin;
 import io.quorate.spi.Status;
-import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +34,6 @@ import java.util.Set;
  * leads, it appends the verdicts. Owned by the loop.
  */
 public final class VerdictExchange {
-    private static final GuardedLogger LOG = new GuardedLogger(VerdictExchange.class);
     private static final int REPEAT_TICKS = Ticks.ofMillis(100);
     private static final int RETIRING_TICKS = Ticks.ofMillis(50);
 
@@ -44,7 +45,7 @@ public final class VerdictExchange {
     private final Feeder feeder;
     private final PeerReports peers;
     private final Surroundings replica;
-    final Skips skips;
+    private final Skips skips;
     private final Jury jury = new Jury();
     private final LookAhead lookAhead = new LookAhead();
 
@@ -78,7 +79,7 @@ public final class VerdictExchange {
     /** The most entries of the next chunk. It starts again after an entry has thrown, because the next one may throw, too. */
     private long window = Integer.MAX_VALUE;
 
-    VerdictExchange(LoggedVerdicts log, Surroundings replica) {
+    public VerdictExchange(LoggedVerdicts log, Surroundings replica) {
         this.self = new Origin(replica.me().node(), OriginNumber.of(replica.me()));
         this.log = log;
         this.replica = replica;
@@ -87,7 +88,7 @@ public final class VerdictExchange {
         this.skips = new Skips(this, replica.epoch(), replica.me().address());
     }
 
-    void register(Routes routes) {
+    public void register(Routes routes) {
         // A removed node may still be the origin of a command.
         routes.fromAnyNode.on(
                 OfVerdict.class,
@@ -96,29 +97,19 @@ public final class VerdictExchange {
                         .ifPresent(now -> heard(new Origin(from.node(), OriginNumber.of(from)), report)));
     }
 
-    void handed() {
+    public void handed() {
         window = Math.min(2 * window, Integer.MAX_VALUE);
     }
 
-    void applied(long index, AppliedChunk chunk) {
+    public void applied(long index, AppliedChunk chunk) {
         long marker = chunk.failures().marker();
         passed = marker > 0 ? marker : index;
         skipped = chunk.failures().count();
         skips.applied(index, chunk);
     }
 
-    /** Logs the stack trace. Configurations of logging name this class for it. */
-    static void log(Surroundings replica, Thrown thrown) {
-        LOG.warn(
-                "{}: {} has thrown at index {}, and is undone",
-                replica.me().node(),
-                thrown.values(),
-                thrown.index(),
-                thrown.getCause());
-    }
-
-    void threw(Thrown thrown) {
-        log(replica, thrown);
+    public void threw(Thrown thrown) {
+        VerdictMessages.log(replica, thrown);
         waiting = Optional.of(thrown);
         passed = thrown.index() - 1;
         skipped = thrown.verdict().ordinal() - 1;
@@ -129,13 +120,13 @@ public final class VerdictExchange {
     }
 
     /** Tells the others that this replica gives no more results. All its commands have ended by now. */
-    void degraded(String reason) {
+    public void degraded(String reason) {
         skips.end(reason);
         isStopped = true;
         replica.epoch().running().ifPresent(this::report);
     }
 
-    int leave() {
+    public int leave() {
         replica.requests().degraded("the replica was closed");
         isStopped = true;
         report(replica.epoch().get());
@@ -164,7 +155,7 @@ public final class VerdictExchange {
         hasNews = true;
     }
 
-    void tick(EpochRun epoch, boolean isMarked) {
+    public void tick(EpochRun epoch, boolean isMarked) {
         jury.tick();
         if (isMarked) {
             waiting = Optional.empty();
@@ -215,7 +206,7 @@ public final class VerdictExchange {
     }
 
     /** Returns the last entry that this replica may apply. */
-    long limit() {
+    public long limit() {
         if (waiting.isPresent() && isOver(waiting.get().index())) {
             waiting = Optional.empty();
         }
@@ -225,7 +216,7 @@ public final class VerdictExchange {
     }
 
     /** Appends the verdicts for which replicas wait, if this one leads. */
-    void judge(EpochRun epoch, Status status) {
+    public void judge(EpochRun epoch, Status status) {
         // An undecided verdict may contradict this state.
         if (isContradicted() || !hasNews || log.hasUndecided()) {
             return;
@@ -282,6 +273,10 @@ public final class VerdictExchange {
     }
 
     // For operators
+
+    public Skips skips() {
+        return skips;
+    }
 
     /** Returns the entry at which this replica waits for a verdict. */
     Optional<Thrown> waiting() {

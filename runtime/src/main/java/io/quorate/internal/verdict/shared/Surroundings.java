@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict;
+package io.quorate.internal.verdict.shared;
 
 import io.quorate.internal.apply.ApplyPipeline;
 import io.quorate.internal.apply.Feeder;
@@ -32,7 +32,7 @@ public record Surroundings(
         Executor loop,
         LongSupplier nanos) {
     /** Adds an entry of the leader to the log. Returns false if this replica cannot do so now. */
-    boolean append(byte[] entry) {
+    public boolean append(byte[] entry) {
         boolean isAppended =
                 epoch.active().filter(now -> now.requests().append(entry)).isPresent();
         if (isAppended) {

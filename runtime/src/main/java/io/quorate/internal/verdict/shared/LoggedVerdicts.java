@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict;
+package io.quorate.internal.verdict.shared;
 
 import io.quorate.api.EntryKind;
 import io.quorate.api.StartException;
@@ -190,7 +190,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Notes the entry before the log, the last applied one, and the last one in which a verdict counts. */
-    void progress(long base, long applied, long newHeld) {
+    public void progress(long base, long applied, long newHeld) {
         for (Long next = byPosition.higherKey(held);
                 next != null && next <= newHeld;
                 next = byPosition.higherKey(next)) {
@@ -225,12 +225,12 @@ public final class LoggedVerdicts implements LogListener {
     // Verdicts
 
     /** True if the log has a verdict on an entry, decided or not. A success is forgotten once the entry is applied. */
-    boolean has(long index) {
+    public boolean has(long index) {
         return bySubject.containsKey(index);
     }
 
     /** True if a verdict that counts says that an entry has failed. */
-    boolean hasFailed(long index) {
+    public boolean hasFailed(long index) {
         Logged logged = bySubject.get(index);
         return logged != null
                 && logged.position <= held
@@ -238,7 +238,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the last failure that counts, among the entries up to an index. */
-    Optional<Verdict> lastFailureUpTo(long index) {
+    public Optional<Verdict> lastFailureUpTo(long index) {
         Long subject = bySubject.isEmpty() ? null : bySubject.floorKey(index);
         while (subject != null && !hasFailed(subject)) {
             subject = bySubject.lowerKey(subject);
@@ -247,7 +247,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the verdicts that count, and all refusals. A refusal precedes the verdict on its entries, so it counts no later. */
-    Rulings rulings(long first, long last) {
+    public Rulings rulings(long first, long last) {
         Map<Long, Verdict> found = new HashMap<>();
         bySubject.subMap(first, true, last, true).forEach((index, logged) -> {
             if (logged.position <= held) {
@@ -264,28 +264,28 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the last entry with a verdict that counts. */
-    long judged() {
+    public long judged() {
         return judged;
     }
 
     /** True if a log that was just read has the marker, or successes, which are rare before it. */
-    boolean seemsMarked() {
+    public boolean seemsMarked() {
         return firstMarker() < Long.MAX_VALUE
                 || byPosition.values().stream()
                         .anyMatch(logged -> logged.verdict.failure().isEmpty());
     }
 
     /** Returns the last entry with any verdict. */
-    long lastSubject() {
+    public long lastSubject() {
         return bySubject.isEmpty() ? judged : Math.max(judged, bySubject.lastKey());
     }
 
-    boolean hasUndecided() {
+    public boolean hasUndecided() {
         return !byPosition.isEmpty() && byPosition.lastKey() > held;
     }
 
     /** Returns the first entry after an index whose verdict does not count yet; the highest number if there is none. */
-    long firstUndecided(long after) {
+    public long firstUndecided(long after) {
         if (!hasUndecided()) {
             return Long.MAX_VALUE;
         }
@@ -297,33 +297,33 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the first entry that has been truncated since {@link #watch}, or has got or lost a failure or a refusal. */
-    long changedFrom() {
+    public long changedFrom() {
         return changedFrom;
     }
 
-    void watch() {
+    public void watch() {
         changedFrom = Long.MAX_VALUE;
     }
 
     // The entries that are not applied yet. A search without a result returns the highest number.
 
     /** Returns the next command, timer or switch. */
-    long firstCommandAfter(long index) {
+    public long firstCommandAfter(long index) {
         Long around = runs.floorKey(index);
         Long next = runs.higherKey(index);
         return around != null && runs.get(around).last > index ? index + 1 : next == null ? Long.MAX_VALUE : next;
     }
 
     /** Returns the last command, timer or switch; 0 if there is none. */
-    long lastCommand() {
+    public long lastCommand() {
         return runs.isEmpty() ? 0 : runs.get(runs.lastKey()).last;
     }
 
-    long firstSwitchAfter(long index) {
+    public long firstSwitchAfter(long index) {
         return first(SystemEntry.SWITCH, index);
     }
 
-    long firstMarker() {
+    public long firstMarker() {
         return first(SystemEntry.MARKER, 0);
     }
 
@@ -335,25 +335,25 @@ public final class LoggedVerdicts implements LogListener {
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    boolean isSwitch(long index) {
+    public boolean isSwitch(long index) {
         return solitary.getOrDefault(index, SystemEntry.CHECK) == SystemEntry.SWITCH;
     }
 
     /** Returns the last entry that may be in one chunk with the entry after an index. */
-    long endOfChunk(long after) {
+    public long endOfChunk(long after) {
         Long next = solitary.higherKey(after);
         return next == null ? Long.MAX_VALUE : Math.max(after + 1, next - 1);
     }
 
     /** Returns the origins of the entries from an index to the end of the log. */
-    Set<Origin> originsFrom(long index) {
+    public Set<Origin> originsFrom(long index) {
         Set<Origin> origins = new LinkedHashSet<>();
         runs.values().stream().filter(run -> run.last >= index).forEach(run -> origins.add(run.origin));
         return origins;
     }
 
     /** Counts the entries of each caller from one index to another. */
-    Map<Caller, Long> callers(long first, long last) {
+    public Map<Caller, Long> callers(long first, long last) {
         Map<Caller, Long> counts = new LinkedHashMap<>();
         runs.headMap(last, true).forEach((begin, run) -> {
             if (run.last >= first) {

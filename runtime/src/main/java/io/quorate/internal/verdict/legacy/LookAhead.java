@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict;
+package io.quorate.internal.verdict.legacy;
 
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.support.Ticks;

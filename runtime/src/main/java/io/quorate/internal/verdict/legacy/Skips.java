@@ -1,10 +1,11 @@
-package io.quorate.internal.verdict;
+package io.quorate.internal.verdict.legacy;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.data.AdminHint;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.state.Thrown;
+import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.spi.Origin;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -17,7 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Tells operators why a verdict waits, and carries out {@code admin skip}. Owned by the loop. */
-final class Skips {
+public final class Skips {
     private static final GuardedLogger LOG = new GuardedLogger(Skips.class);
 
     /** A verdict that only waits for a slow member comes before this. */
@@ -57,7 +58,7 @@ final class Skips {
     }
 
     /** Describes a long wait for a verdict, or for a restart, for the health. */
-    Optional<String> longWait() {
+    public Optional<String> longWait() {
         if (verdicts.hasLeft()) {
             return Optional.of("takes no commands, because this process was removed from the cluster before all members"
                     + " ran Quorate 0.4.0. If the node is a member now, start it again");
@@ -112,10 +113,11 @@ final class Skips {
      *
      * @throws IllegalStateException if this replica does not wait for a verdict on this entry
      */
-    List<String> plan(long index) {
+    public List<String> plan(long index) {
         Thrown thrown = verdicts.waiting()
                 .filter(waiting -> waiting.index() == index)
-                .orElseThrow(() -> notAwaited(index, verdicts.waiting().map(Thrown::index)));
+                .orElseThrow(() ->
+                        VerdictMessages.notAwaited(index, verdicts.waiting().map(Thrown::index)));
         List<Origin> missing = silent(index);
         if (missing.isEmpty()) {
             throw new IllegalStateException(
@@ -130,14 +132,8 @@ final class Skips {
                         + "If that process ran a release in which the command works, it may have acknowledged it, and that write is lost");
     }
 
-    static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
-        return new IllegalStateException("this node does not wait for a verdict on index " + index
-                + awaited.map(other -> ", but on index " + other + "; its status names the entry at which it waits")
-                        .orElse(", nor on any other. If its status still shows a problem, follow the advice there"));
-    }
-
     /** Waives the reports that are missing for an entry. The result completes when this replica has passed the entry. */
-    void skip(long index, CompletableFuture<Long> result) {
+    public void skip(long index, CompletableFuture<Long> result) {
         try {
             LOG.warn("an operator has decided to {}", String.join(", and to ", plan(index)));
             skips.add(new Skip(index, verdicts.waive(index, epoch.get()), result));

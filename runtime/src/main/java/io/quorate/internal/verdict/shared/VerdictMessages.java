@@ -1,0 +1,32 @@
+package io.quorate.internal.verdict.shared;
+
+import io.quorate.internal.state.Thrown;
+import io.quorate.spi.logging.GuardedLogger;
+import java.util.Optional;
+
+/** The messages to operators that are the same before and after the marker. */
+public final class VerdictMessages {
+    /** The logger of the stack traces. Configurations of logging contain this name, so it must not change. */
+    public static final String LOGGER = "io.quorate.internal.verdict.VerdictExchange";
+
+    private static final GuardedLogger LOG = new GuardedLogger(LOGGER);
+
+    private VerdictMessages() {}
+
+    /** Logs the stack trace of an entry that has thrown. */
+    public static void log(Surroundings replica, Thrown thrown) {
+        LOG.warn(
+                "{}: {} has thrown at index {}, and is undone",
+                replica.me().node(),
+                thrown.values(),
+                thrown.index(),
+                thrown.getCause());
+    }
+
+    /** Returns the refusal of {@code admin skip} for an entry at which this replica does not wait. */
+    public static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
+        return new IllegalStateException("this node does not wait for a verdict on index " + index
+                + awaited.map(other -> ", but on index " + other + "; its status names the entry at which it waits")
+                        .orElse(", nor on any other. If its status still shows a problem, follow the advice there"));
+    }
+}
