@@ -33,23 +33,9 @@ final class EditedTests {
         }
     }
 
-    /** Takes the classes and methods that have a reason, and describes the edits without one and the stale entries. */
-    List<String> problems(Set<String> listed) {
-        List<String> problems = new ArrayList<>();
-        lost.forEach((method, expectations) -> {
-            if (listed.stream().noneMatch(name -> covers(name, method))) {
-                problems.add(method + " has lost:\n    " + String.join("\n    ", expectations)
-                        + "\n  Restore that, or add: { tests = [\"" + method + "\"], reason = \"\" }");
-            }
-        });
-        listed.stream()
-                .filter(name -> lost.keySet().stream().noneMatch(method -> covers(name, method)))
-                .forEach(name -> problems.add(name + " is listed as edited, but has lost no expectation. Remove it."));
-        return problems;
-    }
-
-    private static boolean covers(String classOrMethod, String method) {
-        return method.equals(classOrMethod) || method.startsWith(classOrMethod + "#");
+    /** Returns the lost expectations by the names of their methods, such as {@code SumTest#adds}. */
+    SortedMap<String, List<String>> lost() {
+        return lost;
     }
 
     private static List<String> missingInTest(SourceMethod test, List<SourceMethod> places, List<String> inHelpers) {

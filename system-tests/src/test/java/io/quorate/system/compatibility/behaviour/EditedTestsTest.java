@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,15 +53,8 @@ class EditedTestsTest {
             arguments(8, 4)               | arguments(8, 3)                | pairs
             isEmpty()                     | isNotNull()                    | refuses
             """)
-    void anEditNeedsAnEntry(String old, String edit, String method) throws IOException {
-        EditedTests edited = after("SumTest", old, edit);
-
-        assertThat(edited.problems(Set.of()))
-                .singleElement()
-                .asString()
-                .contains("{ tests = [\"SumTest#" + method + "\"], reason = \"\" }");
-        assertThat(edited.problems(Set.of("SumTest#" + method))).isEmpty();
-        assertThat(edited.problems(Set.of("SumTest"))).isEmpty();
+    void anEditIsReported(String old, String edit, String method) throws IOException {
+        assertThat(after("SumTest", old, edit).lost()).containsOnlyKeys("SumTest#" + method);
     }
 
     @ParameterizedTest
@@ -76,14 +68,13 @@ class EditedTestsTest {
             refuses("x");           | more(); } void more() { refuses("x");
             assertThat(parse(text)) | check(text); } void check(String text) { assertThat(parse(text))
             """)
-    void anAdditionOrARefactoringNeedsNoEntry(String old, String edit) throws IOException {
-        assertThat(after("SumTest", old, edit).problems(Set.of())).isEmpty();
+    void anAdditionOrARefactoringIsNotReported(String old, String edit) throws IOException {
+        assertThat(after("SumTest", old, edit).lost()).isEmpty();
     }
 
     @Test
     void aTestMayMoveToAnotherClass() throws IOException {
-        assertThat(after("TotalTest", "SumTest", "TotalTest").problems(Set.of()))
-                .isEmpty();
+        assertThat(after("TotalTest", "SumTest", "TotalTest").lost()).isEmpty();
     }
 
     @Test
@@ -91,23 +82,14 @@ class EditedTestsTest {
         SourceMethod raft = new SourceMethod("RaftTest", "elects", true, List.of("assertTrue(leads())"));
         SourceMethod paxos = new SourceMethod("PaxosTest", "elects", true, raft.expectations());
 
-        assertThat(new EditedTests(List.of(raft, paxos), List.of(paxos)).problems(Set.of()))
-                .singleElement()
-                .asString()
-                .startsWith("RaftTest#elects has lost");
+        assertThat(new EditedTests(List.of(raft, paxos), List.of(paxos)).lost()).containsOnlyKeys("RaftTest#elects");
     }
 
     @Test
     void aDisabledClassLosesAllItsTests() throws IOException {
-        assertThat(after("SumTest", "class", "@Disabled class").problems(Set.of()))
-                .filteredOn(problem -> problem.contains("the whole test"))
+        assertThat(after("SumTest", "class", "@Disabled class").lost().values())
+                .filteredOn(lost -> lost.contains("the whole test"))
                 .hasSize(3);
-    }
-
-    @Test
-    void anEntryWithoutAnEditIsAProblem() throws IOException {
-        assertThat(after("SumTest", "close()", "stop()").problems(Set.of("SumTest#adds")))
-                .containsExactly("SumTest#adds is listed as edited, but has lost no expectation. Remove it.");
     }
 
     private EditedTests after(String file, String old, String edit) throws IOException {

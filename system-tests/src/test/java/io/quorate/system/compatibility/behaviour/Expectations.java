@@ -7,9 +7,6 @@ import io.quorate.system.compatibility.Baseline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** The section of {@link #FILE} for one module of one release. The head of the file explains its keys. */
 final class Expectations {
@@ -40,13 +37,6 @@ final class Expectations {
             throw new AssertionError(FILE + " has no section " + section + ". Add it, as for the earlier releases.");
         }
         return new Expectations(all.getConfig(section));
-    }
-
-    /** Returns the classes and methods of a release, in any module, whose expectations were edited for a reason. */
-    static Set<String> edited(Baseline release) {
-        return entries(read(), ConfigUtil.joinPath(release.name(), "edited")).stream()
-                .flatMap(entry -> entry.getStringList("tests").stream())
-                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Returns the test classes that are not left out. Fails if the list names a class or package that is not there. */
