@@ -21,7 +21,7 @@ public final class Baseline {
     /** The JUnit tag of the tests that need a baseline. */
     public static final String TAG = "compatibility";
 
-    /** The name and the commit of each release, oldest first. A new release adds one line. */
+    /** The name and the commit of each release, oldest first. A new release adds one line, which {@code .ci/run} reads, too. */
     private static final String RELEASES = """
             0.1.0 8957476f
             0.2.0 23984f7f
@@ -69,9 +69,20 @@ public final class Baseline {
         return all.subList(all.indexOf(named(release)), all.size());
     }
 
-    /** Returns the releases for a slow check: all at the deep level, and otherwise the newest. */
+    /** Returns the releases that this run checks: the one that {@code -Dcompatibility.release} names, or all. */
+    public static List<Baseline> selected() {
+        String release = System.getProperty("compatibility.release", "");
+        return release.isEmpty() ? all() : List.of(named(release));
+    }
+
+    /** Returns the selected releases from one on. There may be none, so the test needs {@code allowZeroInvocations}. */
+    public static List<Baseline> selectedSince(String release) {
+        return selected().stream().filter(since(release)::contains).toList();
+    }
+
+    /** Returns the selected releases for a slow check: all at the deep level, and otherwise the newest of them. */
     public static List<Baseline> atThisLevel() {
-        return Level.newestOrAll(all());
+        return Level.newestOrAll(selected());
     }
 
     /** Returns any commit of this repository, named by its hash. Builds nothing. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.OnlyRelease;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +27,7 @@ class KvUpgradeTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     @Test
+    @OnlyRelease("0.1.0")
     void theDataStaysAndTransactionsWaitForTheLastNode(@TempDir Path directory) throws IOException {
         List<Path> release = Baseline.named("0.1.0").classPathWithExamples();
         try (KvCluster cluster = new KvCluster(directory, "omnipaxos")) {
@@ -65,10 +67,10 @@ class KvUpgradeTest {
     }
 
     static List<Baseline> releasesWithTransactions() {
-        return Baseline.since("0.2.0");
+        return Baseline.selectedSince("0.2.0");
     }
 
-    @ParameterizedTest(name = "from {0}")
+    @ParameterizedTest(name = "from {0}", allowZeroInvocations = true)
     @MethodSource("releasesWithTransactions")
     void theDataStaysAndTransactionsWorkThroughout(Baseline release, @TempDir Path directory) throws IOException {
         try (KvCluster cluster = new KvCluster(directory, "raft")) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("search")
 @Isolated("The released tests use two cores, and many of them depend on time")
 class ReleasedBehaviourTest {
-    private static final String RELEASES = "io.quorate.system.compatibility.Baseline#all";
+    private static final String RELEASES = "io.quorate.system.compatibility.Baseline#selected";
 
     @TempDir
     private Path directory;

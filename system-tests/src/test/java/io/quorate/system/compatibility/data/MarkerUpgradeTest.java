@@ -3,6 +3,7 @@ package io.quorate.system.compatibility.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.OnlyRelease;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The present build replaces the nodes of 0.3.0 one by one, while commands throw. The last step brings the marker. */
 @Tag(Baseline.TAG)
+@Tag("search")
 class MarkerUpgradeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -26,6 +28,7 @@ class MarkerUpgradeTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("protocols")
+    @OnlyRelease("0.3.0")
     void aRollingUpgradeWhileCommandsThrowEndsWithTheMarker(String protocol) throws IOException {
         Build release = Build.of(Baseline.named("0.3.0"));
         List<Application> applications = Stream.of(Application.values())

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.OnlyRelease;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,6 +36,7 @@ class NewRulesUpgradeTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("protocols")
+    @OnlyRelease("0.1.0")
     void aStateInMemoryOfTheFirstReleaseGetsBothRules(String protocol) throws IOException {
         Cluster cluster = Cluster.create(directory, protocol, protocol);
         upgrade(Baseline.named("0.1.0"), cluster, "second.next.MigratedLedger", node -> {
@@ -47,11 +49,11 @@ class NewRulesUpgradeTest {
     }
 
     static Stream<Arguments> releasesWithDatabases() {
-        return Baseline.since("0.2.0").stream()
+        return Baseline.selectedSince("0.2.0").stream()
                 .flatMap(release -> protocols().stream().map(protocol -> Arguments.of(release, protocol)));
     }
 
-    @ParameterizedTest(name = "{0} under {1}")
+    @ParameterizedTest(name = "{0} under {1}", allowZeroInvocations = true)
     @MethodSource("releasesWithDatabases")
     void aDatabaseGetsBothRulesAndAReleasedClientGoesOnAfterAFailure(Baseline baseline, String protocol)
             throws IOException {

@@ -9,6 +9,7 @@ import io.quorate.coordination.Coordination;
 import io.quorate.spi.tls.CertifiedName.Role;
 import io.quorate.system.Certificates;
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.OnlyRelease;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ class OlderNodeTest {
     private Path directory;
 
     @Test
+    @OnlyRelease("0.1.0")
     void aNodeOfTheFirstReleaseRefusesAClientWhichThenAdvisesAnUpgrade() throws IOException {
         Build release = Build.of(Baseline.named("0.1.0"));
         try (HostProcess process = new HostProcess(release, directory.resolve("nodes.log"))) {

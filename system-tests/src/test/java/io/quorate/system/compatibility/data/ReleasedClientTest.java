@@ -27,7 +27,7 @@ class ReleasedClientTest {
                 .toList();
     }
 
-    @ParameterizedTest(name = "{0}")
+    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
     @MethodSource("releasesWithClients")
     void aClientUsesNodesOfTheOtherBuildAndFollowsThemToItsOwn(Baseline baseline) throws IOException {
         Build release = Build.of(baseline);

@@ -61,12 +61,12 @@ class ReleasedDataTest {
 
     /** Release 0.1.0 cannot restore a backup that contains the types. */
     static Stream<Arguments> releasesAndProtocolsOfRollback() {
-        return Level.newestOrAll(Baseline.since("0.2.0")).stream()
+        return Baseline.atThisLevel().stream().filter(Baseline.since("0.2.0")::contains)
                 .flatMap(release ->
                         Level.protocols("omnipaxos").stream().map(protocol -> Arguments.of(release, protocol)));
     }
 
-    @ParameterizedTest(name = "{0} under {1}")
+    @ParameterizedTest(name = "{0} under {1}", allowZeroInvocations = true)
     @MethodSource("releasesAndProtocolsOfRollback")
     void aReleaseOpensTheDirectoriesAndTheBackupOfThePresentBuild(Baseline baseline, String protocol)
             throws IOException {

@@ -35,7 +35,7 @@ class UpgradeDuringChangeTest {
     }
 
     @ParameterizedTest(name = "from {0}")
-    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    @MethodSource("io.quorate.system.compatibility.Baseline#selected")
     void upgradedNodesCompleteTheChangeAndAcceptAnotherNode(Baseline baseline) throws IOException {
         Build release = Build.of(baseline);
         try (ChangingCluster cluster = new ChangingCluster(directory, "omnipaxos")) {
@@ -60,7 +60,7 @@ class UpgradeDuringChangeTest {
     }
 
     @ParameterizedTest(name = "with {0}")
-    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    @MethodSource("io.quorate.system.compatibility.Baseline#selected")
     void aMixedClusterCompletesReplacementsAtNodesOfBothBuilds(Baseline baseline) throws IOException {
         Build release = Build.of(baseline);
         try (ChangingCluster cluster = new ChangingCluster(directory, "omnipaxos")) {

@@ -30,7 +30,7 @@ class OfferedItemsTest {
 
     @Tag(Baseline.TAG)
     @ParameterizedTest
-    @MethodSource("io.quorate.system.compatibility.Baseline#all")
+    @MethodSource("io.quorate.system.compatibility.Baseline#selected")
     void theListKeepsEveryItemOfARelease(Baseline release) throws IOException {
         list().requireKept(new ItemList(release.committedLines(ItemList.FILE)), release.name());
     }
