@@ -1,7 +1,9 @@
 package io.quorate.system.compatibility.data;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.testkit.FreePorts;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 
@@ -16,7 +18,13 @@ enum Application {
     FAILING_SQLITE("third.NotesInSqlite", "", true),
     FAILING_ROCKSDB("third.NotesInRocks", "", true),
     /** The ledger in a {@link JoinedCluster}. */
-    AUTOPILOT("Ledger", "", false);
+    AUTOPILOT("Ledger", "", false),
+    /** A service whose addresses have the number of a group, so that each connection begins with a prefix. */
+    GROUP("second.Everyday", "everydayValues", false),
+    /** The ledger in a {@link RestoredCopy}. */
+    COPY("Ledger", "", false),
+    /** An application whose log has {@link RefusedCommands}. */
+    REFUSALS("third.NotesInMemory", "", false);
 
     private final String program;
     /** The right that remote clients need for its own commands; empty if it has no such clients. */
@@ -32,6 +40,9 @@ enum Application {
 
     /** Returns the applications that cover what a release can store. */
     static List<Application> of(Baseline release) {
+        if (Baseline.since("0.4.0").contains(release)) {
+            return List.copyOf(EnumSet.range(EVERYDAY, REFUSALS));
+        }
         if (Baseline.since("0.3.0").contains(release)) {
             return List.of(EVERYDAY, SQLITE, ROCKSDB, FAILING_MEMORY, FAILING_SQLITE, FAILING_ROCKSDB, AUTOPILOT);
         }
@@ -53,7 +64,11 @@ enum Application {
 
     /** True if it can have {@link FailedEntries}. */
     boolean failsAlone() {
-        return program.startsWith("third.");
+        return EnumSet.range(FAILING_MEMORY, FAILING_ROCKSDB).contains(this);
+    }
+
+    String newAddress() {
+        return FreePorts.address() + (this == GROUP ? "/7" : "");
     }
 
     /** Returns its own settings for the node with this directory. */

@@ -30,6 +30,7 @@ import javax.tools.ToolProvider;
  * @param libraries the classes of Quorate and its dependencies
  */
 record Build(String name, Path program, List<Path> libraries) {
+    private static final String PRESENT = "present";
     private static final Path MODULE = Repository.ROOT.resolve("system-tests");
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
 
@@ -46,7 +47,11 @@ record Build(String name, Path program, List<Path> libraries) {
         List<Path> present = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
-        return new Build("present", program, present);
+        return new Build(PRESENT, program, present);
+    }
+
+    boolean isAtLeast(String release) {
+        return name.equals(PRESENT) || Baseline.since(release).contains(Baseline.named(name));
     }
 
     /** Returns the command that starts {@link Host}. A killed process leaves native libraries in its temporary directory. */

@@ -2,7 +2,6 @@ package io.quorate.system.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +34,7 @@ record Cluster(String name, String protocol, Application application, List<Node>
     static Cluster create(Path parent, String name, String protocol, Application application, String further)
             throws IOException {
         Path directory = Files.createDirectories(parent.resolve(name));
-        List<String> addresses = List.of(FreePorts.address(), FreePorts.address(), FreePorts.address());
+        List<String> addresses = List.of(application.newAddress(), application.newAddress(), application.newAddress());
         List<Node> nodes = new ArrayList<>();
         for (String address : addresses) {
             String node = "n" + (nodes.size() + 1);
@@ -83,6 +82,27 @@ record Cluster(String name, String protocol, Application application, List<Node>
                                 .join(),
                         text -> text.matches(".*states (differ|are equal).*"));
         assertThat(verdict).as("admin check of %s", name).contains("all states are equal");
+    }
+
+    /** True if all nodes run 0.4.0 or later, so that an application with {@code failingAlone} gets the marker. */
+    boolean knowsMarker() {
+        return nodes.stream().allMatch(node -> node.host().build().isAtLeast("0.4.0"));
+    }
+
+    /** Returns the format of the heads that the nodes must write after an entry has failed. */
+    long headAfterFailure() {
+        return knowsMarker() ? StoredHead.WITH_MARKER : StoredHead.WITH_FAILURES;
+    }
+
+    /** Asserts that each node has the addresses of the members in its log, with the number of the group. */
+    void assertGroupIsStored() throws IOException {
+        List<String> addresses = nodes.stream().map(Node::address).toList();
+        for (Node node : nodes) {
+            assertThat(addresses)
+                    .as("the addresses in the log of %s", node)
+                    .allMatch(address -> address.endsWith("/7"))
+                    .allMatch(StoredLog.of(node)::contains);
+        }
     }
 
     void awaitService() {

@@ -46,6 +46,10 @@ final class HostProcess implements AutoCloseable {
         listening.whenComplete((nothing, failure) -> failOpenRequests());
     }
 
+    Build build() {
+        return build;
+    }
+
     /** Sends a request. The future fails if the operation fails, or if the process ends first. */
     CompletableFuture<String> send(List<String> words) {
         String number = String.valueOf(numbers.incrementAndGet());

@@ -57,6 +57,11 @@ final class Node implements Caller {
         return file.resolveSibling(name);
     }
 
+    /** Returns the process of its last start. */
+    HostProcess host() {
+        return host;
+    }
+
     String cluster() {
         return file.getParent().getFileName().toString();
     }

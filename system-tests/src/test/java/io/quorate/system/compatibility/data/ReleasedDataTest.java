@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The real code of a release writes directories and a backup of each application, and the present build opens them. A
- * release also opens those of the present build, as after a rollback, unless they have the marker.
+ * release also opens those of the present build, as after a rollback, unless it lacks the marker that they have.
  */
 @Tag(Baseline.TAG)
 @Order(3)
@@ -51,17 +51,18 @@ class ReleasedDataTest {
         writeAndOpen(release, release.upgraded(), applications(baseline, all), protocol);
     }
 
-    /** Below the deep level, only one run has the autopilot and the failures. It leaves those in SQLite to {@link SameLogTest}. */
+    /** Below the deep level, only one run has more than the three plain services. It leaves the failures in SQLite to {@link SameLogTest}. */
     private static List<Application> applications(Baseline baseline, boolean all) {
         return Application.of(baseline).stream()
-                .filter(application -> all || application.isService())
+                .filter(application -> all || (application.isService() && application != Application.GROUP))
                 .filter(application -> Level.isDeep() || application != Application.FAILING_SQLITE)
                 .toList();
     }
 
     /** Release 0.1.0 cannot restore a backup that contains the types. */
     static Stream<Arguments> releasesAndProtocolsOfRollback() {
-        return Baseline.atThisLevel().stream().filter(Baseline.since("0.2.0")::contains)
+        return Baseline.atThisLevel().stream()
+                .filter(Baseline.since("0.2.0")::contains)
                 .flatMap(release ->
                         Level.protocols("omnipaxos").stream().map(protocol -> Arguments.of(release, protocol)));
     }
@@ -75,15 +76,15 @@ class ReleasedDataTest {
         if (baseline.name().equals("0.3.0")) {
             kept.removeIf(Application::failsAlone);
             writeAndBeRefused(release, protocol);
+        } else if (!Level.isDeep() && release.isAtLeast("0.4.0")) {
+            kept.add(Application.FAILING_MEMORY);
         }
         writeAndOpen(release.upgraded(), release, kept, protocol);
     }
 
-    /** Below the deep level, {@link MarkerUpgradeTest} has the refusal of a database. */
     private void writeAndBeRefused(Build release, String protocol) throws IOException {
-        List<Application> applications = Stream.of(Application.values())
-                .filter(application -> application.failsAlone() && (Level.isDeep() || !application.isStored()))
-                .toList();
+        List<Application> applications =
+                Stream.of(Application.values()).filter(Application::failsAlone).toList();
         try (HostProcess writer = new HostProcess(release.upgraded(), directory.resolve("marking.log"));
                 HostProcess reader = new HostProcess(release, directory.resolve("refusing.log"))) {
             reader.assertRuns(release);
@@ -118,6 +119,16 @@ class ReleasedDataTest {
         if (application.failsAlone()) {
             return writeVerdicts(cluster, writer);
         }
+        if (application == Application.REFUSALS) {
+            return writeRefusals(cluster, writer);
+        }
+        if (application == Application.COPY) {
+            RestoredCopy copy = RestoredCopy.make(cluster, directory, writer, writer);
+            return new Left(cluster, reader -> {
+                cluster.start(reader);
+                copy.assertIsComplete();
+            });
+        }
         Written written = write(cluster, writer);
         return new Left(cluster, reader -> open(written, reader));
     }
@@ -145,6 +156,18 @@ class ReleasedDataTest {
         });
     }
 
+    /** Only a leader takes snapshots after failures, so a follower finds the marker and the refusals in its log. */
+    private static Left writeRefusals(Cluster cluster, HostProcess writer) throws IOException {
+        FailedEntries.begin(cluster, writer);
+        RefusedCommands refused = RefusedCommands.write(cluster, cluster.node(1));
+        assertThat(cluster.nodes()).extracting(node -> node.status().snapshot()).contains(0L);
+        return new Left(cluster, reader -> {
+            cluster.start(reader);
+            refused.assertHaveNoEffectIn(cluster);
+            cluster.assertStatesAreEqual(reader, 1);
+        });
+    }
+
     /** The first failures are in the backup and the snapshots. The others are in the log or in the position of a database. */
     private Left writeVerdicts(Cluster cluster, HostProcess writer) throws IOException {
         Node first = cluster.node(1);
@@ -153,7 +176,7 @@ class ReleasedDataTest {
         long written = Line.parse(first.ask("append", "a.end")).index();
         first.ask("append", "a.beyond"); // Without a later entry, the log could not begin after that index.
         takeBackup(cluster, 1, writer);
-        assertThat(StoredHead.ofBackup(Path.of(backup(cluster))).format()).isEqualTo(StoredHead.WITH_FAILURES);
+        assertThat(StoredHead.ofBackup(Path.of(backup(cluster))).format()).isEqualTo(cluster.headAfterFailure());
         cluster.nodes().forEach(node -> node.cutLogAfter(written));
 
         inSnapshot.correctMigration(cluster);
@@ -162,10 +185,10 @@ class ReleasedDataTest {
         long last = Line.parse(first.ask("append", "c.end")).index();
         for (Node node : cluster.nodes()) {
             if (cluster.application().isStored()) {
-                StoredHead.awaitPositionInPieces(node, last);
+                StoredHead.awaitPositionInPieces(node, last, cluster.headAfterFailure());
             } else {
                 StoredHead head = StoredHead.ofSnapshot(node);
-                assertThat(head.format()).isEqualTo(StoredHead.WITH_FAILURES);
+                assertThat(head.format()).isEqualTo(cluster.headAfterFailure());
                 assertThat(head.index())
                         .isLessThan(later.notes().get(inSnapshot.notes().size()).index());
             }
@@ -218,6 +241,9 @@ class ReleasedDataTest {
         cluster.start(writer);
         cluster.awaitService();
         awaitVersion(cluster, 2);
+        if (cluster.application() == Application.GROUP) {
+            cluster.assertGroupIsStored();
+        }
         Caller caller = cluster.caller(1, writer);
         StoredContent inSnapshot = StoredContent.write(cluster, caller, "a");
         beginEpoch(cluster, 1, 2);

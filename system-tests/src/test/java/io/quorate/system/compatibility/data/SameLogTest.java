@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,6 +61,11 @@ class SameLogTest {
                 Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, SETTINGS);
                 if (application.failsAlone()) {
                     compareVerdicts(cluster, old, present);
+                } else if (application == Application.REFUSALS) {
+                    compareRefusals(cluster, old, present);
+                } else if (application == Application.COPY) {
+                    // The log of a copy begins after a snapshot, so it has no trace.
+                    RestoredCopy.make(cluster, directory, old, present).assertIsComplete();
                 } else {
                     compareCommands(baseline, cluster, old, present);
                 }
@@ -77,6 +83,9 @@ class SameLogTest {
     private static void compareCommands(Baseline release, Cluster cluster, HostProcess old, HostProcess present)
             throws IOException {
         writeLog(cluster, old);
+        if (cluster.application() == Application.GROUP) {
+            cluster.assertGroupIsStored();
+        }
         if (cluster.application() == Application.SQLITE && release.name().equals("0.2.0")) {
             assertThat(cluster.node(1).ask("sql-of-second-release", "a")).doesNotContain("violated");
         }
@@ -105,8 +114,21 @@ class SameLogTest {
         ofPresent.assertAreLastIn(cluster);
         ofPresent.assertSessionContinues(third);
         if (!cluster.application().isStored()) {
-            assertThat(StoredHead.ofSnapshot(third).format()).isEqualTo(StoredHead.WITH_FAILURES);
+            assertThat(StoredHead.ofSnapshot(third).format()).isEqualTo(cluster.headAfterFailure());
         }
+    }
+
+    private static void compareRefusals(Cluster cluster, HostProcess old, HostProcess present) throws IOException {
+        FailedEntries.begin(cluster, old);
+        RefusedCommands ofRelease = RefusedCommands.write(cluster, cluster.node(1));
+        replay(cluster, present);
+        ofRelease.assertHaveNoEffectIn(cluster);
+
+        RefusedCommands ofPresent = RefusedCommands.write(cluster, cluster.node(3));
+        assertSameEffects(cluster, present);
+
+        rollBack(cluster, old);
+        ofPresent.assertHaveNoEffectIn(cluster);
     }
 
     /** A command counts only if its node is a member, so each node proposes one. */
@@ -175,6 +197,12 @@ class SameLogTest {
         if (cluster.application().isStored()) {
             Path node = third.directory();
             Files.move(Application.database(node), node.resolveSibling("unused database"));
+        }
+        // A node that has led during failures may have taken snapshots by itself.
+        try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(third.directory(), "*.snap")) {
+            for (Path snapshot : snapshots) {
+                Files.delete(snapshot);
+            }
         }
         third.start(present);
         assertSameEffects(cluster, present);

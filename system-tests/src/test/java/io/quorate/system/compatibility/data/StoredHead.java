@@ -66,10 +66,10 @@ record StoredHead(long format, long index) {
     }
 
     /** Waits until a database has committed an entry, in a position of format 2 with changes and failures. */
-    static void awaitPositionInPieces(Node node, long index) {
+    static void awaitPositionInPieces(Node node, long index, long headFormat) {
         Position position = node.await("commits index " + index + " as changes of its position")
                 .until(() -> Position.parse(node.ask("position")), now -> now.head.index >= index && now.hasChanges);
-        assertThat(position.head.format).as("the head of %s", node).isEqualTo(WITH_FAILURES);
+        assertThat(position.head.format).as("the head of %s", node).isEqualTo(headFormat);
     }
 
     private static StoredHead read(byte[] bytes, int from) throws IOException {

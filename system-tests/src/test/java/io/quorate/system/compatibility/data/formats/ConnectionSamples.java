@@ -87,6 +87,8 @@ final class ConnectionSamples {
                         Internals.create(HANDSHAKE + "$Knock", true, "orders"),
                         knock -> writeHandshake(knock),
                         bytes -> readHandshake("knock", bytes)),
+                Sample.opaque("tcp/group-prefix", (byte[])
+                        Internals.call(Internals.type("io.quorate.transport.tcp.GroupPrefix"), "bytes", 300)),
                 envelope("tcp/data", Internals.call(envelope, "data", List.of(ByteBuffer.wrap(new byte[] {1, 2})), 2)),
                 envelope("tcp/keep-alive", Internals.call(envelope, "keepAlive"))));
         for (Object reason :

@@ -14,6 +14,7 @@ import static io.quorate.system.compatibility.data.formats.Values.START;
 
 import io.quorate.api.Codec;
 import io.quorate.api.Configuration;
+import io.quorate.api.Member;
 import io.quorate.api.Quorums;
 import io.quorate.internal.admin.BackupFile;
 import io.quorate.internal.data.Epoch;
@@ -22,6 +23,7 @@ import io.quorate.internal.data.IdentityFormat;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.data.OriginNumber;
+import io.quorate.internal.join.Lineage;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.ConfigurationFormat;
 import java.io.ByteArrayInputStream;
@@ -109,6 +111,15 @@ final class RecordSamples {
         Configuration recovered = (Configuration) Internals.call(lineage, "recovered", GENESIS, 200, INCARNATION);
         return List.of(
                 configuration("configuration/joint", CONFIGURATION),
+                configuration(
+                        "configuration/group-address",
+                        Configuration.genesis("raft", List.of(new Member(N1, INCARNATION, "h:1/300")))),
+                Sample.of(
+                        "configuration/copied-genesis",
+                        true,
+                        isCopy -> ConfigurationFormat.encode(isCopy ? Lineage.copied(GENESIS) : GENESIS),
+                        bytes -> Lineage.isCopy(ConfigurationFormat.decode(ByteBuffer.wrap(bytes))),
+                        Format.CONFIGURATION),
                 configuration("configuration/recovered-genesis", recovered),
                 configuration("configuration/dated-genesis", (Configuration)
                         Internals.call(lineage, "dated", recovered, GENESIS, 200)),

@@ -23,8 +23,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * An application whose commands fail alone, and whose versions each have a migration. Its own state is a list of notes, and
@@ -35,8 +37,10 @@ import java.util.function.Supplier;
  */
 abstract class FailingService<S> implements Host.Service {
     private static final int NEWEST_VERSION = 6;
+    private static final int FLOOD_BATCH = 20;
     private static final StateMachine<Ledger> LEDGER = Ledger.COMMANDS.command(3, InLedger.class);
 
+    private final AtomicBoolean floodEnds = new AtomicBoolean();
     private String cluster;
     private Replica<S> replica;
     private volatile Store<S> store;
@@ -100,6 +104,8 @@ abstract class FailingService<S> implements Host.Service {
         all.put("note-by-timer", args -> propose(replica, command(new Note(cluster, args.get(0), true))));
         all.put("note-in-ledger", args -> propose(ledger, new InLedger(cluster, args.get(0))));
         all.put("note-in-session", this::proposeInSession);
+        all.put("flood", args -> flood(Long.parseLong(args.get(0))));
+        all.put("end-flood", args -> floodEnds.getAndSet(true));
         all.put("notes", args -> read(state -> String.join(" ", notes(state))));
         all.put("failures", args -> (long) replica.metrics().value(Metric.COMMANDS_THROWN));
         all.put("position", args -> read(state -> position())); // Only the thread of the state may use the store.
@@ -118,6 +124,20 @@ abstract class FailingService<S> implements Host.Service {
             return resultOrFailure(
                     () -> session.propose(sequence, command).join().orThrow());
         }
+    }
+
+    /** Keeps a session busy with commands that throw unless they are corrected. Returns when the last one has its answer. */
+    private String flood(long id) {
+        Command<S, String> command = command(new Note(cluster, "flood.corrected", false));
+        try (Session<S> session = replica.session(new SessionToken(cluster, id, 1))) {
+            while (!floodEnds.getAndSet(false)) {
+                Stream.generate(() -> session.propose(command))
+                        .limit(FLOOD_BATCH)
+                        .toList()
+                        .forEach(answer -> resultOrFailure(() -> answer.join().orThrow()));
+            }
+        }
+        return "ended";
     }
 
     private static String resultOrFailure(Supplier<String> call) {
