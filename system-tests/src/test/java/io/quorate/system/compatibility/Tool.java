@@ -13,7 +13,7 @@ public final class Tool {
     /** Returns the output of the command. Throws an exception with it if the command does not succeed. */
     public static String run(Path directory, List<String> command) throws IOException {
         // As for the present build: Maven has ended before the optimizing JIT compiler pays off.
-        String maven = System.getenv().getOrDefault("MAVEN_OPTS", "") + " -XX:TieredStopAtLevel=1";
+        String maven = System.getenv().getOrDefault("MAVEN_OPTS", "") + " -XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
         Child.Result result = Child.command(command)
                 .in(directory)
                 .with(Map.of("JAVA_HOME", System.getProperty("java.home"), "MAVEN_OPTS", maven))
