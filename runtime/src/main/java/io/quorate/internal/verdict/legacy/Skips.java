@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
 
 /** Tells operators why a verdict waits, and carries out {@code admin skip}. Owned by the loop. */
 public final class Skips {
-    private static final GuardedLogger LOG = new GuardedLogger(Skips.class);
+    /** Logging configurations may use this name. */
+    private static final GuardedLogger LOG = new GuardedLogger("io.quorate.internal.verdict.Skips");
 
     /** A verdict that only waits for a slow member comes before this. */
     private static final int LONG_TICKS = Jury.PATIENCE_TICKS + Ticks.ofMillis(1_000);
