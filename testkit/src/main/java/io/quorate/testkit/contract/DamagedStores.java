@@ -23,13 +23,13 @@ final class DamagedStores<S> {
     private static final List<FileDamage> SAMPLE =
             List.of(FileDamage.REMOVED, FileDamage.CUT_IN_HALF, FileDamage.MIDDLE_BLOCK_OVERWRITTEN);
 
-    private final StoreContract<S> test;
+    private final StoreCase<S> test;
     private final LongHistory<S> history;
     private final Path directory;
     private final Path original;
 
     /** Each copy is opened in the place of the store, in case its files contain their paths. */
-    DamagedStores(StoreContract<S> test, Path directory) {
+    DamagedStores(StoreCase<S> test, Path directory) {
         this.test = test;
         this.history = new LongHistory<>(test);
         this.directory = directory;

@@ -27,10 +27,10 @@ final class LongHistory<S> {
     private static final int FILLED_KEYS = 32;
     private static final int LARGE_KEYS = 320;
 
-    private final StoreContract<S> test;
+    private final StoreCase<S> test;
     private final StoreHistory<S> history;
 
-    LongHistory(StoreContract<S> test) {
+    LongHistory(StoreCase<S> test) {
         this.test = test;
         this.history = new StoreHistory<>(test);
     }

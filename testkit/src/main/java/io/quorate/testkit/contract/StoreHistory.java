@@ -37,9 +37,9 @@ final class StoreHistory<S> {
 
     private static final int BULK_KEYS = 1280;
 
-    private final StoreContract<S> test;
+    private final StoreCase<S> test;
 
-    StoreHistory(StoreContract<S> test) {
+    StoreHistory(StoreCase<S> test) {
         this.test = test;
     }
 

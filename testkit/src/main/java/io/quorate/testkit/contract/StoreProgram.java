@@ -44,11 +44,11 @@ final class StoreProgram<S> {
         ERROR
     }
 
-    private final StoreContract<S> test;
+    private final StoreCase<S> test;
     private final StoreHistory<S> history;
     private final StoreFiles files;
 
-    private StoreProgram(StoreContract<S> test, StoreFiles files) {
+    private StoreProgram(StoreCase<S> test, StoreFiles files) {
         this.test = test;
         this.history = new StoreHistory<>(test);
         this.files = files;
@@ -59,7 +59,7 @@ final class StoreProgram<S> {
         try {
             Constructor<?> constructor = Class.forName(args[0]).getDeclaredConstructor();
             constructor.setAccessible(true);
-            StoreContract<?> test = (StoreContract<?>) constructor.newInstance();
+            StoreCase<?> test = (StoreCase<?>) constructor.newInstance();
             new StoreProgram<>(test, new StoreFiles(Path.of(args[1])))
                     .run(Task.valueOf(args[2]), Integer.parseInt(args[3]));
             awaitKill();

@@ -17,10 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The clauses of {@link StoreContract} on the views for reports. */
 final class StoreViews<S> {
-    private final StoreContract<S> test;
+    private final StoreCase<S> test;
     private final StoreHistory<S> history;
 
-    StoreViews(StoreContract<S> test) {
+    StoreViews(StoreCase<S> test) {
         this.test = test;
         this.history = new StoreHistory<>(test);
     }
