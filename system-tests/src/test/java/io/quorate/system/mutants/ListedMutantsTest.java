@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.system.mutants.Verdict.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @EnabledIfSystemProperty(named = ClassPaths.WRITTEN, matches = "true", disabledReason = "needs the profile deep")
 class ListedMutantsTest {
     private static final int AT_A_TIME = 2;
+    private static final Controls CONTROLS = new Controls();
 
     @TempDir
     private static Path scratch;
@@ -61,9 +62,9 @@ class ListedMutantsTest {
 
     private static Verdict tryAndPrint(Mistake mistake) throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        Verdict verdict = new Trial(mistake, scratch).run();
-        long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();
-        System.out.println(mistake + " (" + seconds + " s): " + verdict);
+        Verdict verdict = new Trial(mistake, CONTROLS, scratch).run();
+        double seconds = (System.nanoTime() - begin) / 1e9;
+        System.out.println(String.format(Locale.ROOT, "%5.1f s  %s: %s", seconds, mistake, verdict));
         return verdict;
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.mutants.Verdict.Kind;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,6 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MistakeTrialTest {
     @TempDir
     private Path scratch;
+
+    private final Controls controls = new Controls();
 
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
@@ -35,12 +39,34 @@ class MistakeTrialTest {
     void aTrialReportsACatchOnlyIfTheMistakeMakesATestFail(
             String name, String newText, String method, Kind expected, String detail)
             throws IOException, InterruptedException {
-        Mistake mistake =
-                new Mistake(name, "system-tests", "Specimen", List.of("Specimen#" + method), "return 6 * 7;", newText);
-
-        Verdict verdict = new Trial(mistake, scratch).run();
+        Verdict verdict = tryMistake(name, newText, method);
 
         assertThat(verdict.kind()).as(verdict.toString()).isEqualTo(expected);
         assertThat(verdict.detail()).contains(detail);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            a wrong result    | return 6 + 7;                 | checksTheAnswer | CAUGHT       | 3
+            a lasting timeout | throw new TimeoutException(); | checksTheAnswer | CAUGHT       | 6
+            a broken test     | return 6 + 7;                 | alwaysFails     | INCONCLUSIVE | 4
+            """)
+    void aControlIsRepeatedOnlyIfItHasFailedOrAfterATimeout(
+            String name, String newText, String method, Kind expected, int runs)
+            throws IOException, InterruptedException {
+        tryMistake(name, newText, method);
+
+        Verdict second = tryMistake(name, newText, method);
+
+        assertThat(second.kind()).as(second.toString()).isEqualTo(expected);
+        try (Stream<Path> files = Files.walk(scratch)) {
+            assertThat(files.filter(file -> file.endsWith("report"))).hasSize(runs);
+        }
+    }
+
+    private Verdict tryMistake(String name, String newText, String method) throws IOException, InterruptedException {
+        Mistake mistake =
+                new Mistake(name, "system-tests", "Specimen", List.of("Specimen#" + method), "return 6 * 7;", newText);
+        return new Trial(mistake, controls, scratch).run();
     }
 }

@@ -14,12 +14,14 @@ import java.util.spi.ToolProvider;
 /** Makes one mistake in a copy of its class, and finds out whether the named tests notice it. */
 final class Trial {
     private final Mistake mistake;
+    private final Controls controls;
     private final Path scratch;
     private final Path patchedClasses;
 
     /** Uses a new directory within {@code parent}, which the caller removes. */
-    Trial(Mistake mistake, Path parent) throws IOException {
+    Trial(Mistake mistake, Controls controls, Path parent) throws IOException {
         this.mistake = mistake;
+        this.controls = controls;
         this.scratch = Files.createTempDirectory(parent, "trial");
         this.patchedClasses = scratch.resolve("classes");
     }
@@ -37,7 +39,7 @@ final class Trial {
             if (report.outcome() == Outcome.BROKEN) {
                 return inconclusive("the tests could not run", report);
             } else if (report.outcome() != Outcome.PASSED) {
-                return confirm(jvm, report);
+                return confirm(test.module(), jvm, report);
             }
         }
         return new Verdict(Kind.SURVIVED, String.join(" and ", mistake.tests()));
@@ -52,14 +54,18 @@ final class Trial {
     }
 
     /** Rules out that the failure has another cause than the mistake. */
-    private Verdict confirm(ChildJvm jvm, Report failure) throws IOException, InterruptedException {
+    private Verdict confirm(String module, ChildJvm jvm, Report failure) throws IOException, InterruptedException {
         List<String> failedTest = List.of(failure.selector());
-        Report control = jvm.run(List.of(), failedTest);
-        if (control.outcome() != Outcome.PASSED) {
-            return inconclusive(failure.name() + " does not pass without the mistake either", control);
+        boolean timedOut = failure.outcome() == Outcome.TIMED_OUT;
+        if (timedOut || !controls.hasPassed(module, failure.selector())) {
+            Report control = jvm.run(List.of(), failedTest);
+            if (control.outcome() != Outcome.PASSED) {
+                return inconclusive(failure.name() + " does not pass without the mistake either", control);
+            }
+            controls.notePassed(module, failure.selector());
         }
-        if (failure.outcome() == Outcome.TIMED_OUT) {
-            // The control has just shown that the machine is fast enough now.
+        if (timedOut) {
+            // The control has just shown that the machine is fast enough now, which an earlier one cannot.
             Outcome again = jvm.run(List.of(patchedClasses), failedTest).outcome();
             if (again == Outcome.PASSED || again == Outcome.BROKEN) {
                 return inconclusive(failure.name() + " timed out only once in two runs", failure);
