@@ -18,8 +18,10 @@ import org.junit.jupiter.api.Test;
 /**
  * Compares the documents with a default run of {@code ./quorate compare}. A failure prints the text to paste, and
  * {@code ./quorate test ComparisonDocumentTest -Dquotes=write} writes the marked blocks of {@code protocols.md}.
+ *
+ * <p>Any change of timing changes the figures, so this test is a step of the release.
  */
-@Tag("search")
+@Tag("release")
 class ComparisonDocumentTest {
     private static final String PROTOCOLS = "docs/protocols.md";
 
