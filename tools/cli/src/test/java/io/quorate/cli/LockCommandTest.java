@@ -12,50 +12,25 @@ import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.testkit.FreePorts;
-import io.quorate.testkit.internal.platform.Child;
-import io.quorate.testkit.internal.platform.Linux;
-import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs real commands under the locks of a node in this process. */
 @Tag("process")
-@Timeout(90)
-class LockCommandTest {
+class LockCommandTest extends LockCommandCase {
     private static final Duration LONG = Duration.ofHours(1);
-    /** Starts a child that ignores SIGTERM and writes its id to the file $0. The script itself notes SIGTERM in $0.term. */
-    private static final String STUBBORN = """
-            trap 'touch "$0.term"; exit' TERM
-            sh -c 'trap "" TERM; echo $$ > "$0.new"; mv "$0.new" "$0"; exec sleep 80' "$0" &
-            wait""";
-
-    @TempDir
-    private Path directory;
-
-    private final String address = FreePorts.address();
-    private final StringWriter output = new StringWriter();
-    private final List<ProcessHandle> started = new ArrayList<>();
-    private Replica<?> node;
-    private Coordination member;
 
     private static final class Shop {
         private long orders;
@@ -67,73 +42,6 @@ class LockCommandTest {
             shop.orders += amount;
             return shop.orders;
         }
-    }
-
-    @BeforeEach
-    void needsAShell() {
-        Linux.assume("a POSIX shell and signals");
-    }
-
-    private void start(StateMachine<?> machine, String settings) {
-        node = Quorate.start(
-                ConfigFactory.parseString(
-                        "quorate { cluster = locks, node = n1, protocol = raft, members.n1 = \"" + address
-                                + "\", storage-file.directory = "
-                                + ConfigUtil.quoteString(directory.resolve("n1").toString())
-                                + "\n" + settings + "}"),
-                machine);
-        member = Coordination.of(node);
-    }
-
-    private void start() {
-        start(Coordination.MACHINE, "clients.allow.anonymous = [coordination]");
-    }
-
-    @AfterEach
-    void stop() {
-        started.forEach(ProcessHandle::destroyForcibly);
-        if (node != null) {
-            member.close();
-            node.close();
-        }
-    }
-
-    private String[] arguments(String options, String... command) {
-        return Stream.concat(Stream.of(("lock --connect " + address + " " + options).split(" ")), Stream.of(command))
-                .toArray(String[]::new);
-    }
-
-    private int execute(String... args) {
-        PrintWriter writer = new PrintWriter(output);
-        return Main.commandLine().setOut(writer).setErr(writer).execute(args);
-    }
-
-    private String lock(int exitCode, String options, String... command) {
-        output.getBuffer().setLength(0);
-        assertThat(execute(arguments(options, command))).as("%s", output).isEqualTo(exitCode);
-        return output.toString();
-    }
-
-    private Process spawn(String options, String... command) throws IOException {
-        Process process = Child.java(Main.class)
-                .add(arguments(options, command))
-                .builder()
-                .start();
-        started.add(process.toHandle());
-        return process;
-    }
-
-    private ProcessHandle awaitChild(Path file) throws IOException {
-        Awaitility.await().atMost(AdminNodes.PATIENCE).until(() -> Files.exists(file));
-        ProcessHandle child =
-                ProcessHandle.of(Long.parseLong(Files.readString(file).strip())).orElseThrow();
-        started.add(child);
-        return child;
-    }
-
-    /** A killed orphan counts as alive until the system has reaped it, but it has no program any more. */
-    private static boolean runs(ProcessHandle process) {
-        return process.isAlive() && process.info().command().isPresent();
     }
 
     @Test
@@ -289,7 +197,7 @@ class LockCommandTest {
         started.addAll(descendants);
         CompletableFuture<Boolean> overlap = member.lock("a")
                 .request(LONG)
-                .thenApply(lease -> descendants.stream().anyMatch(LockCommandTest::runs));
+                .thenApply(lease -> descendants.stream().anyMatch(LockCommandCase::runs));
 
         lock.toHandle().destroy();
         assertThat(lock.waitFor()).isEqualTo(143);
@@ -312,28 +220,6 @@ class LockCommandTest {
 
         assertThat(tree.kill()).isEmpty();
         Awaitility.await().until(() -> !runs(child));
-    }
-
-    @Test
-    @Tag("search")
-    void aLostLeaseEndsAllProcessesBeforeItsEnd() throws Exception {
-        start();
-        Path file = directory.resolve("child");
-        lock(0, "other -- true"); // Loads the classes.
-        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20); // The cluster begins to count later.
-        CompletableFuture<Integer> exitCode = CompletableFuture.supplyAsync(
-                () -> execute(arguments("--lease 20 a -- sh -c", STUBBORN, file.toString())),
-                task -> new Thread(task).start());
-        ProcessHandle child = awaitChild(file);
-        node.close();
-
-        Awaitility.await()
-                .atMost(Duration.ofNanos(end - System.nanoTime()))
-                .pollInterval(Duration.ofMillis(10))
-                .until(() -> !runs(child));
-        assertThat(directory.resolve("child.term")).exists();
-        assertThat(exitCode.get()).isEqualTo(76);
-        assertThat(output.toString()).contains("the lock is lost");
     }
 
     @Test
