@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Breaks real processes, their disks and the network between them, and checks the answers of all clients. {@code
@@ -39,7 +38,6 @@ class FaultsTest {
     private static final Path DIRECTORY = Path.of("target", "faults").toAbsolutePath();
 
     @Test
-    @Timeout(value = 30, unit = TimeUnit.DAYS)
     void allAnswersAreRight() throws IOException, InterruptedException {
         skipWithoutNetwork();
         long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES);

@@ -10,17 +10,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Kills and restarts processes under load. {@code tools/scripts/kill-cycles} runs this test for a long time. */
-@Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("smoke")
 class KillCyclesTest {
     private static final int CYCLES = Integer.getInteger("kill.cycles", 1);

@@ -14,10 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -26,8 +24,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Kills the processes of a bank under load, also during exports and imports. {@code -Dkills} is the least number of kills
  * for each database, half of them under each protocol. {@code -Dkills.stores=sqlite} leaves the other database out.
+ * A long run also needs {@code -Djunit.jupiter.execution.timeout.mode=disabled}.
  */
-@Timeout(value = 3, unit = TimeUnit.HOURS)
 @Tag("process")
 @Tag("search")
 class StoredKillsTest {
