@@ -18,8 +18,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** The end of a state that a snapshot replaces. */
+@Isolated("The JVM may skip System.gc() while other tests run")
 class DroppedStateTest {
     static class Resource implements AutoCloseable {
         transient int closes;

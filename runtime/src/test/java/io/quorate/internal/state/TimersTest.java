@@ -14,7 +14,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated("The JVM may skip System.gc() while other tests run")
 class TimersTest {
     private static final byte[] COMMAND = {1, 2, 3};
 

@@ -16,7 +16,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.ServiceLoader;
@@ -33,13 +32,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three voters and two standbys in real processes, under load. The only work of an operator is to change the protocol. */
+/**
+ * Three voters and two standbys in real processes, under load. The only work of an operator is to change the protocol.
+ * The test prints the time of each repair, and {@code AutopilotTest} bounds it in virtual time.
+ */
 @Tag("process")
 @Tag("search")
 class SelfRepairTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final String AUTOPILOT = "autopilot { voters = 3, replace-after = 5s }\n";
-    private static final Duration LONGEST_REPAIR = Duration.ofSeconds(5 + 5);
     /** A standby must be steady for 10 s before it takes the vote of a dead voter. */
     private static final Duration CALM = Duration.ofSeconds(11);
 
@@ -49,7 +50,6 @@ class SelfRepairTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path root;
 
-    private final List<Duration> repairs = new ArrayList<>();
     private Machines machines;
     private Path withMembers;
     private Path withJoin;
@@ -99,7 +99,6 @@ class SelfRepairTest {
             assertThat(clients.history.size()).isGreaterThan(1_000);
         }
         assertThat(admin().check().isEqual()).as("all replicas are equal").isTrue();
-        assertThat(repairs).allSatisfy(time -> assertThat(time).isLessThan(LONGEST_REPAIR));
     }
 
     /** Nobody is replaced meanwhile, because {@code replace-after} has its default. */
@@ -137,9 +136,9 @@ class SelfRepairTest {
         await().during(CALM).atMost(PATIENCE).until(this::isComplete);
         String leader = status().leader().orElseThrow().text();
         machines.kill(leader);
-        repairs.add(waitUntil(
+        waitUntil(
                 "the tolerance is back after the leader " + leader + " was killed",
-                () -> !voters().contains(leader) && machines.names().stream().allMatch(this::toleratesOneFailure)));
+                () -> !voters().contains(leader) && machines.names().stream().allMatch(this::toleratesOneFailure));
         start(leader, withMembers);
     }
 
@@ -211,7 +210,7 @@ class SelfRepairTest {
         return new AdminClient(dialer, machines.address(machines.names().get(0)), PATIENCE);
     }
 
-    private Duration waitUntil(String event, Callable<Boolean> condition) {
+    private void waitUntil(String event, Callable<Boolean> condition) {
         long begin = System.nanoTime();
         await(event + "; the logs are in " + root)
                 .pollInterval(Duration.ofMillis(100))
@@ -219,6 +218,5 @@ class SelfRepairTest {
                 .until(condition);
         Duration time = Duration.ofNanos(System.nanoTime() - begin);
         System.out.println(time.toMillis() + " ms until " + event);
-        return time;
     }
 }

@@ -24,10 +24,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Sends 1,000 {@link Order}s a second through several remote clients, and remembers the answers. */
+/** Sends up to 1,000 {@link Order}s a second through several remote clients, and remembers the answers. */
 final class Buyers implements AutoCloseable {
-    /** The orders pause while this many have no answer. */
-    private static final int MOST_OPEN = 5_000;
+    /** The orders pause while this many have no answer, so that a slow machine gets less load. */
+    private static final int MOST_OPEN = 32;
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
     private final List<Client<Sql>> clients = new ArrayList<>();
@@ -44,7 +44,7 @@ final class Buyers implements AutoCloseable {
         for (String node : files.nodes()) {
             clients.add(Clients.to(files.address(node)).deadline(PATIENCE).connect(OrdersNode.MACHINE));
         }
-        work = thread.scheduleAtFixedRate(this::send, 0, 1, TimeUnit.MILLISECONDS);
+        work = thread.scheduleWithFixedDelay(this::send, 0, 1, TimeUnit.MILLISECONDS);
     }
 
     private void send() {

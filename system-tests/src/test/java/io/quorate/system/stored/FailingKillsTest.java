@@ -20,18 +20,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * Kills, replaces and upgrades processes with SQLite, while a tenth of 1,000 commands a second throws. No operator helps. {@code
+ * Kills, replaces and upgrades processes with SQLite, while a tenth of the commands throws. No operator helps. {@code
  * -Dkills=6 -Dkills.protocols=raft} gives a short run: a replacement follows every sixth kill.
  */
-@Timeout(value = 1, unit = TimeUnit.HOURS)
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 @Tag("process")
 @Tag("search")
-@Isolated("Its load has a fixed rate, and a restarted node catches up only if the machine has time to spare")
 class FailingKillsTest {
     private static final int KILLS = Integer.getInteger("kills", 30);
     private static final List<String> PROTOCOLS =

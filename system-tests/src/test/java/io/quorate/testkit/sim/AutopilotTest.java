@@ -147,7 +147,9 @@ class AutopilotTest {
         cluster.runFor(Fleet.REPLACE_AFTER_MILLIS - 1_000);
         assertThat(fleet.voters()).contains(victim);
         assertThat(tolerance("n4")).isZero();
-        within(LATE_MILLIS - Fleet.REPLACE_AFTER_MILLIS + 1_000, () -> tolerance("n4") == 1);
+        within(
+                LATE_MILLIS - Fleet.REPLACE_AFTER_MILLIS + 1_000,
+                () -> cluster.others(victim).stream().allMatch(node -> tolerance(node) == 1));
         assertThat(RandomScenario.members(fleet.latest())).hasSize(3).doesNotContain(victim);
         cluster.runFor(15_000);
         cluster.restart(victim);

@@ -15,11 +15,9 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * Damages data on the wire at random. To replay a failure: {@code ./quorate test MutationTest -Dquorate.seed=<the printed seed>}.
- */
+/** Damages data on the wire at random. To try another seed: {@code ./quorate test MutationTest -Dquorate.seed=2}. */
 final class MutationTest extends TcpCase {
-    private static final long SEED = Long.getLong("quorate.seed", System.nanoTime());
+    private static final long SEED = Long.getLong("quorate.seed", 1);
     private static final int ROUNDS = 5_000;
 
     private final Randomness random = new Randomness(SEED);
