@@ -2,6 +2,7 @@ package io.quorate.system.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.benchmarks.process.GroupProcesses;
 import io.quorate.benchmarks.run.BenchCommand;
 import io.quorate.cli.Main;
 import java.io.PrintWriter;
@@ -9,6 +10,8 @@ import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -21,6 +24,17 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Tag("search")
 class ManyGroupsTest {
     private final StringWriter out = new StringWriter();
+
+    /** Among so many threads, a leader can wait for the processor for longer than the default timeout. */
+    @BeforeEach
+    void lengthenTheElectionTimeout() {
+        System.setProperty(GroupProcesses.SETTINGS, "leader-election-ble.heartbeat-timeout = 3s");
+    }
+
+    @AfterEach
+    void restoreTheSettings() {
+        System.clearProperty(GroupProcesses.SETTINGS);
+    }
 
     @Test
     @Timeout(300)

@@ -14,6 +14,9 @@ import java.util.Map;
 
 /** Three processes that each run {@link GroupsProcess}. Answers map the name of a figure to its value in each process. */
 public final class GroupProcesses implements Closeable {
+    /** The system property with further settings for each replica, in HOCON and without the prefix {@code quorate}. */
+    public static final String SETTINGS = "groups.settings";
+
     private final List<Process> processes = new ArrayList<>();
     private final String protocol;
     private final Path directory;
@@ -29,6 +32,7 @@ public final class GroupProcesses implements Closeable {
         List<NodeSpec> nodes = NodeSpec.all(3, directory, true);
         for (NodeSpec node : nodes) {
             List<String> command = new ArrayList<>(java);
+            command.add("-D" + SETTINGS + "=" + System.getProperty(SETTINGS, ""));
             command.addAll(List.of(
                     GroupsProcess.class.getName(),
                     protocol,

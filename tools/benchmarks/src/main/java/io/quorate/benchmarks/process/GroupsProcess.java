@@ -83,7 +83,8 @@ public final class GroupsProcess {
         for (int i = 0; i < addresses.size(); i++) {
             settings.put("members.n" + (i + 1), addresses.get(i) + "/" + group);
         }
-        Config config = ConfigFactory.parseMap(settings).atKey("quorate");
+        Config further = ConfigFactory.parseString(System.getProperty(GroupProcesses.SETTINGS, ""));
+        Config config = ConfigFactory.parseMap(settings).withFallback(further).atKey("quorate");
         return Quorate.start(config, new HashMachine().machine());
     }
 
