@@ -28,7 +28,8 @@ interface Caller {
         return Awaitility.await(this + " " + what)
                 .atMost(HostProcess.TIMEOUT)
                 .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(20))
+                // With a backoff, because the polls of many clusters would slow down a busy machine further.
+                .pollInterval((count, previous) -> Duration.ofMillis(Math.min(20L * count, 200)))
                 .dontCatchUncaughtExceptions();
     }
 }

@@ -13,6 +13,9 @@ import java.util.Locale;
 record Cluster(String name, String protocol, Application application, List<Node> nodes) {
     static final List<String> PROTOCOLS = List.of("omnipaxos", "raft");
 
+    /** The lock of the tests that run dozens of nodes. Waiting nodes use the processor too, so these tests run in turn. */
+    static final String MANY = "many clusters";
+
     /** Without margins, a snapshot cuts the log. With stop-signs, each change of the voters begins an epoch. */
     private static final String SETTINGS = """
             quorate {
@@ -66,6 +69,11 @@ record Cluster(String name, String protocol, Application application, List<Node>
 
     void start(HostProcess process) {
         nodes.forEach(node -> node.start(process));
+    }
+
+    /** Closes the replicas, whose heartbeats and timers would take processor time from the other clusters of a test. */
+    void stop() {
+        nodes.forEach(Node::stop);
     }
 
     /**

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * release also opens those of the present build, as after a rollback, unless it lacks the marker that they have.
  */
 @Tag(Baseline.TAG)
+@ResourceLock(Cluster.MANY)
 @Order(3)
 class ReleasedDataTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -107,7 +109,10 @@ class ReleasedDataTest {
             writer.kill(); // The other nodes leave their directories as after a crash.
 
             reader.assertRuns(reading);
-            Parallel.forEach(all, left -> left.open().run(reader));
+            Parallel.forEach(all, left -> {
+                left.open().run(reader);
+                left.cluster().stop();
+            });
         }
     }
 
@@ -152,6 +157,7 @@ class ReleasedDataTest {
             joined.assertMembersAreUnchanged();
             joined.addNode(reader).cluster().nodes().forEach(node -> assertBeginsWith(node, lines));
             restored.nodes().forEach(node -> assertBeginsWith(node, inBackup));
+            restored.stop();
             cluster.assertStatesAreEqual(reader, 1);
         });
     }
@@ -223,6 +229,7 @@ class ReleasedDataTest {
         inBackup.assertAreLastIn(restored);
         inBackup.correctMigration(restored);
         restored.assertStatesAreEqual(reader, 1);
+        restored.stop();
     }
 
     private void open(Written written, HostProcess reader) throws IOException {
@@ -234,6 +241,7 @@ class ReleasedDataTest {
         assertBackupIsComplete(restored, written);
         cluster.assertStatesAreEqual(reader, 1);
         restored.assertStatesAreEqual(reader, 1);
+        restored.stop();
     }
 
     private Written write(Cluster cluster, HostProcess writer) throws IOException {

@@ -22,7 +22,7 @@ record RestoredCopy(Cluster cluster, StoredContent inBackup, StoredContent inLog
         StoredContent inBackup = StoredContent.write(original, original.node(1), "a");
         String backup = directory.resolve("original.backup").toString();
         process.ask(List.of("quorate", "admin", "--connect", original.node(1).address(), "backup", backup));
-        original.nodes().forEach(Node::stop);
+        original.stop();
 
         for (Node node : copy.nodes()) {
             HostProcess host = node == copy.node(3) ? ofThird : process;

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * of the states, which include sessions and waiting timers. Release 0.1.0 keeps no results, so its traces have none.
  */
 @Tag(Baseline.TAG)
+@ResourceLock(Cluster.MANY)
 @Order(2)
 class SameLogTest {
     private static final int SESSIONS = 16;
@@ -69,6 +71,7 @@ class SameLogTest {
                 } else {
                     compareCommands(baseline, cluster, old, present);
                 }
+                cluster.stop();
             });
         }
     }
@@ -145,6 +148,7 @@ class SameLogTest {
 
         rollBack(cluster, old);
         larger.assertMembersAreUnchanged();
+        larger.cluster().stop();
     }
 
     private static void writeLog(Cluster cluster, HostProcess old) {
