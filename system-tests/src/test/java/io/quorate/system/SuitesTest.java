@@ -157,6 +157,7 @@ class SuitesTest {
         inSlowSuiteMavenRuns(HANG);
         try (Child first = ci("-Pdeep").start(root.resolve(".quorate/output"))) {
             await().atMost(PATIENCE).until(this::isMavenHanging);
+            assertThat(ci("unit").run().output()).contains("a suite is still running");
             first.signal("TERM");
             assertThat(first.exitCode()).isNotZero();
             assertThat(first.output()).containsPattern("unit +passed").containsPattern("slow +not run");
@@ -196,6 +197,8 @@ class SuitesTest {
     @ParameterizedTest
     @CsvSource({
         "process, The suites are: lint unit",
+        "'-Pdeep,release', name the level",
+        "unit -s settings.xml, as one word",
         "slow 3/2, Write 1/2",
         "lint unit, lint has no parts",
         "compatibility 0.0.9, The releases are: 0.1.0"
