@@ -126,8 +126,9 @@
                 <configuration>
                   <target>
                     <taskdef name="report" classname="org.jacoco.ant.ReportTask" classpathref="maven.plugin.classpath"/>
+                    <!-- .quorate has the builds of releases, and Wine's link to the whole file system. -->
                     <report>
-                      <executiondata><fileset dir=".." includes="**/target/jacoco.exec"/></executiondata>
+                      <executiondata><fileset dir=".." includes="**/target/jacoco.exec" excludes=".quorate/**"/></executiondata>
                       <structure name="Quorate">
                         <classfiles>
                           <fileset dir=".." includes="**/target/classes/io/quorate/**/*.class"
