@@ -2,6 +2,7 @@ package io.quorate.internal.format;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.internal.lanes.LeaseContext;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.SortedMap;
  * @param whole the facts for the application
  * @param versions the versions of the part, each with the first version of the application that uses it
  */
-record PartContext(Context whole, SortedMap<Integer, Integer> versions) implements Context {
+record PartContext(Context whole, SortedMap<Integer, Integer> versions) implements Context, LeaseContext {
     @Override
     public int version() {
         return versions.entrySet().stream()
@@ -56,5 +57,12 @@ record PartContext(Context whole, SortedMap<Integer, Integer> versions) implemen
     @Override
     public void cancel(long timer) {
         whole.cancel(timer);
+    }
+
+    @Override
+    public void leaseHeldUntil(long timer) {
+        if (whole instanceof LeaseContext leases) {
+            leases.leaseHeldUntil(timer);
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.api.Context;
 import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.RecentGrants.Grant;
+import io.quorate.internal.lanes.LeaseContext;
 import io.quorate.internal.lanes.Renewal;
 import io.quorate.internal.lanes.UrgentCommand;
 import java.nio.ByteBuffer;
@@ -317,9 +318,12 @@ final class CoordinationState {
         if (candidate == null) {
             return Optional.empty();
         }
-        context.cancel(candidate.timer);
         long timer = context.after(Duration.ofMillis(leaseMillis), new Leave(place));
         candidates.put(place, new Candidate(candidate.request, candidate.number, timer));
+        if (candidate.number > 0) {
+            noteHeld(timer, context);
+        }
+        context.cancel(candidate.timer); // Only now, so that other threads see no gap in the lease.
         grant(place.lock, context);
         return Optional.of(new Standing(place, recent.number(candidates.get(place).number)));
     }
@@ -327,8 +331,8 @@ final class CoordinationState {
     private void leave(Place place, Context context) {
         Candidate gone = candidates.remove(place);
         if (gone != null) {
-            context.cancel(gone.timer);
             grant(place.lock, context);
+            context.cancel(gone.timer);
         }
     }
 
@@ -339,7 +343,14 @@ final class CoordinationState {
             Candidate one = candidates.get(place);
             candidates.put(place, new Candidate(one.request, context.index(), one.timer));
             recent.add(new Grant(one.request, place.index, recent.number(context.index())));
+            noteHeld(one.timer, context);
         });
+    }
+
+    private static void noteHeld(long timer, Context context) {
+        if (context instanceof LeaseContext leases) {
+            leases.leaseHeldUntil(timer);
+        }
     }
 
     /** Returns the candidate at a place; empty if it has lost the place. */

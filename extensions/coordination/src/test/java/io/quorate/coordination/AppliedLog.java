@@ -3,6 +3,7 @@ package io.quorate.coordination;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.internal.format.Application;
+import io.quorate.internal.lanes.LeaseContext;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -11,15 +12,19 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** One replica of the coordination state, with a clock that the test moves. Every command passes through its format. */
-final class AppliedLog implements Context {
+final class AppliedLog implements Context, LeaseContext {
     private record Timer(long due, Command<?, ?> command) {}
 
     private final TreeMap<Long, Timer> timers = new TreeMap<>();
+    private final Set<Long> timersOfLeases = new HashSet<>();
     private Application<CoordinationState> application = new Application<>(CoordinationState.MACHINE);
     private long index;
     private long time;
@@ -64,8 +69,17 @@ final class AppliedLog implements Context {
         return timers.size();
     }
 
+    /** Returns the remaining milliseconds of each lease that was reported as held. */
+    List<Long> heldLeases() {
+        return timers.keySet().stream()
+                .filter(timersOfLeases::contains)
+                .map(timer -> timers.get(timer).due - time)
+                .toList();
+    }
+
     /** Continues with a snapshot, as after a restart. */
     void restart() {
+        timersOfLeases.clear();
         try {
             byte[] snapshot = snapshot();
             application = new Application<>(CoordinationState.MACHINE);
@@ -124,5 +138,10 @@ final class AppliedLog implements Context {
     @Override
     public void cancel(long timer) {
         timers.remove(timer);
+    }
+
+    @Override
+    public void leaseHeldUntil(long timer) {
+        timersOfLeases.add(timer);
     }
 }

@@ -95,6 +95,28 @@ class CoordinationStateTest {
         assertThat(log.timers()).isEqualTo(1);
     }
 
+    @Test
+    void onlyTheLeaseOfAHolderIsReportedAsHeld() {
+        Place holder = enter("a", 1);
+        log.apply(new Enter("a", new UUID(0, 2), LEASE, false, false));
+        Place waiter = enter("a", 3);
+        log.apply(new Renew(waiter, 2 * LEASE));
+        assertThat(log.heldLeases()).containsExactly(LEASE);
+        log.apply(new Leave(holder));
+        assertThat(log.heldLeases()).containsExactly(2 * LEASE);
+        log.advance(2 * LEASE);
+        log.apply(new Renew(waiter, LEASE));
+        assertThat(log.heldLeases()).as("the renewal was too late").isEmpty();
+    }
+
+    @Test
+    void aRenewalReportsItsLeaseAfterARestart() {
+        Place holder = enter("a", 1);
+        log.restart();
+        log.apply(new Renew(holder, LEASE));
+        assertThat(log.heldLeases()).containsExactly(LEASE);
+    }
+
     /** Random requests, renewals, deaths and restarts from snapshots. */
     @Test
     void oneHolderPerNumberAndNobodyIsForgotten() {

@@ -5,11 +5,12 @@ import io.quorate.api.Context;
 import io.quorate.internal.data.LogTime;
 import io.quorate.internal.data.TimeStamp;
 import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.lanes.LeaseContext;
 import java.time.Duration;
 import java.time.Instant;
 
 /** The facts that a command sees while it is applied. They are a part of the replicated state. Runs on the applier's lane. */
-final class ApplyContext implements Context, TrialContext {
+final class ApplyContext implements Context, LeaseContext, TrialContext {
     private static final long NANOS_PER_MILLI = 1_000_000;
     /** A date in the year 2255. With a later one, a fencing number could overflow. */
     private static final long LAST_DATE = 9_000_000_000_000L;
@@ -101,6 +102,11 @@ final class ApplyContext implements Context, TrialContext {
     @Override
     public void cancel(long timer) {
         timers.cancel(timer);
+    }
+
+    @Override
+    public void leaseHeldUntil(long timer) {
+        timers.markAsLease(timer, time.time());
     }
 
     /** Refuses commands that older releases would not add. The replicas would differ. */

@@ -27,7 +27,6 @@ final class Executions {
     private final Optional<AppliedResults> results;
 
     private final Withheld withheld;
-    final LeaseUse leases = new LeaseUse();
 
     /** What the log says about the present entries. */
     private Rulings rulings = Rulings.NONE;
@@ -92,7 +91,6 @@ final class Executions {
         }
         try {
             changes.applying(command);
-            leases.applying(command);
             Object result = application.apply(command, context);
             application.checkStore();
             if (results.isPresent() && !isReplaying) {

@@ -212,6 +212,7 @@ public final class ReplicatedState {
     private void continueAt(SnapshotHead head) {
         origins.become(head);
         executions.continueAt(head);
+        context.timers.forgetEndedLeases();
         eras.jump(
                 context.index,
                 origins.epoch(),
@@ -257,7 +258,7 @@ public final class ReplicatedState {
     }
 
     public LeaseUse leases() {
-        return executions.leases;
+        return context.timers.leases;
     }
 
     /**

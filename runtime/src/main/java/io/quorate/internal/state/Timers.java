@@ -136,6 +136,8 @@ public final class Timers {
     /** All timers, in the order of their numbers. Some may be gone. */
     private List<Timer> all = new ArrayList<>();
 
+    final LeaseUse leases = new LeaseUse();
+
     private final AtomicLong workMicros = new AtomicLong();
     private final PriorityQueue<Timer> running = new PriorityQueue<>(BY_TIME);
     private final PriorityQueue<Timer> calendar = new PriorityQueue<>(BY_TIME);
@@ -180,6 +182,16 @@ public final class Timers {
         find(number).ifPresent(this::remove);
     }
 
+    /** Notes that a timer ends a lease that is held. */
+    void markAsLease(long number, ClusterTime now) {
+        find(number).ifPresent(timer -> leases.held(number, timer.due - now.running()));
+    }
+
+    /** Forgets the leases whose timers are gone, after the state was replaced. */
+    void forgetEndedLeases() {
+        leases.endIf(number -> find(number).isEmpty());
+    }
+
     private Optional<Timer> find(long number) {
         int place = place(number);
         return place < 0 ? Optional.empty() : Optional.of(all.get(place)).filter(timer -> !timer.isGone);
@@ -196,6 +208,7 @@ public final class Timers {
         timer.isGone = true;
         timer.command = NOTHING;
         count--;
+        leases.ended(timer.number);
         trim(running);
         trim(calendar);
         if (all.size() > 2 * count + FEW) {
