@@ -19,8 +19,8 @@ import picocli.CommandLine.Spec;
 /** Measures a cluster whose application keeps it busy. */
 @Command(
         name = "busy",
-        description = "Measures three processes with SQLite beside long reports, and at 2 and 10 times their capacity."
-                + " Takes about a minute and a half.")
+        description = "Measures three processes with SQLite beside long reports, with too many commands or queries,"
+                + " and with clients that retry after a stall. Takes about four minutes.")
 final class BusyCommand implements Callable<Integer> {
     private static final int MEGABYTES = 20;
     private static final int COMMANDS_PER_SECOND = 200;

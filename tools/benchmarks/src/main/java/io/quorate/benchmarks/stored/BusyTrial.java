@@ -5,6 +5,7 @@ import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.Role;
 import io.quorate.benchmarks.stored.Flow.Period;
+import io.quorate.benchmarks.stored.StoredNode.Request;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import java.io.IOException;
@@ -17,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Measures what long reports and an overload cost a light client, which sends a few commands and holds a lease. */
 public final class BusyTrial {
@@ -26,6 +28,10 @@ public final class BusyTrial {
     private static final int OPEN_COMMANDS = 64;
     private static final int OPEN_REPORTS = 3;
     private static final int RATE_BESIDE_OVERLOAD = 10;
+    private static final int RETRYING_CLIENTS = 16;
+    private static final Rows.Stall RETRIED_COMMAND = new Rows.Stall(10);
+    /** Uses 0.7 of the capacity. */
+    private static final int RATE_OF_RETRYING_CLIENTS = 70;
 
     private final StoredCluster cluster;
     private final StoredTrial.Settings settings;
@@ -45,12 +51,18 @@ public final class BusyTrial {
             BusyTrial trial = new BusyTrial(stored.cluster(), settings);
             results.accept("overlapping reports: " + trial.overlappingReports()); // Also warms up the JIT compiler.
             results.accept("one long report: " + trial.longReport());
-            double capacity = trial.capacity();
+            double capacity = trial.capacity(trial::slowTouch);
             results.accept(text("capacity: %,.0f slow commands per second", capacity));
-            results.accept("2 times the capacity: " + trial.overload(capacity, 2));
-            results.accept("10 times the capacity: " + trial.overload(capacity, 10));
+            results.accept("2 times the capacity: " + trial.overload(trial::slowTouch, capacity, 2));
+            results.accept("10 times the capacity: " + trial.overload(trial::slowTouch, capacity, 10));
+            trial.queries(results);
+            // This step is the last, because a cluster that does not recover would distort the next one.
+            results.accept("retries after a stall: " + trial.retriesAfterStall());
         }
     }
+
+    /** A request of the heavy client. */
+    private interface Call extends Function<Client<Table>, CompletableFuture<Outcome<Long>>> {}
 
     /** One step, with a heavy and a light client of the leader. */
     private final class Step implements AutoCloseable {
@@ -101,6 +113,7 @@ public final class BusyTrial {
 
         @Override
         public void close() {
+            lease.close();
             coordination.close();
             light.close();
             heavy.close();
@@ -149,13 +162,13 @@ public final class BusyTrial {
         }
     }
 
-    private double capacity() throws IOException, InterruptedException {
+    private double capacity(Call call) throws IOException, InterruptedException {
         try (Step step = new Step(USUAL_DEADLINE);
-                Flow commands = new Flow(0, OPEN_COMMANDS, () -> slowTouch(step.heavy))) {
+                Flow calls = new Flow(0, OPEN_COMMANDS, () -> call.apply(step.heavy))) {
             step.watch(round.dividedBy(10));
-            commands.cut();
+            calls.cut();
             step.watch(round.dividedBy(2));
-            Period period = commands.finish();
+            Period period = calls.finish();
             if (period.ended() == 0 || period.failed() > 0) {
                 throw new IOException("the capacity cannot be measured; the outcomes: " + period.outcomes());
             }
@@ -163,10 +176,10 @@ public final class BusyTrial {
         }
     }
 
-    private String overload(double capacity, int times) throws IOException, InterruptedException {
+    private String overload(Call call, double capacity, int times) throws IOException, InterruptedException {
         try (Step step = new Step(USUAL_DEADLINE);
                 Flow few = Flow.atRate(RATE_BESIDE_OVERLOAD, () -> touch(step.light));
-                Flow many = Flow.atRate(times * capacity, () -> slowTouch(step.heavy))) {
+                Flow many = Flow.atRate(times * capacity, () -> call.apply(step.heavy))) {
             step.watch(round.dividedBy(2));
             many.cut();
             step.watch(round);
@@ -175,18 +188,75 @@ public final class BusyTrial {
             Period light = few.finish();
             return text(
                     "per second %,.0f Decided (%.2f of the capacity), %,.0f Overloaded, %,.0f Dropped, %,.0f Unknown"
-                            + " (%.1f %% of all); light client: %,d of %,d failed, p99 %,.0f ms; %s",
+                            + " (%.1f %% of all); %s; %s",
                     heavy.rate(Outcome.Decided.class),
                     heavy.rate(Outcome.Decided.class) / capacity,
                     heavy.rate(Outcome.Overloaded.class),
                     heavy.rate(Outcome.Dropped.class),
                     heavy.rate(Outcome.Unknown.class),
                     100.0 * heavy.count(Outcome.Unknown.class) / Math.max(1, heavy.ended()),
-                    light.failed(),
-                    light.ended(),
-                    light.p99Millis(),
+                    lightClient(light),
                     step.losses());
         }
+    }
+
+    private void queries(Consumer<String> results) throws IOException, InterruptedException {
+        Call query = client -> client.query(new Rows.SlowGet(0));
+        double capacity = capacity(query);
+        results.accept(text("capacity: %,.0f slow queries per second", capacity));
+        for (int times : new int[] {2, 6}) {
+            results.accept(
+                    text("remote queries at %d times the capacity: %s", times, overload(query, capacity, times)));
+            results.accept(text("local queries at %d times the capacity: %s", times, localQueries(capacity, times)));
+        }
+    }
+
+    private String localQueries(double capacity, int times) throws IOException, InterruptedException {
+        try (Step step = new Step(USUAL_DEADLINE);
+                Flow few = Flow.atRate(RATE_BESIDE_OVERLOAD, () -> touch(step.light))) {
+            step.leader.ask(Request.BEGIN_QUERIES, Math.round(times * capacity));
+            step.watch(round.dividedBy(2));
+            step.leader.ask(Request.ANSWERED_QUERIES);
+            step.watch(round);
+            long answered = step.leader.ask(Request.ANSWERED_QUERIES);
+            step.leader.ask(Request.END_QUERIES);
+            return text(
+                    "per second %,d Decided (%.2f of the capacity); %s; %s",
+                    answered, answered / capacity, lightClient(few.finish()), step.losses());
+        }
+    }
+
+    /** The clients have recovered if no attempt fails in the last round. There is no lease, because the stall could end it. */
+    private String retriesAfterStall() throws IOException, InterruptedException {
+        NodeHandle leader = cluster.leader();
+        Duration stall = round.multipliedBy(4).dividedBy(5);
+        Duration patience = round.multipliedBy(3);
+        try (Client<Table> heavy = cluster.connect(leader, round.plus(settings.limit()));
+                var clients = new RetryingClients(RETRYING_CLIENTS, () -> cluster.connect(leader, USUAL_DEADLINE));
+                Flow requests = Flow.atRate(RATE_OF_RETRYING_CLIENTS, () -> clients.propose(RETRIED_COMMAND))) {
+            Thread.sleep(round.dividedBy(2).toMillis());
+            long endOfStall = System.nanoTime() + stall.toNanos();
+            var stalled = heavy.propose(new Rows.Stall(stall.toMillis()));
+            Thread.sleep(stall.plus(patience).toMillis());
+            requests.cut();
+            Thread.sleep(round.toMillis());
+            Period last = requests.cut();
+            double seconds = clients.secondsOfFailuresSince(endOfStall);
+            return text(
+                    "%s %.1f s after the stall; in the last %.1f s, %,d of %,d requests failed, p99 %,.0f ms; the stall is %s",
+                    seconds * 1e3 < patience.toMillis() ? "all are answered again" : "NO RECOVERY",
+                    seconds,
+                    last.seconds(),
+                    last.failed(),
+                    last.ended(),
+                    last.p99Millis(),
+                    stalled.join().getClass().getSimpleName());
+        }
+    }
+
+    private static String lightClient(Period period) {
+        return text(
+                "light client: %,d of %,d failed, p99 %,.0f ms", period.failed(), period.ended(), period.p99Millis());
     }
 
     private CompletableFuture<Outcome<Long>> touch(Client<Table> client) {

@@ -72,7 +72,11 @@ final class NodeHandle {
     }
 
     long ask(Request request) throws IOException {
-        send(request, 0);
+        return ask(request, 0);
+    }
+
+    long ask(Request request, long argument) throws IOException {
+        send(request, argument);
         return answer(request);
     }
 

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.stored;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.Query;
 import io.quorate.api.Report;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
@@ -25,7 +26,16 @@ final class Rows {
                 .command(3, SlowTouch.class)
                 .command(4, Scatter.class)
                 .query(5, Scan.class)
+                .command(6, Stall.class)
+                .query(7, SlowGet.class)
                 .with(100, Coordination.MACHINE);
+    }
+
+    private static void pause(long millis) {
+        long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+        while (System.nanoTime() - end < 0) { // A park may end early.
+            LockSupport.parkNanos(end - System.nanoTime());
+        }
     }
 
     /** Generates one megabyte of rows, so that a large database needs only a small log. */
@@ -62,11 +72,26 @@ final class Rows {
     record SlowTouch(long key) implements Command<Table, Long> {
         @Override
         public Long apply(Table table, Context context) {
-            long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(2);
-            while (System.nanoTime() - end < 0) { // A park may end early.
-                LockSupport.parkNanos(end - System.nanoTime());
-            }
+            pause(2);
             return new Touch(key).applyTo(table);
+        }
+    }
+
+    /** Keeps the applier waiting, and changes nothing. */
+    record Stall(long millis) implements Command<Table, Long> {
+        @Override
+        public Long apply(Table table, Context context) {
+            pause(millis);
+            return millis;
+        }
+    }
+
+    /** Reads the counter of a row, and waits like a {@link SlowTouch}. */
+    record SlowGet(long key) implements Query<Table, Long> {
+        @Override
+        public Long ask(Table table) {
+            pause(2);
+            return ByteBuffer.wrap(table.get(key).orElseThrow()).getLong();
         }
     }
 

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 
 /** Three members and one more node, each with a process of its own on this machine. */
 final class StoredCluster implements AutoCloseable {
+    private static final List<String> RIGHTS =
+            List.of("Fill", "Touch", "SlowTouch", "Stall", "Scatter", "Scan", "SlowGet", "coordination");
+
     private final StoredTrial.Settings settings;
     private final List<NodeHandle> nodes;
 
@@ -47,7 +50,7 @@ final class StoredCluster implements AutoCloseable {
                 "members", members().stream().collect(Collectors.toMap(NodeHandle::name, NodeHandle::address)),
                 "storage-file.directory", node.directory().resolve("log").toString(),
                 "state.directory", node.directory().resolve("state").toString(),
-                "clients.allow.anonymous", List.of("Fill", "Touch", "SlowTouch", "Scatter", "Scan", "coordination"),
+                "clients.allow.anonymous", RIGHTS,
                 "snapshots.transfer-rate", "1GiB");
         return ConfigFactory.parseMap(values).atKey("quorate").root().render(ConfigRenderOptions.concise());
     }

@@ -30,6 +30,7 @@ final class StoredNode {
     private final long rows;
     private final AtomicLong views = new AtomicLong();
     private Replica<Table> replica;
+    private Flow queries;
 
     /** The requests of the parent process. Each has one number as its argument. */
     enum Request {
@@ -43,6 +44,12 @@ final class StoredNode {
         VIEWS,
         /** Proposes commands for the given milliseconds, and returns their number per second. */
         PROPOSE,
+        /** Begins to ask the replica the given number of slow queries per second. */
+        BEGIN_QUERIES,
+        /** Returns the answered queries per second, since their start or since the last such request. */
+        ANSWERED_QUERIES,
+        /** Asks no more queries, and waits for the open ones. */
+        END_QUERIES,
         /** Applies the given number of commands to the database alone, and returns their number per second. */
         APPLY_ALONE
     }
@@ -86,6 +93,12 @@ final class StoredNode {
             case READ -> read();
             case VIEWS -> views.get();
             case PROPOSE -> propose(Duration.ofMillis(argument));
+            case BEGIN_QUERIES -> {
+                queries = Flow.atRate((double) argument, () -> replica.query(new Rows.SlowGet(0)));
+                yield 0;
+            }
+            case ANSWERED_QUERIES -> Math.round(queries.cut().rate(Outcome.Decided.class));
+            case END_QUERIES -> queries.finish().ended();
             case APPLY_ALONE -> applyAlone(argument);
         };
     }

@@ -30,7 +30,15 @@ class BusyCommandTest {
                         "slow commands per second",
                         "2 times the capacity",
                         "10 times the capacity",
-                        "light client");
+                        "light client",
+                        "slow queries per second",
+                        "remote queries at 2 times the capacity",
+                        "local queries at 2 times the capacity",
+                        "remote queries at 6 times the capacity",
+                        "local queries at 6 times the capacity",
+                        "light client",
+                        "retries after a stall",
+                        "the stall is Decided");
         assertThat(directory).isEmptyDirectory();
     }
 }
