@@ -11,6 +11,16 @@ import java.util.Map;
 public record Rulings(Map<Long, SystemEntry.Verdict> verdicts, List<SystemEntry.Refusal> refusals) {
     public static final Rulings NONE = new Rulings(Map.of(), List.of());
 
+    /** True if one of the entries has failed. */
+    public boolean hasFailure() {
+        for (SystemEntry.Verdict verdict : verdicts.values()) {
+            if (verdict.failure().isPresent()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** True if the leader has refused the command of a caller at an index. */
     public boolean refuses(long index, Caller caller) {
         return refusals.stream()

@@ -14,6 +14,7 @@ public final class ApplierActivity {
     private volatile boolean isStopped;
     private volatile boolean isHurried;
     private volatile boolean isInterrupted;
+    private volatile long waitingSince;
 
     ApplierActivity(Runnable interruptStore) {
         this.interruptStore = interruptStore;
@@ -56,7 +57,16 @@ public final class ApplierActivity {
         }
     }
 
+    /** Notes the time at which a command has become the first one in the log that is not applied. */
+    public void beginWait(long nanos) {
+        waitingSince = nanos;
+    }
+
     // On the applier's lane
+
+    long waitingSince() {
+        return waitingSince;
+    }
 
     void applying(long index) {
         current.lazySet(index);

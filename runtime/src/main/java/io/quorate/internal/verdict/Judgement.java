@@ -34,6 +34,7 @@ public final class Judgement implements FailingAlone {
 
     private boolean hasToldRelease;
     private boolean hasLed;
+    private long nextCommand;
 
     /** True until the end of the turn, when the log shows the marker. */
     private boolean hasAppendedMarker;
@@ -108,12 +109,22 @@ public final class Judgement implements FailingAlone {
                 replica.feeder().rests() ? epoch.compactedTo() : 0,
                 replica.feeder().applied(),
                 isMarked ? status.decided() : EpochRun.held(status));
+        noteNextCommand();
         if (isMarked) {
             trials.turn(epoch, status);
         } else {
             replica.feeder().bar(Math.min(log.firstMarker(), beforeMarker.limit()));
         }
         beforeMarker.judge(epoch, status); // Also later, for a replica that lags.
+    }
+
+    /** Lets the applier measure for how long a failure holds up the log. */
+    private void noteNextCommand() {
+        long next = log.firstCommandAfter(replica.feeder().applied());
+        if (next != nextCommand && next < Long.MAX_VALUE) {
+            replica.applier().beginWait(replica.nanos().getAsLong());
+        }
+        nextCommand = next;
     }
 
     @Override
@@ -149,6 +160,7 @@ public final class Judgement implements FailingAlone {
     @Override
     public void applied(long index, AppliedChunk chunk) {
         isMarked = chunk.failures().marker() > 0;
+        log.skipped(chunk.exceptions().keySet());
         trials.applied(index, chunk);
         beforeMarker.applied(index, chunk);
     }

@@ -123,6 +123,21 @@ class DueTimersTest {
         assertThat(offered).map(List::size).containsExactly(8, 16, 32, 64, 128, 256, 512);
     }
 
+    @Test
+    void eachWaveBeginsWithASmallBatch() {
+        for (int wave = 0; wave < 2; wave++) {
+            for (int i = 0; i < 50; i++) {
+                set(500);
+            }
+            leader.lead(1, 600);
+            tick();
+            for (int i = 0; i < 3; i++) {
+                applyLastBatch();
+            }
+        }
+        assertThat(offered).map(List::size).containsExactly(8, 16, 26, 8, 16, 26);
+    }
+
     private void applyLastBatch() {
         offered.get(offered.size() - 1).forEach(table::remove);
         timers.applied(last, table.timers().nextDue());

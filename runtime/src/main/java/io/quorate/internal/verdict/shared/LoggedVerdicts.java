@@ -61,6 +61,7 @@ public final class LoggedVerdicts implements LogListener {
     /** The end of the log within which verdicts count: it is decided, and before the marker also durable. */
     private long held;
 
+    private Set<Long> skipped = Set.of();
     private long judged;
     private long changedFrom = Long.MAX_VALUE;
 
@@ -350,6 +351,23 @@ public final class LoggedVerdicts implements LogListener {
         Set<Origin> origins = new LinkedHashSet<>();
         runs.values().stream().filter(run -> run.last >= index).forEach(run -> origins.add(run.origin));
         return origins;
+    }
+
+    /** Notes the entries of the last applied chunk whose commands had no effect: they have failed, or were refused, repeated or out of order. */
+    public void skipped(Set<Long> indexes) {
+        skipped = indexes;
+    }
+
+    /** Counts the other entries of each caller in that chunk. Call this before {@link #progress} forgets the callers. */
+    public Map<Caller, Long> successes(long first, long last) {
+        Map<Caller, Long> counts = callers(first, last);
+        for (long index : skipped) {
+            Map.Entry<Long, Run> run = runs.floorEntry(index);
+            if (run != null && run.getValue().last >= index) {
+                counts.computeIfPresent(run.getValue().caller(), (caller, count) -> count - 1);
+            }
+        }
+        return counts;
     }
 
     /** Counts the entries of each caller from one index to another. */
