@@ -6,29 +6,30 @@ import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.verdict.shared.LoggedVerdicts;
 import io.quorate.internal.verdict.shared.Surroundings;
 import io.quorate.spi.support.Ticks;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the failures of one caller from stalling all others. Each failure costs the leader a rewind and a round, and its caller
- * owes that time. All debts together shrink by a third of the time that passes. A caller is <em>slowed</em> while it owes too much,
- * and another one without debts has work.
+ * Keeps the failures of some callers from stalling all others. Each failure costs the leader a rewind and a round. Two rules limit that
+ * time, and neither makes a forecast. Timers are left to their backpressure. Owned by the loop.
  *
- * <p>The leader refuses the commands of a slowed session without trying them, because sessions repeat them. Commands without a session
- * are never repeated, so they wait at their origin instead. They are refused only if so many are in the log already that others would
- * miss their deadlines. Owned by the loop.
+ * <ul>
+ *   <li>A caller is <em>slowed</em> while its {@link FailureDebts debt} is too high, and a blameless caller has work. The leader
+ *       refuses the commands of a slowed session without trying them, because sessions repeat them. Commands without a session are never
+ *       repeated, so they wait at their origin instead.
+ *   <li>Commands that are in the log already can cause a <em>stall</em>. Once another caller's command has waited too long behind their
+ *       failures, the leader refuses the rest of them, with or without a session.
+ * </ul>
  */
 final class FailureShares {
-    private static final long PAID_PER_TICK = TimeUnit.MILLISECONDS.toNanos(Ticks.MILLIS) / 3;
-
-    /** A caller may owe this much, or the cost of some failures if that is more. It never owes twice as much. */
-    private static final long CREDIT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
-
-    private static final int CREDIT_FAILURES = 3;
-
-    /** The most time that the open commands of an origin may take, if all of them fail. */
+    /** The most time that a command waits behind the failures of others. It leaves more than half of the default deadline. */
     private static final long MOST_STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** The time for which a caller has work after its last command. */
@@ -36,19 +37,26 @@ final class FailureShares {
 
     private record Failing(long index, Caller caller, long since) {}
 
+    /** A failure for which the entries up to {@code lastDelayed} have waited. */
+    private record Delay(Caller caller, long nanos, long lastDelayed) {}
+
     private final Surroundings replica;
     private final LoggedVerdicts log;
-    private final Map<Caller, Long> debts = new LinkedHashMap<>();
+    private final FailureDebts debts = new FailureDebts();
+
+    /** The failures that have delayed an entry that still waits, the newest first. */
+    private final Deque<Delay> delays = new ArrayDeque<>();
+
     private Optional<Failing> failing = Optional.empty();
 
     /** The lower time of the last two failures, because one may have met a pause of the disk or of the process. */
     private long cost;
 
     private long lastTaken;
-
+    private long applied;
     private int othersTicks;
 
-    /** The last entry for which the log has all refusals. */
+    /** The last entry that all recent refusals cover. A trial ends there, so that new commands need not be refused one by one. */
     private long admitted;
 
     FailureShares(Surroundings replica, LoggedVerdicts log) {
@@ -64,59 +72,94 @@ final class FailureShares {
     }
 
     void applied(long index) {
+        Optional<Caller> failed = Optional.empty();
         if (failing.isPresent() && failing.get().index <= index) {
             long taken = replica.nanos().getAsLong() - failing.get().since;
             cost = Math.min(taken, lastTaken);
             lastTaken = taken;
-            long debt = debts.getOrDefault(failing.get().caller, 0L) + cost;
-            debts.put(failing.get().caller, Math.min(debt, credit() + Math.max(CREDIT_NANOS, cost)));
+            failed = failing.map(Failing::caller);
             failing = Optional.empty();
+            delays.push(new Delay(failed.orElseThrow(), cost, log.lastCommand()));
         }
+        if (index > applied && (failed.isPresent() || !debts.isEmpty())) {
+            book(applied + 1, index, failed);
+        }
+        applied = index;
+        while (!delays.isEmpty() && delays.getLast().lastDelayed <= index) {
+            delays.removeLast();
+        }
+    }
+
+    private void book(long first, long last, Optional<Caller> failed) {
+        Map<Caller, Long> good = log.successes(first, last);
+        good.remove(Caller.LEADER);
+        good.forEach((caller, count) -> debts.book(caller, count, failed.equals(Optional.of(caller)) ? 1 : 0, cost));
     }
 
     void tick(EpochRun epoch) {
         othersTicks = Math.max(0, othersTicks - 1);
-        if (!debts.isEmpty()) {
-            long paid = 1 + PAID_PER_TICK / debts.size();
-            debts.replaceAll((caller, debt) -> debt - paid);
-            debts.values().removeIf(debt -> debt <= 0);
+        if (debts.isEmpty()) {
+            epoch.requests().delay(List.of());
+        } else {
+            debts.tick(cost);
             epoch.requests()
-                    .delay(debts.keySet().stream()
-                            .filter(this::isSlowed)
+                    .delay(slowed().stream()
                             .flatMap(caller -> caller.origin().stream())
                             .toList());
         }
     }
 
-    private boolean isBlameless(Caller caller) {
-        return !debts.containsKey(caller) && !caller.equals(Caller.LEADER);
-    }
-
-    private long credit() {
-        return Math.max(CREDIT_NANOS, CREDIT_FAILURES * cost);
-    }
-
-    private boolean isSlowed(Caller caller) {
-        return othersTicks > 0 && debts.getOrDefault(caller, 0L) > credit() && !caller.equals(Caller.LEADER);
+    private List<Caller> slowed() {
+        return othersTicks > 0 ? debts.overdrawn(cost) : List.of();
     }
 
     /** Appends the refusals for the open entries. Returns the last entry that the leader may try in this turn. */
     long admit(long open) {
-        if (open <= admitted) {
-            return admitted;
-        } else if (debts.isEmpty()) {
-            return Long.MAX_VALUE;
+        if ((!debts.isEmpty() || !delays.isEmpty()) && refuse(open)) {
+            return 0; // The trial must find the refusals in the log.
         }
+        return open <= admitted ? admitted : Long.MAX_VALUE;
+    }
+
+    /** Returns true if it has appended a refusal. */
+    private boolean refuse(long open) {
         long last = log.lastCommand();
-        Map<Caller, Long> counts = log.callers(open, last);
-        othersTicks = counts.keySet().stream().anyMatch(this::isBlameless) ? ACTIVE_TICKS : othersTicks;
-        for (Caller caller : counts.keySet()) {
-            boolean isRefused =
-                    isSlowed(caller) && (caller.origin().isEmpty() || counts.get(caller) * cost > MOST_STALL_NANOS);
-            if (isRefused && replica.append(new SystemEntry.Refusal(open, last, caller).encode())) {
-                admitted = last;
+        Set<Caller> waiting = callers(open, last);
+        othersTicks = waiting.stream().anyMatch(debts::isBlameless) ? ACTIVE_TICKS : othersTicks;
+        Set<Caller> refused = new LinkedHashSet<>(stalling(open));
+        slowed().stream().filter(caller -> caller.origin().isEmpty()).forEach(refused::add);
+        refused.retainAll(waiting);
+        long end = open <= admitted ? admitted : last;
+        log.rulings(end, end).refusals().stream()
+                .filter(refusal -> refusal.last() >= end)
+                .forEach(refusal -> refused.remove(refusal.caller()));
+        boolean hasRefused = false;
+        for (Caller caller : refused) {
+            hasRefused |= replica.append(new SystemEntry.Refusal(open, last, caller).encode());
+        }
+        admitted = hasRefused ? end : admitted;
+        return hasRefused;
+    }
+
+    /** Returns the callers whose failures have kept another caller waiting too long. One with a small part in them is no cause. */
+    private Set<Caller> stalling(long open) {
+        Map<Caller, Long> causes = new LinkedHashMap<>();
+        long waited = 0;
+        for (Delay delay : delays) {
+            causes.merge(delay.caller, delay.nanos, Long::sum);
+            waited += delay.nanos;
+            if (waited + cost > MOST_STALL_NANOS) {
+                long mean = waited / causes.size();
+                causes.values().removeIf(nanos -> 2 * nanos < mean);
+                return causes.keySet().containsAll(callers(open, delay.lastDelayed)) ? Set.of() : causes.keySet();
             }
         }
-        return open <= admitted ? 0 : Long.MAX_VALUE; // The trial must find the refusals in the log.
+        return Set.of();
+    }
+
+    private Set<Caller> callers(long first, long last) {
+        Set<Caller> callers = log.callers(first, last).keySet();
+        callers.remove(Caller.LEADER);
+        return callers;
     }
 }
