@@ -30,6 +30,8 @@ final class PaxosFollower {
     private final ReplicaLog log;
     private final ReadyBuilder out;
     private final OmniPaxosSettings settings;
+    private final Portions promises;
+    private final Portions chunks;
 
     /** The synchronization that an AcceptSync began. Present only while the promised ballot is not accepted. */
     private Optional<LogTransfer> transfer = Optional.empty();
@@ -45,6 +47,8 @@ final class PaxosFollower {
         this.log = acceptor.log();
         this.out = out;
         this.settings = settings;
+        promises = new Portions(log, settings);
+        chunks = new Portions(log, settings);
         leader().ifPresent(this::report);
     }
 
@@ -79,6 +83,8 @@ final class PaxosFollower {
 
     /** Drops the state of the former ballot after a higher one was promised. */
     void supersede() {
+        promises.reset();
+        chunks.reset();
         transfer = Optional.empty();
         answerDue = false;
         gap = false;
@@ -139,14 +145,8 @@ final class PaxosFollower {
                 mine.last(),
                 acceptor.decided(),
                 acceptor.learned(),
-                lacking ? EntryRange.EMPTY : from(base + 1));
+                lacking ? EntryRange.EMPTY : promises.next(base + 1, log.last()));
         out.sendWhenDurable(from, promise);
-    }
-
-    private EntryRange from(long first) {
-        return first > log.last()
-                ? EntryRange.EMPTY
-                : log.range(first, log.fit(first, settings.maxMessageBytes(), settings.maxMessageEntries()));
     }
 
     /**
@@ -255,7 +255,7 @@ final class PaxosFollower {
         if (acceptor.lacksAfter(pull.from() - 1, log.last())) {
             out.behind(from);
         } else {
-            out.sendWhenDurable(from, new Chunk(pull.ballot(), from(pull.from())));
+            out.sendWhenDurable(from, new Chunk(pull.ballot(), chunks.next(pull.from(), log.last())));
         }
     }
 

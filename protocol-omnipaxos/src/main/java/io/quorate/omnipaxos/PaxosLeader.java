@@ -72,7 +72,7 @@ final class PaxosLeader {
         this.settings = settings;
         reads = new PendingReads(ballot, voters, out, settings);
         contact = new Contact(voters, settings);
-        voters.peers().forEach(peer -> peers.put(peer, new Peer(peer)));
+        voters.peers().forEach(peer -> peers.put(peer, new Peer(peer, log, settings)));
     }
 
     /** Starts the phase Prepare. */
@@ -207,7 +207,8 @@ final class PaxosLeader {
             return;
         }
         long base = common(peer.promise());
-        out.send(peer.id(), new AcceptSync(ballot, base, syncEnd, acceptor.learned(), upToSyncEnd(base + 1)));
+        EntryRange entries = peer.syncs().next(base + 1, syncEnd);
+        out.send(peer.id(), new AcceptSync(ballot, base, syncEnd, acceptor.learned(), entries));
     }
 
     /** True if the peer needs entries that only a snapshot contains. */
@@ -217,10 +218,6 @@ final class PaxosLeader {
             case SYNCING -> acceptor.lacksAfter(common(peer.promise()), syncEnd);
             case REPLICATING -> acceptor.lacksAfter(peer.next() - 1, log.last());
         };
-    }
-
-    private EntryRange upToSyncEnd(long first) {
-        return first > syncEnd ? EntryRange.EMPTY : log.range(first, Math.min(syncEnd, fit(first)));
     }
 
     private long fit(long first) {
@@ -235,7 +232,7 @@ final class PaxosLeader {
         if (acceptor.lacksAfter(pull.from() - 1, syncEnd)) {
             out.behind(peer.id());
         } else {
-            out.send(peer.id(), new Chunk(ballot, upToSyncEnd(pull.from())));
+            out.send(peer.id(), new Chunk(ballot, peer.chunks().next(pull.from(), syncEnd)));
         }
     }
 
@@ -452,8 +449,10 @@ final class PaxosLeader {
         long decided = acceptor.learned();
         while (peer.next() <= log.last() && peer.hasRoom(settings) && !peer.gathers(settings, log.last())) {
             long first = peer.next();
-            long last = Math.min(fit(first), peer.limit());
-            out.send(peer.id(), new Accept(ballot, first - 1, decided, log.range(first, last)));
+            EntryRange entries = peer.accepts().next(first, peer.limit());
+            out.send(peer.id(), new Accept(ballot, first - 1, decided, entries));
+            // While a large entry backs off, its earlier copy counts as in flight.
+            long last = entries.isEmpty() ? first : entries.last();
             peer.sent(last, log.bytes(first, last), decided);
         }
         if (peer.isUnsure()) {

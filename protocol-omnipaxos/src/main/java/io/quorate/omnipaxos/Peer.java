@@ -3,6 +3,7 @@ package io.quorate.omnipaxos;
 import io.quorate.api.NodeId;
 import io.quorate.omnipaxos.PaxosMessage.Accepted;
 import io.quorate.omnipaxos.PaxosMessage.Promise;
+import io.quorate.spi.support.ReplicaLog;
 import io.quorate.spi.support.Window;
 import java.util.Optional;
 
@@ -26,6 +27,9 @@ final class Peer {
     private static final int MANY_MESSAGES = 128;
 
     private final NodeId id;
+    private final Portions syncs;
+    private final Portions chunks;
+    private final Portions accepts;
     private Stage stage = Stage.PREPARING;
     private Optional<Promise> promise = Optional.empty();
     /** The last index that the follower has accepted durably in this ballot. */
@@ -52,12 +56,27 @@ final class Peer {
     /** True if entries were sent since the last tick. */
     private boolean hasJustSent;
 
-    Peer(NodeId id) {
+    Peer(NodeId id, ReplicaLog log, OmniPaxosSettings settings) {
         this.id = id;
+        syncs = new Portions(log, settings);
+        chunks = new Portions(log, settings);
+        accepts = new Portions(log, settings);
     }
 
     NodeId id() {
         return id;
+    }
+
+    Portions syncs() {
+        return syncs;
+    }
+
+    Portions chunks() {
+        return chunks;
+    }
+
+    Portions accepts() {
+        return accepts;
     }
 
     Stage stage() {
@@ -166,6 +185,9 @@ final class Peer {
 
     /** Assumes that all messages in flight are lost. */
     void reconnected() {
+        syncs.reset();
+        chunks.reset();
+        accepts.reset();
         if (stage == Stage.REPLICATING) {
             earlierSent = Math.max(earlierSent, next - 1);
             rewind();

@@ -94,9 +94,10 @@ class RandomChangesTest {
                         .and(
                                 "PaxosFollower.java",
                                 "acceptor.decided(),\n                acceptor.learned(),\n"
-                                        + "                lacking ? EntryRange.EMPTY : from(base + 1));",
+                                        + "                lacking ? EntryRange.EMPTY : promises.next(base + 1, log.last()));",
                                 "Math.min(acceptor.decided(), mine.last()),"
-                                        + " Math.min(acceptor.learned(), mine.last()), from(base + 1).upTo(mine.last()));"));
+                                        + " Math.min(acceptor.learned(), mine.last()),"
+                                        + " promises.next(base + 1, log.last()).upTo(mine.last()));"));
     }
 
     private static Stream<Mutant> others() {
