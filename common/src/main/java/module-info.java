@@ -2,6 +2,7 @@
 open module io.quorate.common {
     requires transitive io.quorate.spi;
 
+    exports io.quorate.internal.flow;
     exports io.quorate.internal.format;
     exports io.quorate.internal.lanes;
     exports io.quorate.internal.messages;

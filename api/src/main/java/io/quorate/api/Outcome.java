@@ -51,7 +51,7 @@ public sealed interface Outcome<R> {
     }
 
     /**
-     * More commands wait than the cluster can apply before their deadline, or the limit on waiting bytes, reads or callbacks is
+     * More commands or reads wait than the cluster can answer before their deadline, or the limit on waiting bytes, reads or callbacks is
      * reached. The command was not proposed. Try again later, or send fewer commands.
      *
      * @param pendingBytes the bytes that wait at this moment. Where reads or callbacks are refused, both components are a

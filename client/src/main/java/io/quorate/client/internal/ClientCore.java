@@ -1,13 +1,17 @@
 package io.quorate.client.internal;
 
+import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.StartException;
+import io.quorate.internal.flow.AnswerTimes;
+import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.internal.messages.Retries;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.logging.GuardedLogger;
@@ -56,13 +60,13 @@ public final class ClientCore {
     final ClusterHistory history = new ClusterHistory(this::historyLost);
     /** The openings of sessions. They have their own turns, so that no flood of queries delays a renewal. */
     final RepeatedCalls openings = new RepeatedCalls(this);
-    /** The queries. */
-    final RepeatedCalls questions = new RepeatedCalls(this);
+
+    final Queries questions;
     /** The watches and subscriptions. */
     final RepeatedCalls waits = new RepeatedCalls(this);
 
-    final ImplicitSession commands = new ImplicitSession(this);
-    final RenewalSession renewals = new RenewalSession(this);
+    final ImplicitSession commands;
+    final RenewalSession renewals;
 
     private final ClientNetwork network;
     /** The sources with open calls. */
@@ -82,6 +86,9 @@ public final class ClientCore {
         this.formats = formats;
         this.setup = setup;
         this.network = network;
+        this.questions = new Queries(this);
+        this.commands = new ImplicitSession(this);
+        this.renewals = new RenewalSession(this);
         this.contact = new NodeContact(this, network, formats.shape());
         active.addAll(List.of(commands, renewals, openings, questions, waits));
     }
@@ -198,7 +205,12 @@ public final class ClientCore {
             return null;
         }
         RemoteCall renewal = link.hasRoomForCommand() && ready.contains(renewals) ? renewals.next() : null;
-        return renewal != null ? renewal : nextInTurn(link);
+        RemoteCall call = renewal != null ? renewal : nextInTurn(link);
+        if (call != null) {
+            long left = Math.max(0, call.due() - now - marginTicks());
+            link.tellTimeLeft((int) Math.min(left, RemoteRequest.Cancel.NO_DEADLINE), marginTicks() / 4);
+        }
+        return call;
     }
 
     private RemoteCall nextInTurn(NodeLink link) {
@@ -273,6 +285,22 @@ public final class ClientCore {
 
     int deadlineTicks() {
         return setup.deadlineTicks;
+    }
+
+    /** Returns the part of the deadline that is set aside for the way to the node and back. */
+    int marginTicks() {
+        return Backlog.margin(setup.deadlineTicks) + (int) Math.min(contact.roundTrip(), setup.deadlineTicks / 2);
+    }
+
+    /** Returns the time that a request must have left. Most of a long time is a wait at the node, which an urgent request skips. */
+    long needed(AnswerTimes times) {
+        return Math.max(
+                marginTicks(), Math.min(times.needed(now) + marginTicks(), Backlog.period(setup.deadlineTicks)));
+    }
+
+    /** Returns the outcome of a request that this client cannot send in time. */
+    <R> Outcome<R> overloaded() {
+        return new Outcome.Overloaded<>(pendingBytes, pendingBytes);
     }
 
     /** Returns the deadline as text. */

@@ -1,13 +1,17 @@
 package io.quorate.client.internal;
 
 import io.quorate.api.Command;
+import io.quorate.internal.flow.AnswerTimes;
+import io.quorate.internal.flow.Backlog;
+import io.quorate.internal.flow.SendWindow;
 import io.quorate.internal.format.AnswerReader;
-import io.quorate.internal.lanes.Backpressure;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -28,20 +32,22 @@ abstract class CommandStream implements CallSource {
     /** The least that a result counts for, because the cluster keeps more than its bytes. */
     private static final int LEAST_RESULT_BYTES = 256;
 
-    private static final int FIRST_WINDOW = 8;
+    /** The sequence of a command that gets one only when it is sent. */
+    static final long UNNUMBERED = Long.MAX_VALUE;
 
     /** A command without a final answer. */
     abstract class Entry<R> implements RemoteCall {
         private final Command<?, R> command;
         private final ByteBuffer bytes;
-        long sequence;
+        long sequence = UNNUMBERED;
         /** True if a request whose fate is unknown may have been applied, or may still be. */
         private boolean isUncertain;
 
         private boolean isUnderWay;
         private boolean isDone;
         private long sentAt;
-        boolean wasSent;
+        /** The bytes that were under way with it. */
+        private long together;
         /** Reads the result; null before it has arrived. */
         private AnswerReader reader;
         /** The reason of the last attempt without success. */
@@ -57,6 +63,10 @@ abstract class CommandStream implements CallSource {
 
         /** Tells the caller that this client has stopped trying. */
         abstract void giveUp(String reason);
+
+        boolean isDone() {
+            return isDone;
+        }
 
         boolean mayBeApplied() {
             return isUncertain || isUnderWay;
@@ -76,7 +86,8 @@ abstract class CommandStream implements CallSource {
             isUnderWay = true;
             underWay++;
             sentAt = core.now();
-            wasSent = true;
+            window.sent(type(), 1);
+            together = window.bytes().sent(size());
             long settled = first().sequence - 1;
             kept.sent(settled);
             return new RemoteRequest.Propose(id, session, sequence, settled, bytes);
@@ -89,19 +100,20 @@ abstract class CommandStream implements CallSource {
 
         @Override
         public void answered(RemoteAnswer answer) {
-            isUnderWay = false;
+            leaveWindow();
             heard();
             if (answer instanceof Value value) {
                 reader = core.contact.reader();
-                adapt(value.bytes());
-                NodeLink link = core.contact.open();
-                if (link != null) {
-                    pressure.besideLeases(link.hasLeases());
-                    pressure.answered(Backpressure.micros(core.now() - sentAt), link.takeWorkMicros(), underWay + 1);
-                }
+                measure(value.bytes());
             } else if (answer instanceof Failure failure) {
                 isUncertain |= failure.cause() == Cause.UNCERTAIN;
                 obstacle = failure.reason().isEmpty() ? obstacle : failure.reason();
+                if (failure.cause() == Cause.FAILED) {
+                    measure(0);
+                }
+            } else if (answer instanceof RemoteAnswer.Overloaded full && full.pending() == full.limit()) {
+                // The node has memory left, so it has found the time too short.
+                times.answered(core.now(), sentAt, Math.min(due() - sentAt, core.deadlineTicks()));
             }
             if (!isDone) {
                 judge(answer);
@@ -115,11 +127,39 @@ abstract class CommandStream implements CallSource {
 
         @Override
         public void lost() {
-            isUnderWay = false;
+            leaveWindow();
             isUncertain = true;
-            pressure.reroute();
+            window.bytes().reroute();
             repeat(0);
             returned();
+        }
+
+        private int size() {
+            return bytes.remaining() + RemoteLimits.OVERHEAD;
+        }
+
+        private double cost() {
+            return Math.max(window.cost(type()), window.bytes().cost(size()));
+        }
+
+        private void leaveWindow() {
+            isUnderWay = false;
+            window.ended(type(), 1);
+            window.bytes().ended(size());
+        }
+
+        private void measure(int resultBytes) {
+            long ticks = core.now() - sentAt;
+            times.answered(core.now(), sentAt, ticks);
+            core.contact.answeredAfter(ticks);
+            window.bytes().measured(together, Math.max(1, ticks * Ticks.MILLIS) * 1_000);
+            NodeLink link = core.contact.open();
+            long work = link == null ? 0 : link.takeWorkMicros();
+            window.besideLeases(link != null && link.hasLeases());
+            if (work > 0 || !isUncertain) { // A repeated command may only have fetched its result.
+                double memory = (double) keptBytes(resultBytes) / UNSETTLED_BYTES;
+                window.measured(type(), 1, Math.max(window.costOfWork(work), memory));
+            }
         }
 
         void finish() {
@@ -135,17 +175,18 @@ abstract class CommandStream implements CallSource {
     long nextSequence;
 
     final KeptResults kept = new KeptResults();
-    final Backpressure pressure = Backpressure.ofCommands();
+    final AnswerTimes times = new AnswerTimes();
+    /** The commands that were never sent. */
+    final Backlog<Entry<?>> backlog;
+
+    private final SendWindow window;
 
     /** The commands that were sent since the stream last went back, in order. Finished ones leave from the front. */
     private final Deque<Entry<?>> sent = new ArrayDeque<>();
-    /** The commands after them. */
+    /** The commands after them that must be sent again. */
     private final Deque<Entry<?>> unsent = new ArrayDeque<>();
 
     private int underWay;
-    /** The limit on {@link #underWay}. It grows with each small result. */
-    private int window = FIRST_WINDOW;
-
     private boolean mustGoBack;
     private long notBefore;
 
@@ -153,19 +194,28 @@ abstract class CommandStream implements CallSource {
         this.core = core;
         this.session = session;
         this.nextSequence = nextSequence;
+        this.window = new SendWindow(core.deadlineTicks(), 2 * SendWindow.SHARE_MICROS);
+        this.backlog = new Backlog<>(core.deadlineTicks(), Entry::cost);
     }
 
-    /** Adds a command whose memory is reserved. */
-    void add(Entry<?> entry) {
-        entry.sequence = nextSequence++;
-        unsent.add(entry);
+    /** Adds a command whose memory is reserved. Returns false if it has a deadline, and must end as overloaded. */
+    boolean add(Entry<?> entry) {
         core.ready(this);
+        return backlog.offer(entry);
     }
 
     /** Returns the first open command; null if there is none. */
     Entry<?> first() {
         Entry<?> first = firstOf(sent);
-        return first != null ? first : firstOf(unsent);
+        return first != null ? first : firstUnsent();
+    }
+
+    private Entry<?> firstUnsent() {
+        while (!backlog.isEmpty() && backlog.peek().isDone) {
+            backlog.remove();
+        }
+        Entry<?> first = firstOf(unsent);
+        return first != null ? first : backlog.peek();
     }
 
     private static Entry<?> firstOf(Deque<Entry<?>> entries) {
@@ -175,30 +225,14 @@ abstract class CommandStream implements CallSource {
         return entries.peek();
     }
 
-    /** False if the commands never wait for {@link Backpressure}, and are never refused by it. */
+    /** False if the commands never wait for the window, and are never shed. */
     boolean isPaced() {
         return true;
     }
 
-    /** Returns the number of commands that wait to be sent. */
-    int unsent() {
-        return unsent.size();
-    }
-
-    /** Returns the next command to send; null if there is none. */
-    Entry<?> firstUnsent() {
-        return firstOf(unsent);
-    }
-
-    /** Gives the commands that were never sent new sequences, from a first one on. */
-    void renumberUnsent(long first) {
-        nextSequence = first;
-        unsent.forEach(entry -> entry.sequence = nextSequence++);
-    }
-
     /** Returns all open commands, in order. */
     List<Entry<?>> open() {
-        return Stream.concat(sent.stream(), unsent.stream())
+        return Stream.concat(Stream.concat(sent.stream(), unsent.stream()), backlog.stream())
                 .filter(entry -> !entry.isDone)
                 .toList();
     }
@@ -221,10 +255,6 @@ abstract class CommandStream implements CallSource {
         repeat(isAhead ? 1 : ClientCore.RETRY_TICKS);
     }
 
-    private void adapt(int resultBytes) {
-        window = Math.max(1, Math.min(window + 1, UNSETTLED_BYTES / keptBytes(resultBytes)));
-    }
-
     /** Returns the memory for which a result counts until it is settled. */
     static int keptBytes(int resultBytes) {
         return Math.max(LEAST_RESULT_BYTES, resultBytes);
@@ -233,10 +263,13 @@ abstract class CommandStream implements CallSource {
     private void returned() {
         if (--underWay == 0) {
             quiet();
-        } else if (!unsent.isEmpty()) {
+        } else if (!unsent.isEmpty() || !backlog.isEmpty()) {
             core.ready(this);
         }
     }
+
+    /** Called before the open commands are sent again. */
+    void goesBack() {}
 
     /** Called for each answer. */
     void heard() {}
@@ -254,7 +287,7 @@ abstract class CommandStream implements CallSource {
 
     @Override
     public void tick() {
-        pressure.tick(isPaced() ? unsent.size() : 0);
+        window.tick();
         if (isQuiet() && (first() == null ? kept.idle(core.contact.serving()) : mustGoBack)) {
             core.ready(this);
         }
@@ -265,8 +298,11 @@ abstract class CommandStream implements CallSource {
         return first() == null ? kept.next(session, core.contact.serving()) : nextCommand();
     }
 
-    private boolean hasRoom() {
-        return underWay < window && (underWay < pressure.window() || !isPaced());
+    /** After a gap, a command would come too early, until all before it are settled. */
+    private boolean mayGo(Entry<?> next) {
+        long sequence = Math.min(next.sequence, nextSequence);
+        return (!isPaced() || window.hasRoom(next.type(), next.size()))
+                && (firstOf(sent) == null || sent.peekLast().sequence + 1 == sequence);
     }
 
     private RemoteCall nextCommand() {
@@ -278,13 +314,14 @@ abstract class CommandStream implements CallSource {
             while (!sent.isEmpty()) {
                 unsent.addFirst(sent.removeLast());
             }
+            goesBack();
         }
-        Entry<?> next = hasRoom() ? firstOf(unsent) : null;
-        // After a gap, a command would come too early, until all before it are settled.
-        if (next == null || (firstOf(sent) != null && sent.peekLast().sequence + 1 != next.sequence)) {
+        Entry<?> next = firstUnsent();
+        if (next == null || !mayGo(next)) {
             return null;
         }
-        sent.add(unsent.remove());
+        next.sequence = next.sequence == UNNUMBERED ? nextSequence++ : next.sequence;
+        sent.add(unsent.isEmpty() ? backlog.take() : unsent.remove());
         return next;
     }
 

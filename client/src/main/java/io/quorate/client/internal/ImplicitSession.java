@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 
 /**
  * The session behind {@code Client.propose}. It is borrowed for the first command, opened anew if the cluster has forgotten
- * it, and given back when the client is closed. Each command ends at its deadline.
+ * it, and given back when the client is closed. Each command ends at its deadline. It gets its sequence only when it is
+ * sent, so that shedding leaves no gap.
  */
 class ImplicitSession extends CommandStream {
     private boolean isOpening;
@@ -41,20 +42,17 @@ class ImplicitSession extends CommandStream {
         } else if (callbacks.isFull()) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(Callbacks.MOST_WAITING, Callbacks.MOST_WAITING));
-        } else if (pressure.refuses(unsent())) {
-            return CompletableFuture.completedFuture(overloaded());
         } else if (!core.reserve(bytes.length, memory())) {
             return CompletableFuture.completedFuture(
                     new Outcome.Overloaded<>(core.pendingBytes(), ClientCore.PENDING_BYTES));
         }
         Proposal<R> proposal = new Proposal<>(command, bytes, callbacks, isBound);
-        add(proposal);
+        if (!add(proposal)) {
+            proposal.finish();
+            return CompletableFuture.completedFuture(core.overloaded());
+        }
         openIfNeeded();
         return proposal.future;
-    }
-
-    private <R> Outcome<R> overloaded() {
-        return new Outcome.Overloaded<>(core.pendingBytes(), core.pendingBytes());
     }
 
     /** Returns the limit on the memory for all requests, up to which this session takes commands. */
@@ -78,7 +76,7 @@ class ImplicitSession extends CommandStream {
         session = number;
         nextSequence = next;
         kept.restart(next - 1);
-        open().forEach(entry -> entry.sequence = nextSequence++);
+        open().forEach(entry -> entry.sequence = UNNUMBERED);
         repeat(0);
         core.ready(this);
     }
@@ -136,36 +134,33 @@ class ImplicitSession extends CommandStream {
 
     @Override
     public void tick() {
-        shed();
-        for (Entry<?> oldest = first();
-                oldest instanceof Proposal<?> proposal && proposal.deadline <= core.now();
-                oldest = first()) {
-            String cause = proposal.obstacle.isEmpty() ? "" : "; the last answer was: " + proposal.obstacle;
-            abandon(
-                    proposal,
-                    Retries.mark("no decision within " + core.deadline() + "; " + core.contact.describe() + cause));
-            core.ready(this);
+        if (isPaced() && first() != null) {
+            boolean isSteady = times.areSteady(core.now());
+            long needed = core.contact.serving() == null ? 0 : core.needed(times);
+            backlog.shed(core.now(), needed, isSteady, late -> ((Proposal<?>) late).shed(isSteady));
+        }
+        for (Entry<?> oldest = first(); oldest != null && oldest.due() <= core.now(); oldest = first()) {
+            expire(oldest);
         }
         super.tick();
     }
 
-    /**
-     * Ends the commands that would get their answer too late. The later ones take their sequences, because a gap would have to wait for
-     * all commands under way. That is safe only for sequences that no node has seen.
-     */
-    private void shed() {
-        Entry<?> oldest = firstUnsent();
-        if (oldest == null || oldest.wasSent) {
-            return;
+    /** A command that the node refuses takes all later ones with it, so the stream begins again with one that has time to spare. */
+    @Override
+    void goesBack() {
+        boolean isSteady = times.areSteady(core.now());
+        while (isPaced()
+                && first() instanceof Proposal<?> oldest
+                && !oldest.mayBeApplied()
+                && oldest.due() <= core.now() + backlog.leastLeft(core.needed(times) + core.marginTicks())) {
+            oldest.shed(isSteady);
         }
-        long sequence = oldest.sequence;
-        while (firstUnsent() instanceof Proposal<?> next
-                && pressure.sheds(next.deadline - core.now(), core.deadlineTicks())) {
-            next.refuse(overloaded());
-        }
-        if (!oldest.equals(firstUnsent())) {
-            renumberUnsent(sequence);
-        }
+    }
+
+    private void expire(Entry<?> entry) {
+        String cause = entry.obstacle.isEmpty() ? "" : "; the last answer was: " + entry.obstacle;
+        abandon(entry, Retries.mark("no decision within " + core.deadline() + "; " + core.contact.describe() + cause));
+        core.ready(this);
     }
 
     private final class Proposal<R> extends Entry<R> {
@@ -210,8 +205,21 @@ class ImplicitSession extends CommandStream {
             }
         }
 
-        void refuse(Outcome<R> outcome) {
-            endWith(() -> outcome);
+        @Override
+        public long due() {
+            return deadline;
+        }
+
+        void shed(boolean isOverload) {
+            if (isDone()) {
+                return;
+            }
+            if (isOverload) {
+                Outcome<R> outcome = core.overloaded();
+                endWith(() -> outcome);
+            } else {
+                expire(this);
+            }
         }
 
         private void endWith(Supplier<Outcome<R>> outcome) {

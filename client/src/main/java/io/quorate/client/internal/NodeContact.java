@@ -58,6 +58,9 @@ final class NodeContact {
     /** The time of the next dial, or that at which the client leaves a node that does not serve. */
     private long due;
 
+    /** The time of the fastest answer on this connection, beginning with the welcome. */
+    private long roundTrip;
+
     private long servesSince;
     private long lastHeard;
     private long lastSent;
@@ -200,6 +203,14 @@ final class NodeContact {
         answerDue = isWelcome ? 0 : answerDue;
     }
 
+    long roundTrip() {
+        return roundTrip;
+    }
+
+    void answeredAfter(long ticks) {
+        roundTrip = Math.min(roundTrip, ticks);
+    }
+
     /** Notes that the node has answered a call. */
     void progressed() {
         lastProgress = core.now();
@@ -244,6 +255,7 @@ final class NodeContact {
         }
         core.history.meet(claim);
         isWelcome = true;
+        roundTrip = core.now() - lastSent;
         isDoubted = false;
         answerDue = 0;
         due = core.now() + ANSWER_TICKS;

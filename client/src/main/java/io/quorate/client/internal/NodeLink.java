@@ -25,7 +25,7 @@ public final class NodeLink {
     private static final int HEAD_BYTES = 64;
 
     /** A request under way. Only a command has a kind and a weight; the kind of other requests is null. */
-    private record Sent(RemoteCall call, int bytes, boolean waits, WideWindow.Kind kind, double weight, long at) {}
+    private record Sent(RemoteCall call, int bytes, boolean waits, NodeRoom.Kind kind, double weight, long at) {}
 
     private final String address;
     private final Duration patience;
@@ -49,8 +49,9 @@ public final class NodeLink {
     private long lastId = RemoteAnswer.UNASKED;
     private boolean hasLeases;
     private long workMicros;
+    private int toldTicksLeft = RemoteRequest.Cancel.NO_DEADLINE;
     private final OpenWork open = new OpenWork();
-    private final WideWindow window = new WideWindow(open);
+    private final NodeRoom room = new NodeRoom(open);
     private int waiting;
     private volatile boolean hasMore;
 
@@ -79,6 +80,14 @@ public final class NodeLink {
         outgoing.add(request);
     }
 
+    /** Tells the node how long the next request may take, unless it knows that within some ticks. */
+    void tellTimeLeft(int ticks, int precision) {
+        if (Math.abs(ticks - toldTicksLeft) > precision) {
+            toldTicksLeft = ticks;
+            tell(RemoteRequest.Cancel.after(ticks));
+        }
+    }
+
     /** Returns a number for a request. */
     long nextId() {
         return ++lastId;
@@ -86,7 +95,7 @@ public final class NodeLink {
 
     /** Advances time by one tick. Returns true if a request was added. */
     boolean tick() {
-        boolean asks = isNewer() && window.tick();
+        boolean asks = isNewer() && room.tick();
         if (asks) {
             tell(new RemoteRequest.Widen(nextId()));
         }
@@ -97,8 +106,8 @@ public final class NodeLink {
     void told(RemoteAnswer answer) {
         if (answer instanceof RemoteAnswer.InEra news) {
             era = news.era();
-        } else if (answer instanceof RemoteAnswer.Room room) {
-            window.granted(room.bytes());
+        } else if (answer instanceof RemoteAnswer.Room granted) {
+            room.granted(granted.bytes());
         } else if (answer instanceof RemoteAnswer.Load load) {
             workMicros += load.workMicros();
             hasLeases = load.hasLeases();
@@ -120,11 +129,11 @@ public final class NodeLink {
     /** True if a query or an opening of any size may be sent. */
     boolean hasRoomForWork() {
         return open.fitsEveryNode(RemoteLimits.CONTENT_BYTES)
-                || open.otherFits(RemoteLimits.CONTENT_BYTES, window.room());
+                || open.otherFits(RemoteLimits.CONTENT_BYTES, room.bytes());
     }
 
     boolean hasRoomForCommand() {
-        return open.fitsEveryNode(RemoteLimits.CONTENT_BYTES) || window.isOpen();
+        return open.fitsEveryNode(RemoteLimits.CONTENT_BYTES) || room.isOpen();
     }
 
     boolean hasRoomForWait() {
@@ -185,9 +194,9 @@ public final class NodeLink {
         RemoteCall call = outgoing.isEmpty() ? calls.get() : null;
         if (call != null) {
             RemoteRequest request = call.request(nextId());
-            WideWindow.Kind kind = request instanceof RemoteRequest.Propose ? window.kindOf(call.type()) : null;
-            double weight = kind == null ? 0 : window.sent(kind, request.bytes());
-            Sent one = new Sent(call, request.bytes(), request.waits(), kind, weight, window.now());
+            NodeRoom.Kind kind = request instanceof RemoteRequest.Propose ? room.kindOf(call.type()) : null;
+            double weight = kind == null ? 0 : room.sent(kind, request.bytes());
+            Sent one = new Sent(call, request.bytes(), request.waits(), kind, weight, room.now());
             sent.put(request.id(), one);
             count(one, 1);
             outgoing.add(request);
@@ -223,11 +232,11 @@ public final class NodeLink {
         count(one, -1);
         if (one.kind != null) {
             if (answer instanceof RemoteAnswer.Value value) {
-                window.applied(one.kind, one.bytes, one.at, value.bytes());
+                room.applied(one.kind, one.at, value.bytes());
             } else {
-                window.refused(one.kind);
+                room.refused(one.kind);
             }
-            window.returned(one.weight);
+            room.returned(one.weight);
         }
         return one.call;
     }

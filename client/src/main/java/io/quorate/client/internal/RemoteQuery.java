@@ -65,6 +65,8 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
     void judge(RemoteAnswer answer) {
         finish();
         if (answer instanceof Value value) {
+            core.contact.answeredAfter(core.now() - sentAt);
+            core.questions.times.answered(core.now(), sentAt, core.now() - sentAt);
             AnswerReader reader = core.contact.reader();
             complete(() -> new Outcome.Decided<>(value.index(), decode(reader, query, value)));
         } else if (answer instanceof RemoteAnswer.Overloaded full) {
@@ -73,6 +75,20 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
             Completions.fail(core.setup.callbacks(), future, failure.reason());
         } else {
             giveUp(answer instanceof Failure failure ? failure.reason() : "the node has sent a wrong answer");
+        }
+    }
+
+    @Override
+    public Class<?> type() {
+        return query.getClass();
+    }
+
+    /** Ends a query that was never sent, because its answer would come too late. */
+    void shed() {
+        if (isOpen()) {
+            finish();
+            Outcome<A> outcome = core.overloaded();
+            complete(() -> outcome);
         }
     }
 

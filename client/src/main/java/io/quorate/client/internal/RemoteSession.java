@@ -85,6 +85,7 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
             }
             Asked<R> asked = new Asked<>(command, bytes);
             core.activate(this, true);
+            asked.sequence = nextSequence++;
             add(asked);
             return asked.future;
         }

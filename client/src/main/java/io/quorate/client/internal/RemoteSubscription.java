@@ -53,8 +53,8 @@ final class RemoteSubscription extends RepeatedCalls.Repeated implements Subscri
 
     /** After a loss, only the last call of the subscriber is left. */
     @Override
-    void due() {
-        loss.ifPresentOrElse(reason -> run(() -> endBehind(0, reason)), super::due);
+    void send() {
+        loss.ifPresentOrElse(reason -> run(() -> endBehind(0, reason)), super::send);
     }
 
     @Override

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Calls that may be sent any number of times, in any order. Each one is repeated until it has a final answer. */
-final class RepeatedCalls implements CallSource {
+class RepeatedCalls implements CallSource {
     /** A call that is harmless to repeat. */
     abstract static class Repeated implements RemoteCall {
         final ClientCore core;
@@ -93,7 +93,7 @@ final class RepeatedCalls implements CallSource {
         /** Sends the request again, unless the call is finished. */
         final void repeat(int pauseTicks) {
             if (isOpen() && pauseTicks == 0) {
-                due();
+                send();
             } else if (isOpen()) {
                 notBefore = core.now() + pauseTicks;
                 owner.paused.add(this);
@@ -101,7 +101,7 @@ final class RepeatedCalls implements CallSource {
         }
 
         /** Lets the request leave with the next frame that has room. */
-        void due() {
+        void send() {
             owner.unsent.add(this);
             core.ready(owner);
         }
@@ -145,6 +145,11 @@ final class RepeatedCalls implements CallSource {
             deadline = core.now() + core.deadlineTicks();
         }
 
+        @Override
+        public long due() {
+            return deadline;
+        }
+
         void expire(String reason) {
             abandon(Retries.mark(reason));
         }
@@ -180,7 +185,12 @@ final class RepeatedCalls implements CallSource {
         if (call instanceof Timed) {
             timed.add(call);
         }
-        core.closed().ifPresentOrElse(call::abandon, () -> call.repeat(0));
+        core.closed().ifPresentOrElse(call::abandon, () -> begin(call));
+    }
+
+    /** Lets a new call wait for its first attempt. */
+    void begin(Repeated call) {
+        call.repeat(0);
     }
 
     @Override

@@ -8,11 +8,11 @@
  * <tr><td>{@code Obstacles}, {@code Homecoming}<td>know why none serves, and lead back to the given addresses
  * <tr><td>{@code ClusterHistory}<td>decides which cluster the client follows, and notices when that has lost history
  * <tr><td>{@code Claim}, {@code Succession}<td>tell if another cluster is a successor, and if the own one is gone
- * <tr><td>{@code NodeLink}, {@code WideWindow}<td>number the requests of one connection, and decide how many are under way
+ * <tr><td>{@code NodeLink}, {@code NodeRoom}<td>number the requests of one connection, and keep them within the memory of the node
  * <tr><td>{@code CommandStream}<td>sends the commands of a session in order, and repeats them
  * <tr><td>{@code ImplicitSession}, {@code RemoteSession}<td>the session behind {@code propose}, and those with tokens
  * <tr><td>{@code RenewalSession}<td>lets the renewals of leases pass all other requests
- * <tr><td>{@code RepeatedCalls}<td>repeats queries, watches, subscriptions and openings, which need no order
+ * <tr><td>{@code RepeatedCalls}, {@code Queries}<td>repeat queries, watches, subscriptions and openings, which need no order
  * </table>
  *
  * <p>Every command uses a session, also for the sake of order: after a move to another node, an old command may still wait

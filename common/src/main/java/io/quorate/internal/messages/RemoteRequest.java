@@ -76,6 +76,25 @@ public sealed interface RemoteRequest extends FramePart {
 
         /** Comes before the greeting, and says that the client reads a {@link RemoteAnswer.Descent}. Nodes before 0.4.0 ignore it. */
         public static final Cancel READS_DESCENT = new Cancel(Long.MAX_VALUE);
+
+        /** The time left of requests without a deadline. */
+        public static final int NO_DEADLINE = Integer.MAX_VALUE;
+
+        /**
+         * Says that the client waits for each of the following requests for so many ticks from its arrival. No request has such a
+         * number, so nodes before 0.5.0 ignore it.
+         */
+        public static Cancel after(int ticksLeft) {
+            return new Cancel(Long.MAX_VALUE - 1 - ticksLeft);
+        }
+
+        public boolean tellsTimeLeft() {
+            return id < Long.MAX_VALUE && id >= after(NO_DEADLINE).id;
+        }
+
+        public int ticksLeft() {
+            return (int) (Long.MAX_VALUE - 1 - id);
+        }
     }
 
     // Only for a node that has sent a RemoteAnswer.Ancestry. An earlier one would dismiss the client.

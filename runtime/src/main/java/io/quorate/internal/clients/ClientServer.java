@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Admits remote clients, reads their frames, and tells them how this node stands. Thread-safe. */
@@ -48,7 +47,6 @@ public final class ClientServer implements Reception, Component {
     private final Supplier<ReplicaStatus> status;
     private final Supplier<Optional<Configuration>> genesis;
     private final RequestHandler handler;
-    private final BooleanSupplier hasLeases;
     private final Map<String, Rights> rights = new HashMap<>();
     private final String types;
     private final int typesChecksum;
@@ -74,7 +72,6 @@ public final class ClientServer implements Reception, Component {
      * Creates a server without clients.
      *
      * @param genesis returns the first configuration of the cluster, once it is known; called on the loop
-     * @param hasLeases true if anybody holds a lease, which clients learn with their answers; called on any thread
      */
     public ClientServer(
             ReplicaSettings replica,
@@ -82,15 +79,13 @@ public final class ClientServer implements Reception, Component {
             Lanes lanes,
             Supplier<ReplicaStatus> status,
             Supplier<Optional<Configuration>> genesis,
-            RequestHandler handler,
-            BooleanSupplier hasLeases) {
+            RequestHandler handler) {
         this.cluster = replica.initialCluster().cluster();
         this.settings = replica.clients();
         this.lanes = lanes;
         this.status = status;
         this.genesis = genesis;
         this.handler = handler;
-        this.hasLeases = hasLeases;
         this.budgetBytes = replica.limits().pendingBytes() / 2;
         if (!settings.allowed().isEmpty()) {
             RightNames names = new RightNames(machine);
@@ -175,6 +170,7 @@ public final class ClientServer implements Reception, Component {
 
     private void read(RemoteCaller caller, ByteBuffer frame) {
         List<Runnable> admitted = new ArrayList<>();
+        caller.frameArrives(handler.ticks());
         try {
             int pings = 0;
             for (FramePart part : ClientFrame.read(frame)) {
@@ -205,7 +201,9 @@ public final class ClientServer implements Reception, Component {
         } else if (request.equals(RemoteRequest.Cancel.NEWER_CLIENT)) {
             caller.noteNewer(handler::newestEra);
         } else if (request.equals(RemoteRequest.Cancel.READS_DESCENT)) {
-            caller.noteReadsDescent(hasLeases);
+            caller.noteReadsDescent();
+        } else if (request instanceof RemoteRequest.Cancel cancel && cancel.tellsTimeLeft()) {
+            caller.noteTimeLeft(cancel.ticksLeft());
         } else if (request instanceof RemoteRequest.Cancel) {
             caller.cancel(id -> id == request.id()).forEach(ticket -> work.add(() -> handler.cancel(ticket)));
         } else {

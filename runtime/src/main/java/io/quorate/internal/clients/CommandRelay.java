@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * Checks the commands of remote clients, and proposes them. A run stays together, except where a command is refused, needs
+ * Checks the commands of remote clients, and proposes them. A run stays together, except where a command is refused, has another class, needs
  * another version of the application, or gets other bytes. Runs on the applier's lane.
  *
  * @param flushSoon sends the answers that do not come from a batch of the applier
@@ -33,6 +33,8 @@ record CommandRelay(NodeId self, RequestGuard guard, Proposals proposals, Runnab
         /** The version that the checked commands from there on need. */
         private int version;
 
+        private Class<?> kind = Command.class;
+
         Pass(RemoteCaller.Commands admitted) {
             this.admitted = admitted;
             this.run = admitted.run;
@@ -47,10 +49,11 @@ record CommandRelay(NodeId self, RequestGuard guard, Proposals proposals, Runnab
         }
 
         private void check(int position) {
+            Command<?, ?> command;
             int needed;
             Optional<byte[]> other;
             try {
-                Command<?, ?> command = guard.command(run, position, view, admitted.rights());
+                command = guard.command(run, position, view, admitted.rights());
                 other = guard.otherBytes(command, run.command(position, view));
                 needed = guard.commands().version(command);
             } catch (Throwable e) {
@@ -60,9 +63,10 @@ record CommandRelay(NodeId self, RequestGuard guard, Proposals proposals, Runnab
                 flushSoon.run();
                 return;
             }
-            if (needed != version || other.isPresent()) {
+            if (needed != version || command.getClass() != kind || other.isPresent()) {
                 proposeBefore(position);
                 version = needed;
+                kind = command.getClass();
             }
             if (other.isPresent()) {
                 propose(run.replaced(position, other.get()));
@@ -76,7 +80,8 @@ record CommandRelay(NodeId self, RequestGuard guard, Proposals proposals, Runnab
         }
 
         private void propose(CommandRun next) {
-            proposals.offer(new RelayedCommands(next, version, new Replies(admitted, from, flushSoon)));
+            proposals.offer(
+                    new RelayedCommands(next, kind, version, admitted.due, new Replies(admitted, from, flushSoon)));
             from += next.count();
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.internal.clients;
 
 import io.quorate.api.Outcome;
 import io.quorate.internal.clients.RightNames.Rights;
+import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.messages.Era;
 import io.quorate.internal.messages.OpenWork;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
@@ -41,6 +41,7 @@ final class RemoteCaller {
     /** An admitted request other than a command. It counts against the limits until it is answered, also if the client has left. */
     final class Ticket {
         final RemoteRequest request;
+        final long due = due();
         /** Gets the answer of a waiting request; null for other requests. Completing it ends the wait. */
         final CompletableFuture<RemoteAnswer> wait;
 
@@ -75,6 +76,7 @@ final class RemoteCaller {
     /** Admitted commands. Each must get exactly one answer. Their memory counts until the last one, because they share a frame. */
     final class Commands {
         final CommandRun run;
+        final long due = due();
         private int unanswered;
 
         private Commands(CommandRun run) {
@@ -144,9 +146,9 @@ final class RemoteCaller {
     /** Returns the newest era; empty for a client of 0.2.0, which cannot read one. */
     private Optional<Supplier<Era>> eras = Optional.empty();
 
-    /** Tells if leases are in use; empty for a client that cannot read a {@link RemoteAnswer.Load}. */
-    private Optional<BooleanSupplier> hasLeases = Optional.empty();
-
+    private boolean readsLoad;
+    private int ticksLeft = RemoteRequest.Cancel.NO_DEADLINE;
+    private long frameArrivedAt;
     private long untoldWorkMicros;
     private Era toldEra = Era.UNKNOWN;
     private boolean isGreeted;
@@ -176,9 +178,22 @@ final class RemoteCaller {
     }
 
     /** Notes that the client reads the answers of 0.4.0. */
-    synchronized void noteReadsDescent(BooleanSupplier leases) {
+    synchronized void noteReadsDescent() {
         awaitsDescent = true;
-        hasLeases = Optional.of(leases);
+        readsLoad = true;
+    }
+
+    synchronized void frameArrives(long ticks) {
+        frameArrivedAt = ticks;
+    }
+
+    synchronized void noteTimeLeft(int ticks) {
+        ticksLeft = ticks;
+    }
+
+    /** Returns the time until which the client waits for the request that is being read. */
+    private long due() {
+        return ticksLeft == RemoteRequest.Cancel.NO_DEADLINE ? Backlog.NEVER : frameArrivedAt + ticksLeft;
     }
 
     synchronized boolean isNewer() {
@@ -305,9 +320,8 @@ final class RemoteCaller {
     }
 
     private void tellLoad() {
-        if (hasLeases.isPresent() && answers.size() < MOST_ANSWERS / 4) {
-            send(new RemoteAnswer.Load(
-                    RemoteAnswer.UNASKED, untoldWorkMicros, hasLeases.get().getAsBoolean()));
+        if (readsLoad && answers.size() < MOST_ANSWERS / 4) {
+            send(new RemoteAnswer.Load(RemoteAnswer.UNASKED, untoldWorkMicros, false));
             untoldWorkMicros = 0;
         }
     }

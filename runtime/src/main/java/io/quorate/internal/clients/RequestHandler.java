@@ -94,6 +94,11 @@ public final class RequestHandler {
         return state.freeSessionBytes();
     }
 
+    /** Returns the present time, for the deadlines of clients. Any thread may call this. */
+    long ticks() {
+        return requests.proposals().open().counters().ticks();
+    }
+
     /** Begins a request. Nothing that it contains can make this method throw. */
     void handle(Ticket ticket) {
         try {
@@ -242,20 +247,22 @@ public final class RequestHandler {
      */
     private void read(Ticket ticket, long enough, Runnable fromState) {
         long id = ticket.request.id();
-        if (status.get().canServe() && !schema.isHolding() && state.applied() >= enough) {
+        PendingRead<Void> read = new PendingRead<>(ticket.caller(), ticket.due, () -> {
+            ticket.hasBegun = true;
             fromState.run();
+            return new Outcome.Decided<>(0, null);
+        });
+        CompletionStage<Outcome<Void>> end = read.outcome();
+        end.whenComplete((outcome, thrown) -> {
+            if (thrown != null) {
+                answer(ticket, Answers.refused(id, settings.node(), thrown));
+            } else if (!ticket.hasBegun) {
+                answer(ticket, Answers.undecided(id, outcome, false));
+            }
+        });
+        if (status.get().canServe() && !schema.isHolding() && state.applied() >= enough) {
+            requests.reads().addOnLane(read);
         } else if (requests.reads().admit()) {
-            PendingRead<Void> read = new PendingRead<>(() -> {
-                ticket.hasBegun = true;
-                fromState.run();
-                return new Outcome.Decided<>(0, null);
-            });
-            CompletionStage<Outcome<Void>> end = read.outcome();
-            end.thenAccept(outcome -> {
-                if (!ticket.hasBegun) {
-                    answer(ticket, Answers.undecided(id, outcome, false));
-                }
-            });
             loop.execute(() -> requests.reads().add(read));
         } else {
             long most = settings.limits().waitingReads();

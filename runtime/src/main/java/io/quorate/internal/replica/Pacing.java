@@ -178,7 +178,7 @@ final class Pacing implements Component {
         tasks.wakeLoopWhenDone(isQuiet
                 || feeder.hasMoreWork()
                 || timers.areFiring()
-                || requests.proposals().kept() > 0
+                || requests.proposals().keepsAny()
                 || hasReadsOrSubscriptions()
                 || arrived.isGathering());
     }

@@ -2,6 +2,7 @@ package io.quorate.internal.request;
 
 import io.quorate.api.DurationHistogram;
 import io.quorate.api.Outcome;
+import io.quorate.spi.support.Ticks;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,6 +36,11 @@ public final class CommandCounters {
     /** Returns a time in microseconds, of which only differences count. Any thread may call this. */
     public int micros() {
         return (int) TimeUnit.NANOSECONDS.toMicros(clock.getAsLong());
+    }
+
+    /** Returns the same time in ticks. Unlike those of the loop, they also pass while the loop sleeps. */
+    public long ticks() {
+        return TimeUnit.NANOSECONDS.toMillis(clock.getAsLong()) / Ticks.MILLIS;
     }
 
     /** Notes that a command is applied. */

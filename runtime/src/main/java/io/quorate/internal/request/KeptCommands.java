@@ -1,191 +1,225 @@
 package io.quorate.internal.request;
 
 import io.quorate.api.Outcome;
-import io.quorate.internal.lanes.Backpressure;
-import io.quorate.spi.support.Ticks;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.quorate.internal.flow.Backlog;
+import io.quorate.internal.flow.FairQueue;
+import io.quorate.internal.flow.SendWindow;
+import io.quorate.internal.flow.StandingQueue;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Queue;
-import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Keeps the commands of this replica's own callers until {@link Backpressure} lets them go. They have no sequence yet, so renewals and
- * the commands of remote clients pass them. Owned by the loop.
+ * Keeps commands until the window of this node has room. The callers of the replica are one source, and so are its sessions, and each
+ * session of a remote client. The commands have no sequence yet, so renewals pass them. Owned by the loop.
+ *
+ * @see io.quorate.internal.flow
  */
 final class KeptCommands {
-    private static final int SECOND_TICKS = Ticks.ofMillis(1_000);
+    /** Commands that must keep their order. */
+    final class Source extends FairQueue.Source {
+        private final Backlog<Pending> backlog = new Backlog<>(deadlineTicks, this::costInBacklog);
+        /** The mean cost of its recent commands; negative before the first one. Those of others may differ in the same class. */
+        private double recentCost = -1;
 
-    final Backpressure pressure = Backpressure.ofCommands();
+        /** True from the refusal of a remote command until its client begins again. The commands between would come too early. */
+        private boolean hasGap;
+
+        private long usedAt;
+
+        void measured(double cost) {
+            recentCost = recentCost < 0 ? cost : (recentCost + cost) / 2;
+        }
+
+        private double costInBacklog(Pending commands) {
+            return costOfOne(commands, window.cost(commands.kind));
+        }
+
+        private double costOfTurn(Pending commands) {
+            return costOfOne(commands, recentCost < 0 ? window.cost(commands.kind) : recentCost);
+        }
+    }
+
     private final OpenCommands open;
+    private final CommandsUnderWay underWay;
+    private final SendWindow window;
     private final int deadlineTicks;
-    private final BooleanSupplier hasLeases;
-    private final Deque<Pending> kept = new ArrayDeque<>();
-    /** The recent commands of each class that have found the window full. The numbers halve each second. */
-    private final Map<Class<?>, Integer> counts = new HashMap<>();
+    private final Function<Pending, Outcome<Object>> expired;
+    private final FairQueue<Source> turns = new FairQueue<>();
+    private final StandingQueue standing;
+    private final Source local;
+    private final Source localSessions;
+    private final Map<Long, Source> sessions = new HashMap<>();
+    private long now;
 
-    /** The commands that were let go, until all before them have an outcome, too. */
-    private final Queue<Pending> underWay = new ArrayDeque<>();
-
-    /**
-     * The commands that have missed their deadline in the log. They still count against the window. Otherwise each would let another
-     * one go just before its deadline, and all the excess would enter the log.
-     */
-    private final Queue<Pending> late = new ArrayDeque<>();
-
-    /** The time of the last answer, in microseconds. */
-    private int answeredAt;
-
-    KeptCommands(OpenCommands open, int deadlineTicks, BooleanSupplier hasLeases) {
+    KeptCommands(
+            OpenCommands open,
+            CommandsUnderWay underWay,
+            int deadlineTicks,
+            Function<Pending, Outcome<Object>> expired) {
         this.open = open;
+        this.underWay = underWay;
+        this.window = underWay.window;
         this.deadlineTicks = deadlineTicks;
-        this.hasLeases = hasLeases;
+        this.expired = expired;
+        this.standing = new StandingQueue(deadlineTicks);
+        this.local = new Source();
+        this.localSessions = new Source();
     }
 
-    /** Any thread may call this, and gets a recent number. */
-    int size() {
-        return kept.size();
+    /** Returns the commands of the replica's own callers. Any thread may call this, and gets a recent number. */
+    int ofLocalCallers() {
+        return local.backlog.size() + localSessions.backlog.size();
     }
 
-    void add(Pending command) {
-        if (kept.isEmpty() && hasRoom()) {
-            letGo(command, command.began);
+    boolean isEmpty() {
+        return turns.isEmpty();
+    }
+
+    void add(Pending commands) {
+        if (!(commands instanceof RelayedCommands relayed)) {
+            add(commands.isOfSession() ? localSessions : local, commands);
             return;
         }
-        counts.merge(command.kind, 1, Integer::sum);
-        if (pressure.refuses(kept.size()) && isHeavy(command)) {
-            open.end(command, 0, overloaded());
+        Source source = sessions.computeIfAbsent(relayed.session(), session -> new Source());
+        source.usedAt = now;
+        source.hasGap &= !relayed.followsSettled();
+        relayed.shiftDue(now - open.counters().ticks());
+        if (source.hasGap) {
+            handBack(relayed);
+        } else if (relayed.isRenewal() && source.backlog.isEmpty()) {
+            open.add(relayed);
         } else {
-            kept.add(command);
+            add(source, relayed);
         }
     }
 
-    /** Callers of one replica differ only in the classes of their commands. A rare class keeps its place, and so does a session. */
-    private boolean isHeavy(Pending command) {
-        return !command.isOfSession()
-                && counts.values().stream().allMatch(count -> count <= counts.getOrDefault(command.kind, 0));
+    private void add(Source source, Pending commands) {
+        commands.source = source;
+        // A remote command may have waited for long before it came here.
+        boolean isLate = commands.due() <= now + source.backlog.leastLeft(underWay.needed(now));
+        if (!isLate && turns.isEmpty() && commands.count() == 1 && underWay.hasRoom(commands)) {
+            underWay.add(commands, now);
+        } else if (source.backlog.offer(commands)) {
+            if (isLate) {
+                shed(source);
+            }
+            awaitTurn(source);
+        } else {
+            end(commands, overloaded());
+        }
+    }
+
+    private void awaitTurn(Source source) {
+        Pending next = source.backlog.peek();
+        if (next != null) {
+            turns.add(source, source.costOfTurn(next), Math.min(next.due(), next.deadline));
+        }
+    }
+
+    /** Returns the larger of the two parts of the window that a command fills. */
+    private double costOfOne(Pending commands, double work) {
+        return Math.max(work, window.bytes().cost(commands.bytesEach()));
     }
 
     /** Lets go as many commands as the window has room for. */
-    void release(long now) {
-        noteLateResults();
-        long first = underWay.isEmpty() ? 0 : open.first();
-        if (kept.isEmpty() && !hasEndedBefore(first)) {
-            return;
-        }
-        int micros = open.counters().micros();
-        int before = underWay.size();
-        while (hasEndedBefore(first)) {
-            Pending ended = underWay.remove();
-            if (ended.exposed && ended.deadline > now) {
-                long took = Integer.toUnsignedLong(micros - ended.released);
-                long sinceLast = Integer.toUnsignedLong(micros - answeredAt);
-                answered(took, ended.hasFailed ? Math.min(took, sinceLast) : ended.workMicros, before);
-                answeredAt = micros;
+    void release() {
+        while (!turns.isEmpty()) {
+            Source source = turns.peek();
+            Pending next = source.backlog.peek();
+            if (next != null && !underWay.hasRoom(next)) {
+                return;
             }
-        }
-        while (!kept.isEmpty() && hasRoom()) {
-            letGo(kept.remove(), micros);
-        }
-    }
-
-    private void answered(long micros, long workMicros, int together) {
-        pressure.besideLeases(hasLeases.getAsBoolean());
-        pressure.answered(micros, workMicros, together);
-    }
-
-    private boolean hasRoom() {
-        return underWay.size() + late.size() < pressure.window();
-    }
-
-    private void noteLateResults() {
-        if (late.isEmpty()) {
-            return;
-        }
-        long reached = open.reached();
-        while (!late.isEmpty() && late.peek().sequence <= reached) {
-            Pending applied = removeLate();
-            long took = Integer.toUnsignedLong(open.counters().micros() - applied.released);
-            answered(took, applied.workMicros, underWay.size() + late.size() + 1);
+            turns.served(next == null ? 0 : letGo(source, next));
+            awaitTurn(source);
         }
     }
 
-    private Pending removeLate() {
-        open.unwatch(late.peek());
-        return late.remove();
-    }
-
-    /** Frees the places of the commands that have missed their deadline, because they may be lost. Nobody sends them again. */
-    void forgetLate() {
-        while (!late.isEmpty()) {
-            removeLate();
+    /** Lets commands go out of turn, because they would wait for room that they do not need. */
+    private void releaseLight(Source source) {
+        for (Pending next = source.backlog.peek();
+                next != null && window.isLight(next.kind, next.bytesEach()) && underWay.hasRoom(next);
+                next = source.backlog.peek()) {
+            letGo(source, next);
         }
     }
 
-    private boolean hasEndedBefore(long firstOpen) {
-        return !underWay.isEmpty() && underWay.peek().sequence < firstOpen;
-    }
-
-    private void letGo(Pending command, int micros) {
-        command.released = micros;
-        open.add(command);
-        underWay.add(command);
+    /** Returns the cost of the commands that have gone. */
+    private double letGo(Source source, Pending next) {
+        int most = next.count() == 1 ? 1 : window.batch(next.kind, next.bytesEach());
+        Pending going = next instanceof RelayedCommands relayed && most < next.count()
+                ? relayed.splitOff(most)
+                : source.backlog.take();
+        underWay.add(going, now);
+        return going.count() * source.costOfTurn(going);
     }
 
     /** Lets all commands go, because they are about to end. */
     void releaseAll() {
-        while (!kept.isEmpty()) {
-            open.add(kept.remove());
-        }
-    }
-
-    /**
-     * Ends the commands that have waited too long.
-     *
-     * @param sent the last sequence that the present leader may have in its log
-     */
-    void tick(long now, long sent, Function<Pending, Outcome<Object>> expired) {
-        pressure.tick(kept.size());
-        if (now % SECOND_TICKS == 0) {
-            counts.replaceAll((kind, count) -> count / 2);
-        }
-        while (!kept.isEmpty() && kept.peek().deadline <= now) {
-            open.end(kept.peek(), 0, expired.apply(kept.remove()));
-        }
-        if (!kept.isEmpty()) {
-            shed(now);
-        }
-        expireUnderWay(now, sent, expired);
-    }
-
-    /** Commands with later deadlines may have passed these. */
-    private void expireUnderWay(long now, long sent, Function<Pending, Outcome<Object>> expired) {
-        while (!underWay.isEmpty() && underWay.peek().deadline <= now) {
-            Pending command = underWay.remove();
-            if (command.sequence <= sent && open.get(command.sequence) != null) {
-                open.watch(command);
-                late.add(command);
-            }
-            open.settle(command.sequence, expired.apply(command));
-        }
-        // The window must open again even if a command was lost unnoticed.
-        while (!late.isEmpty() && late.peek().deadline + deadlineTicks <= now) {
-            removeLate();
-        }
-    }
-
-    private void shed(long now) {
-        Deque<Pending> spared = new ArrayDeque<>();
-        while (!kept.isEmpty() && pressure.sheds(kept.peek().deadline - now, deadlineTicks)) {
-            if (isHeavy(kept.peek())) {
-                open.end(kept.remove(), 0, overloaded());
-            } else {
-                spared.push(kept.remove());
+        for (; !turns.isEmpty(); turns.served(0)) {
+            for (Backlog<Pending> backlog = turns.peek().backlog; !backlog.isEmpty(); ) {
+                open.add(backlog.remove());
             }
         }
-        spared.forEach(kept::push);
+    }
+
+    /** Ends the commands that cannot be answered in time. */
+    void tick(long time) {
+        now = time;
+        if (!turns.isEmpty()) {
+            for (Source source : turns.all()) {
+                shed(source);
+                releaseLight(source);
+            }
+        }
+        if (now % deadlineTicks == 0) {
+            sessions.values().removeIf(source -> source.backlog.isEmpty() && source.usedAt + deadlineTicks < now);
+        }
+    }
+
+    private void shed(Source source) {
+        Backlog<Pending> backlog = source.backlog;
+        int before = backlog.size();
+        if (before == 0) {
+            return;
+        }
+        long needed = backlog.leastLeft(underWay.needed(now));
+        shedLate(source, needed);
+        // Sessions repeat what this node cannot answer within its own deadline.
+        long limit = source.equals(local) ? now : now + needed;
+        while (!backlog.isEmpty() && backlog.peek().deadline <= limit) {
+            end(backlog.peek(), expired.apply(backlog.remove()));
+        }
+        if (backlog.size() < before && !source.equals(local) && !source.equals(localSessions)) {
+            source.hasGap = true;
+            while (!backlog.isEmpty()) {
+                handBack(backlog.remove());
+            }
+        }
+    }
+
+    private void shedLate(Source source, long needed) {
+        Backlog<Pending> backlog = source.backlog;
+        Pending oldest = backlog.peek();
+        boolean isSteady = underWay.times.areSteady(now);
+        Consumer<Pending> refuse = late -> end(late, isSteady ? overloaded() : expired.apply(late));
+        backlog.besideRivals(turns.size() > 1);
+        if (isSteady && standing.cuts(now, now + deadlineTicks - oldest.deadline, oldest.due() <= now + needed)) {
+            backlog.cut(now, refuse);
+        } else { // A remote client keeps its own backlog short.
+            backlog.shed(now, needed, isSteady && source.equals(local), refuse);
+        }
+    }
+
+    private void handBack(Pending commands) {
+        end(commands, Outcome.Dropped.retryable("an earlier command of this client could not be answered in time"));
+    }
+
+    private void end(Pending commands, Outcome<Object> outcome) {
+        for (int position = 0; position < commands.count(); position++) {
+            open.end(commands, position, outcome);
+        }
     }
 
     private Outcome<Object> overloaded() {

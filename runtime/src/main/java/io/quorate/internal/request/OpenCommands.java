@@ -8,10 +8,10 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 
 /**
  * Stores the commands that have a sequence and no outcome yet, and gives the clients their outcomes. The applier
@@ -115,9 +115,6 @@ public final class OpenCommands {
      * @param result the result of the state machine, or the {@link CommandFailure} of a skipped command
      */
     public void applied(long sequence, long index, Object result) {
-        if (result instanceof CommandFailure) {
-            Optional.ofNullable(get(sequence)).ifPresent(failed -> failed.hasFailed = true);
-        }
         Pending command = decided(sequence, index);
         if (command instanceof PendingCommand single && result instanceof CommandFailure failure) {
             single.future.fail(failure.exception());
@@ -133,7 +130,8 @@ public final class OpenCommands {
             command = watched.get(sequence);
         }
         if (command != null) {
-            command.workMicros += micros;
+            command.workMicros = (int) Math.min(Integer.MAX_VALUE, command.workMicros + micros);
+            command.executed++;
         }
     }
 
@@ -147,11 +145,11 @@ public final class OpenCommands {
 
     /** Notes the work of a command also after its end, until {@link #unwatch}. */
     synchronized void watch(Pending command) {
-        watched.put(command.sequence, command);
+        LongStream.rangeClosed(command.sequence, command.lastSequence()).forEach(at -> watched.put(at, command));
     }
 
     synchronized void unwatch(Pending command) {
-        watched.remove(command.sequence);
+        LongStream.rangeClosed(command.sequence, command.lastSequence()).forEach(watched::remove);
     }
 
     /** Ends a command that the leader has refused. It has no effect, and may be repeated. Called on the applier's lane. */

@@ -1,6 +1,7 @@
 package io.quorate.internal.request;
 
 import io.quorate.api.Outcome;
+import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.session.SessionVerdict;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Origin;
@@ -9,7 +10,7 @@ import io.quorate.spi.Origin;
  * One or more commands without an outcome, on the replica where they were proposed. They have consecutive sequences, and each
  * one ends exactly once.
  */
-abstract class Pending {
+abstract class Pending implements Backlog.Request {
     /** The approximate memory of a pending command in addition to its payload. */
     static final int OVERHEAD = 128;
 
@@ -22,16 +23,22 @@ abstract class Pending {
     /** The time of the proposal, from {@link CommandCounters#began}. */
     int began;
 
-    /** False if it need not wait for {@link KeptCommands}: a renewal, or a request of a remote client or of the runtime. */
+    /** False if it need not wait for {@link KeptCommands}: a renewal, or a request of the runtime. */
     boolean isPaced;
     /** The class of the application's command, if that is known. */
     Class<?> kind = Pending.class;
-    /** The time at which it has left them. */
-    int released;
+    /** Null unless it is paced. */
+    KeptCommands.Source source;
+
+    /** The time for which it was kept. */
+    int keptTicks;
     /** The time for which the state machine has worked on the commands. The applier's lane adds to it while they are open. */
-    long workMicros;
-    /** True if the command has failed alone. Its verdict and the undo then count as its work. */
-    boolean hasFailed;
+    int workMicros;
+    /** The commands that the state machine has run. A repeated or refused one says nothing about their cost. */
+    int executed;
+
+    /** True while it is awaited although it has missed its deadline. */
+    boolean isLate;
 
     long deadline;
     /** The position of the first command among those of this replica. The loop assigns it. */
@@ -42,6 +49,24 @@ abstract class Pending {
     }
 
     abstract int count();
+
+    final long bytesEach() {
+        return bytes() / count();
+    }
+
+    final long lastSequence() {
+        return sequence + count() - 1;
+    }
+
+    @Override
+    public long due() {
+        return deadline;
+    }
+
+    @Override
+    public final Class<?> type() {
+        return kind;
+    }
 
     /** Returns the memory of all commands. */
     abstract long bytes();

@@ -2,6 +2,7 @@ package io.quorate.internal.request;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.internal.flow.Backlog;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -11,17 +12,45 @@ import java.util.function.Supplier;
  *
  * @param <R> the type of results
  */
-public final class PendingRead<R> {
+public final class PendingRead<R> implements Backlog.Request {
+    /** The due time of a local read, until {@link Reads} sets it. */
+    static final long AT_DEADLINE = Long.MIN_VALUE;
+
+    /** The reads of one source wait in one queue. */
+    final Object source;
+
+    long due;
+    long waitsSince;
+    /** Called once when the read leaves the applier's lane. */
+    Runnable leaves = () -> {};
+
     private final Supplier<Outcome<R>> query;
     private final CompletableFuture<Outcome<R>> outcome = new CompletableFuture<>();
 
     /**
-     * Creates a read.
+     * Creates a read of a local caller.
      *
      * @param query asks the state machine; called on the applier's lane, at most once
      */
-    public PendingRead(Supplier<Outcome<R>> query) {
+    public PendingRead(Class<?> question, Supplier<Outcome<R>> query) {
+        this(question, AT_DEADLINE, query);
+    }
+
+    /** Creates a read of a remote client, which waits until a time in {@link CommandCounters#ticks}. */
+    public PendingRead(Object client, long due, Supplier<Outcome<R>> query) {
+        this.source = client;
+        this.due = due;
         this.query = query;
+    }
+
+    @Override
+    public long due() {
+        return due;
+    }
+
+    @Override
+    public Class<?> type() {
+        return PendingRead.class;
     }
 
     public CompletableFuture<Outcome<R>> outcome() {
@@ -31,14 +60,29 @@ public final class PendingRead<R> {
     /**
      * Runs the read on the state machine. An exception reaches only the client of this read. Later reads and the lane of
      * the applier continue.
+     *
+     * @return false if the read had ended already
      */
-    void serve() {
-        if (!outcome.isDone()) {
-            try {
-                outcome.complete(query.get());
-            } catch (Throwable e) {
-                outcome.completeExceptionally(e);
-            }
+    boolean serve() {
+        leaves.run();
+        if (outcome.isDone()) {
+            return false;
+        }
+        try {
+            outcome.complete(query.get());
+        } catch (Throwable e) {
+            outcome.completeExceptionally(e);
+        }
+        return true;
+    }
+
+    /** Ends the read on the applier's lane, because its answer would come too late. */
+    void shed(boolean isOverload, int waiting) {
+        leaves.run();
+        if (isOverload) {
+            outcome.complete(new Outcome.Overloaded<>(waiting, waiting));
+        } else {
+            expire("the state machine of this replica was busy until the deadline of the read");
         }
     }
 

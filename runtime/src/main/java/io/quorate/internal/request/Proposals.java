@@ -13,6 +13,7 @@ import io.quorate.internal.wire.RuntimeMessage.Taken;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.Origin;
+import io.quorate.spi.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +34,11 @@ public final class Proposals {
     /** The time without an answer after which all commands are sent to the leader again. */
     private static final int SILENCE_TICKS = 30;
 
+    /** Large commands get a further tick for so many bytes, up to a second in all. Otherwise their copies would fill a slow link. */
+    private static final int BYTES_PER_TICK = 4 << 10;
+
+    private static final int MOST_SILENCE_TICKS = 100;
+
     /** Decides about commands that need a newer version of the application. */
     public interface Versions {
         /** True if this replica has applied the switch to a version. Later proposals follow it in the log. */
@@ -52,6 +58,7 @@ public final class Proposals {
     private final Executor loop;
     private final ArrivedCommands arrived;
     private final KeptCommands kept;
+    private final CommandsUnderWay underWay;
 
     private final OpenCommands open;
     /** The commands of the next message, one for each sequence from {@link #firstChosen}; null for those that have ended. */
@@ -113,7 +120,8 @@ public final class Proposals {
         this.versions = versions;
         this.loop = loop;
         this.callbacks = callbacks;
-        this.kept = new KeptCommands(open, limits.deadlineTicks(), hasLeases);
+        this.underWay = new CommandsUnderWay(open, limits.deadlineTicks(), hasLeases);
+        this.kept = new KeptCommands(open, underWay, limits.deadlineTicks(), expired);
         this.arrived = new ArrivedCommands(loop, this::takeIn);
     }
 
@@ -233,6 +241,7 @@ public final class Proposals {
             kept.add(commands);
             return;
         }
+        kept.release(); // Only commands without room are passed.
         open.add(commands);
         for (int i = 0; refusal().isPresent() && i < commands.count(); i++) {
             open.settle(commands.sequence + i, new Outcome.Dropped<>(refusal().get()));
@@ -252,7 +261,7 @@ public final class Proposals {
     public void lead(KnownLeader next) {
         if (!next.equals(leadership)) {
             leadership = next;
-            kept.pressure.reroute();
+            underWay.bytes.reroute();
             again();
         }
     }
@@ -269,7 +278,7 @@ public final class Proposals {
     }
 
     private void again() {
-        kept.forgetLate();
+        underWay.forgetLate();
         sent = 0;
         taken = 0;
         sentBytes = 0;
@@ -307,13 +316,14 @@ public final class Proposals {
             kept.releaseAll();
             dropAsOutside(outside.get());
         }
-        kept.tick(now, sent, expired);
+        kept.tick(now);
+        underWay.tick(now, sent, expired);
         long first = open.first();
         for (Pending oldest = open.get(first); oldest != null && oldest.deadline <= now; oldest = open.get(first)) {
             open.settle(first, expired(oldest));
             first = open.first();
         }
-        if (sent > taken && now - heard > SILENCE_TICKS) {
+        if (sent > taken && now - heard > Math.min(MOST_SILENCE_TICKS, SILENCE_TICKS + sentBytes / BYTES_PER_TICK)) {
             again();
         }
     }
@@ -338,14 +348,20 @@ public final class Proposals {
                 : Outcome.Dropped.retryable("the command was not sent within " + seconds + "; " + who);
     }
 
+    /** Notes how far the log of this replica is. Call this in each turn, before {@link #next}. */
+    void turn(Status status) {
+        underWay.bytes.turn(status, taken);
+    }
+
     /**
      * Returns new commands for the leader. Call this at the end of a turn until it returns nothing.
      *
      * @return the next message; if this replica leads, {@link #takenHere} must follow at once
      */
     public Optional<Forward> next() {
-        kept.release(now);
-        if (leadership.leader().isEmpty() || open.first() > open.last()) {
+        underWay.collect(now);
+        kept.release();
+        if (leadership.leader().isEmpty() || (open.first() > open.last() && kept.isEmpty())) {
             return Optional.empty();
         }
         if (!limits.forward() && !leadership.isOf(origin.node())) {
@@ -462,9 +478,14 @@ public final class Proposals {
         applierLags = lags;
     }
 
-    /** Returns the number of commands that wait until earlier ones have ended. Any thread may call this. */
+    /** Returns the number of local commands that wait until earlier ones have ended. Any thread may call this. */
     public int kept() {
-        return kept.size();
+        return kept.ofLocalCallers();
+    }
+
+    /** True if any commands wait for that, also those of remote clients. */
+    public boolean keepsAny() {
+        return !kept.isEmpty();
     }
 
     void outside(Optional<Outside> known) {

@@ -3,6 +3,7 @@ package io.quorate.internal.request;
 import io.quorate.api.NodeId;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.flow.Backlog;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Comparator;
@@ -39,35 +40,45 @@ public final class Reads {
      */
     private final class Passed implements Runnable {
         private final List<Waiting> reads;
-        private volatile boolean isDone;
-        /** The number of reads that the loop has ended. */
+        /** The number of reads that the loop has seen end. */
         private int ended;
 
         Passed(Collection<Waiting> reads) {
             this.reads = List.copyOf(reads);
+            long shift = turns.ticks() - now - Backlog.margin(limits.deadlineTicks());
+            for (Waiting one : reads) {
+                one.read.leaves = leaves;
+                one.read.due = one.read.due == PendingRead.AT_DEADLINE ? one.deadline + shift : one.read.due;
+            }
         }
 
         @Override
         public void run() {
             for (Waiting read : reads) {
-                open.decrementAndGet();
-                read.read.serve();
+                turns.add(read.read);
             }
-            isDone = true;
+            turns.serve();
         }
 
         /** Ends the reads with deadlines up to a time. Returns true if no read is left. */
         boolean end(long upTo, Consumer<PendingRead<?>> ending) {
-            while (!isDone && ended < reads.size() && reads.get(ended).deadline <= upTo) {
-                ending.accept(reads.get(ended++).read);
+            for (; ended < reads.size(); ended++) {
+                Waiting next = reads.get(ended);
+                if (!next.read.outcome().isDone()) {
+                    if (next.deadline > upTo) {
+                        return false;
+                    }
+                    ending.accept(next.read);
+                }
             }
-            return isDone || ended == reads.size();
+            return true;
         }
     }
 
     private final NodeId self;
     private final ReplicaLimits limits;
     private final Executor applier;
+    private final ReadTurns turns;
     private final Predicate<NodeId> keepsSeveral;
     private Deque<Waiting> waiting = new ArrayDeque<>();
     private final PriorityQueue<Granted> granted =
@@ -75,6 +86,8 @@ public final class Reads {
     private final Deque<Passed> passed = new ArrayDeque<>();
     /** The number of reads without an outcome. The applier's lane changes it, too. */
     private final AtomicInteger open = new AtomicInteger();
+
+    private final Runnable leaves = open::decrementAndGet;
 
     /** The local reads that wait until this node is added. Before that, it has no state of the cluster. */
     private final Deque<Waiting> stateless = new ArrayDeque<>();
@@ -98,15 +111,22 @@ public final class Reads {
      * Creates an object without reads.
      *
      * @param limits the limits; that on waiting reads includes local ones
-     * @param applier runs the reads
+     * @param applier passes the reads to their turns
      * @param keepsSeveral false for another node that keeps only the newest request of each replica, as those before 0.4.0 do
      * @param earlier the number before the first request. Each directory of a node uses other numbers, so that a late
      *     answer to an earlier directory is ignored
      */
-    public Reads(NodeId self, ReplicaLimits limits, Executor applier, Predicate<NodeId> keepsSeveral, long earlier) {
+    public Reads(
+            NodeId self,
+            ReplicaLimits limits,
+            Executor applier,
+            ReadTurns turns,
+            Predicate<NodeId> keepsSeveral,
+            long earlier) {
         this.keepsSeveral = keepsSeveral;
         this.limits = limits;
         this.applier = applier;
+        this.turns = turns;
         this.self = self;
         this.request = earlier;
     }
@@ -150,6 +170,12 @@ public final class Reads {
         } else {
             pass(List.of(added), start);
         }
+    }
+
+    /** Adds a read that needs no place and no deadline, because its client has both. Called on the applier's lane. */
+    public void addOnLane(PendingRead<?> read) {
+        turns.add(read);
+        turns.serve();
     }
 
     private void pass(Collection<Waiting> reads, Executor start) {

@@ -1,21 +1,26 @@
 package io.quorate.internal.request;
 
 import io.quorate.api.Outcome;
+import io.quorate.internal.flow.Backlog;
+import io.quorate.internal.lanes.Renewal;
 import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.session.SessionEntry;
 import io.quorate.internal.session.SessionVerdict;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.Origin;
+import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
 
 /**
- * Consecutive commands of a remote client, which wait together. They stay in the frame in which they have arrived, and have no
+ * Consecutive commands of a remote client and of one class, which wait together. They stay in the frame in which they have arrived, and have no
  * futures. Each becomes an entry of its own, as if it were proposed alone.
  */
 public final class RelayedCommands extends Pending {
+    private static final double USUAL_WAIT_TICKS = Ticks.ofMillis(500);
+
     /** Gets the end of each command, by its position in the run. Called on the applier's lane or on the loop. */
     public interface Answers {
-        /** Notes the time for which the state machine has worked on the command that ends next. */
+        /** Notes the work of the command that ends next. After a long wait here it counts for more, so that the client sends less. */
         default void worked(long micros) {}
 
         /** Handles the verdict on a decided entry. */
@@ -29,17 +34,64 @@ public final class RelayedCommands extends Pending {
         void undecided(int position, Outcome<?> outcome, boolean isTooNew);
     }
 
-    private final CommandRun run;
     private final Answers answers;
     private final ByteBuffer head = ByteBuffer.allocate(SessionEntry.HEAD);
     private final ByteBuffer view;
+    private CommandRun run;
+    /** The commands that were split off before these. */
+    private int offset;
 
-    /** Wraps commands that every replica with a version of the application can apply. */
-    public RelayedCommands(CommandRun run, int version, Answers answers) {
+    private long due;
+    private int toldMicros;
+
+    /**
+     * Wraps commands that every replica with a version of the application can apply.
+     *
+     * @param due the time until which the client waits, in {@link CommandCounters#ticks}
+     */
+    public RelayedCommands(CommandRun run, Class<?> kind, int version, long due, Answers answers) {
         super(version);
         this.run = run;
+        this.kind = kind;
+        this.due = due;
         this.answers = answers;
         this.view = run.view();
+        this.isPaced = true;
+    }
+
+    long session() {
+        return run.session();
+    }
+
+    /** True if the client waits for no earlier command. */
+    boolean followsSettled() {
+        return run.sequence(0) <= run.settled() + 1;
+    }
+
+    boolean isRenewal() {
+        return Renewal.class.isAssignableFrom(kind);
+    }
+
+    /** Converts the due time to the ticks of the loop. */
+    void shiftDue(long ticks) {
+        due = due == Backlog.NEVER ? due : due + ticks;
+    }
+
+    @Override
+    public long due() {
+        return due;
+    }
+
+    /** Removes the first commands, and returns them. None has a sequence yet. */
+    RelayedCommands splitOff(int count) {
+        RelayedCommands first = new RelayedCommands(run.part(0, count), kind, version, due, answers);
+        first.offset = offset;
+        first.began = began;
+        first.deadline = deadline;
+        first.source = source;
+        offset += count;
+        run = run.part(count, run.count());
+        return first;
     }
 
     private int position(long at) {
@@ -74,16 +126,17 @@ public final class RelayedCommands extends Pending {
 
     @Override
     void end(long at, Outcome<Object> outcome) {
-        answers.undecided(position(at), outcome, isTooNew);
+        answers.undecided(offset + position(at), outcome, isTooNew);
     }
 
     @Override
     void judged(long at, long index, SessionVerdict verdict) {
-        if (workMicros > 0) {
-            answers.worked(workMicros);
-            workMicros = 0;
+        if (workMicros > toldMicros) {
+            double crowding = Math.max(1, keptTicks / USUAL_WAIT_TICKS);
+            answers.worked((long) ((workMicros - toldMicros) * crowding * crowding));
+            toldMicros = workMicros;
         }
-        answers.judged(position(at), verdict);
+        answers.judged(offset + position(at), verdict);
     }
 
     /** Ends all commands, which were never admitted. */

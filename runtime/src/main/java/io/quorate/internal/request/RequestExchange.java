@@ -76,6 +76,7 @@ public final class RequestExchange {
             requests.lead(next);
         }
         letTimePass(status);
+        requests.proposals().turn(status);
         if (leadership.leader().isPresent()) {
             sendTo(leadership.leader().get());
         }

@@ -1,5 +1,6 @@
 package io.quorate.internal.request;
 
+import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.Optional;
 
@@ -20,6 +21,11 @@ public final class SessionProposal extends PendingCommand {
     /** True if the entry was dropped because a member lacks its version. */
     public boolean isTooNew() {
         return isTooNew;
+    }
+
+    @Override
+    public long due() {
+        return Backlog.NEVER;
     }
 
     @Override

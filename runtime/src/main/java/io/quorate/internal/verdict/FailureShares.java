@@ -53,6 +53,7 @@ final class FailureShares {
     private long cost;
 
     private long lastTaken;
+    private long trialBegan;
     private long applied;
     private int othersTicks;
 
@@ -64,11 +65,15 @@ final class FailureShares {
         this.log = log;
     }
 
-    /** Notes an entry that has thrown. It costs the time until it is applied. */
+    void trialBegins() {
+        trialBegan = replica.nanos().getAsLong();
+    }
+
+    /** Notes an entry that has thrown. It costs the time from the beginning of its trial until it is applied. */
     void failing(long index) {
         failing = log.callers(index, index).keySet().stream()
                 .findFirst()
-                .map(caller -> new Failing(index, caller, replica.nanos().getAsLong()));
+                .map(caller -> new Failing(index, caller, trialBegan));
     }
 
     void applied(long index) {

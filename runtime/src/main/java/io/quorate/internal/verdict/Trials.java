@@ -117,6 +117,7 @@ final class Trials {
         } else {
             Trial begun = new Trial(chunk, now);
             trial = Optional.of(begun);
+            shares.trialBegins();
             replica.pipeline().attempt(chunk, last -> worked(begun, last));
         }
         return true;

@@ -27,6 +27,7 @@ import io.quorate.internal.request.ClusterClock;
 import io.quorate.internal.request.OpenQuestions;
 import io.quorate.internal.request.PendingRead;
 import io.quorate.internal.request.Proposals;
+import io.quorate.internal.request.ReadTurns;
 import io.quorate.internal.request.Reads;
 import io.quorate.internal.request.Requests;
 import io.quorate.internal.request.Sessions;
@@ -75,7 +76,13 @@ class EpochRunTest {
     private final Tasks applier = new Tasks();
     private final Proposals proposals = Requests.proposals(
             N1.id(), OriginNumber.of(hello(N1)), new ReplicaLimits(true, 1_000, 1_000, 100, 1_000, 0, 0, 0), loop);
-    private final Reads reads = new Reads(N1.id(), ReplicaLimits.DEFAULT, applier, leader -> false, 0);
+    private final Reads reads = new Reads(
+            N1.id(),
+            ReplicaLimits.DEFAULT,
+            applier,
+            new ReadTurns(applier, () -> 0, 100, () -> false),
+            leader -> false,
+            0);
     private final ClientRequests<Texts> requests = new ClientRequests<>(
             proposals,
             reads,
@@ -166,7 +173,7 @@ class EpochRunTest {
         proposals.propose(new byte[1], 1);
         loop.runAll();
         reads.admit();
-        PendingRead<String> read = new PendingRead<>(() -> new Outcome.Decided<>(5, "served"));
+        PendingRead<String> read = new PendingRead<>(String.class, () -> new Outcome.Decided<>(5, "served"));
         reads.add(read);
         reads.applied(5);
         lead(N2, 1);

@@ -14,16 +14,19 @@ class LateCommandsTest {
 
     private long nanos;
     private final OpenCommands open = new OpenCommands(() -> nanos);
-    private final KeptCommands kept = new KeptCommands(open, DEADLINE, () -> false);
-    private final int window = kept.pressure.window();
+    private final CommandsUnderWay underWay = new CommandsUnderWay(open, DEADLINE, () -> false);
+    private final KeptCommands kept =
+            new KeptCommands(open, underWay, DEADLINE, command -> new Outcome.Dropped<>("late"));
+    private final int window = 32;
 
     @BeforeEach
     void fillTheWindow() {
+        underWay.window.measured(Pending.class, 3, 0);
         for (int i = 0; i < window; i++) {
             add(DEADLINE);
         }
         add(10 * DEADLINE);
-        assertThat(kept.size()).isOne();
+        assertThat(kept.ofLocalCallers()).isOne();
     }
 
     private void add(long deadline) {
@@ -35,43 +38,45 @@ class LateCommandsTest {
     }
 
     private void tick(long now, long sent) {
-        kept.tick(now, sent, command -> new Outcome.Unknown<>("late"));
-        kept.release(now);
+        underWay.tick(now, sent, command -> new Outcome.Unknown<>("late"));
+        underWay.collect(now);
+        kept.release();
     }
 
     @Test
     void commandsInTheLogKeepTheirPlacesUntilTheyAreApplied() {
         tick(DEADLINE, window);
-        assertThat(kept.size()).isOne();
+        assertThat(kept.ofLocalCallers()).isOne();
         open.applied(1, 1, "result");
-        kept.release(DEADLINE);
-        assertThat(kept.size()).isZero();
+        underWay.collect(DEADLINE);
+        kept.release();
+        assertThat(kept.ofLocalCallers()).isZero();
     }
 
     @Test
     void commandsThatTheLeaderHasRefusedFreeTheirPlaces() {
         tick(DEADLINE, 0);
-        assertThat(kept.size()).isZero();
+        assertThat(kept.ofLocalCallers()).isZero();
     }
 
     @Test
     void commandsThatAreNeverAppliedFreeTheirPlacesAfterAnotherDeadline() {
         tick(2 * DEADLINE - 1, window);
-        assertThat(kept.size()).isOne();
+        assertThat(kept.ofLocalCallers()).isOne();
         tick(2 * DEADLINE, window);
-        assertThat(kept.size()).isZero();
+        assertThat(kept.ofLocalCallers()).isZero();
     }
 
     @Test
     void oneSlowCommandIsNotChargedToTheOthers() {
         applyLate(1, TimeUnit.SECONDS.toMicros(6));
-        assertThat(kept.pressure.window()).isGreaterThanOrEqualTo(window / 4);
+        assertThat(underWay.window.size(Pending.class)).isGreaterThanOrEqualTo(window / 4);
     }
 
     @Test
     void manySlowCommandsNarrowTheWindow() {
-        applyLate(window, TimeUnit.MILLISECONDS.toMicros(50));
-        assertThat(kept.pressure.window()).isLessThan(window / 10);
+        applyLate(window, TimeUnit.MILLISECONDS.toMicros(100));
+        assertThat(underWay.window.size(Pending.class)).isLessThan(window / 10);
     }
 
     private void applyLate(int slow, long workMicros) {
@@ -79,10 +84,11 @@ class LateCommandsTest {
         for (int sequence = 1; sequence <= window; sequence++) {
             if (sequence <= slow) {
                 nanos += TimeUnit.MICROSECONDS.toNanos(workMicros);
-                open.worked(sequence, workMicros);
             }
+            open.worked(sequence, sequence <= slow ? workMicros : 0);
             open.applied(sequence, sequence, "result");
         }
-        kept.release(DEADLINE);
+        underWay.collect(DEADLINE);
+        kept.release();
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.internal.Blocks;
 import io.quorate.internal.Tasks;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.ReplicaLimits;
+import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.messages.ClientFrame;
 import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.messages.RemoteCodec;
@@ -126,7 +127,7 @@ class ProposalsTest {
         CommandRun run =
                 (CommandRun) ClientFrame.read(ByteBuffer.wrap(frame.toBytes())).get(0);
         List<String> ends = new ArrayList<>();
-        proposals.offer(new RelayedCommands(run, 1, new RelayedCommands.Answers() {
+        proposals.offer(new RelayedCommands(run, String.class, 1, Backlog.NEVER, new RelayedCommands.Answers() {
             @Override
             public void judged(int position, SessionVerdict verdict) {
                 ends.add(position + " " + verdict);
@@ -233,7 +234,8 @@ class ProposalsTest {
         proposals = Requests.proposals(N1, 1, new ReplicaLimits(true, DEADLINE, 100_000, 1_000, 100, 0, 0, 0), loop);
         lead(leader(N2, 1));
         for (long sequence = 1; sequence <= 20; sequence++) {
-            propose("x".repeat(60));
+            var unused = proposals.proposeUrgently(new byte[60], 1, true); // Renewals pass the window.
+            loop.runAll();
             route();
             proposals.taken(N2, new Taken(1, 1, sequence));
         }
@@ -367,7 +369,8 @@ class ProposalsTest {
             Proposals lossy = Requests.proposals(N1, 1, limits, loop);
             lossy.lead(leader(N2, 1));
             for (int i = 0; i < 40; i++) {
-                lossy.propose(("c" + i).getBytes(StandardCharsets.UTF_8), 1);
+                // Nothing is applied here, so only renewals pass the window.
+                var unused = lossy.proposeUrgently(("c" + i).getBytes(StandardCharsets.UTF_8), 1, true);
                 loop.runAll();
                 for (int tick = 0; tick < random.below(20); tick++) {
                     turn(lossy, random, intake);

@@ -21,6 +21,7 @@ class ReadsTest {
     private static final KnownLeader LED = new KnownLeader(Optional.of(N2), Ballot.of(1, 0, N2));
 
     private final Tasks applier = new Tasks();
+    private final ReadTurns turns = new ReadTurns(applier, () -> 0, 100, () -> false);
     private final List<Long> asked = new ArrayList<>();
     private final List<String> heard = new ArrayList<>();
     private boolean answers = true;
@@ -28,7 +29,7 @@ class ReadsTest {
 
     /** All other nodes keep only one request of each replica. */
     private Reads reads(NodeId self, boolean forwards) {
-        return new Reads(self, new ReplicaLimits(forwards, 100, 0, 0, 0, 0, 0, 3), applier, leader -> false, 0);
+        return new Reads(self, new ReplicaLimits(forwards, 100, 0, 0, 0, 0, 0, 3), applier, turns, leader -> false, 0);
     }
 
     private void route() {
@@ -54,7 +55,7 @@ class ReadsTest {
     }
 
     private PendingRead<String> read(String name) {
-        PendingRead<String> read = new PendingRead<>(() -> new Outcome.Decided<>(1, name));
+        PendingRead<String> read = new PendingRead<>(String.class, () -> new Outcome.Decided<>(1, name));
         read.outcome().thenAccept(outcome -> heard.add(described(name, outcome)));
         return read;
     }

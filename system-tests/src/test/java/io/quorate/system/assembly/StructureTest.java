@@ -74,6 +74,7 @@ class StructureTest {
             "shape",
             "data",
             "messages",
+            "flow",
             "lanes",
             "plugin");
 

@@ -154,6 +154,7 @@ class FailingLoadTest {
         "follower, 20, 5000, 1, 100",
         "leader, 80, 2000, 1, 100",
         "remote, 20, 5000, 1, 100",
+        "follower, 20, 500, 1, 5",
         "remote, 20, 1000, 1, 10",
         "follower, 20, 3000, 50, 2000",
         "remote, 20, 3000, 50, 2000"
@@ -276,7 +277,7 @@ class FailingLoadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"remote"})
+    @CsvSource({"leader", "follower", "remote"})
     void failuresNarrowTheWindowOfTheirCaller(String place) {
         start(20, 0);
         Client<Table> importer = caller(place);

@@ -389,12 +389,14 @@ class LeaderVerdictTest {
         cluster.done(lonely.get(lonely.size() - 1));
         assertThat(lonely).allMatch(CompletableFuture::isCompletedExceptionally);
 
-        // Good commands widen the caller's window, so that the whole flood enters the log.
+        // Good commands of its class widen the window, so that the whole flood enters the log.
         IntStream.range(0, 6_000)
                 .mapToObj(i -> cluster.replica(third).part(Shop.TILL).propose(new Shop.Pay(1)))
                 .toList()
                 .forEach(cluster::done);
-        List<CompletableFuture<Outcome<Integer>>> crowded = flood(3_000);
+        List<CompletableFuture<Outcome<Long>>> crowded = IntStream.range(0, 3_000)
+                .mapToObj(i -> cluster.replica(third).part(Shop.TILL).propose(new Shop.Pay(-1)))
+                .toList();
         sim.runFor(20);
         put(follower, "good");
         assertThat(cluster.done(crowded.get(crowded.size() - 1)).join())

@@ -9,7 +9,6 @@ import io.quorate.internal.messages.FramePart;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
-import io.quorate.spi.support.Ticks;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -23,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A connection that always has more commands to send, and gets all answers at the end of each round trip. */
-class WideWindowTest {
+class NodeRoomTest {
     private static final int FAR = 8;
 
     private final NodeLink link = new NodeLink("a:1", Duration.ofSeconds(1));
@@ -48,7 +47,7 @@ class WideWindowTest {
         public void lost() {}
     }
 
-    WideWindowTest() {
+    NodeRoomTest() {
         link.restoredFrom = Optional.of("");
     }
 
@@ -121,15 +120,6 @@ class WideWindowTest {
     void anEarlierNodeIsNeverAskedForRoom() {
         link.restoredFrom = Optional.empty();
         assertThat(far(20, new Call(Count.class, 16), 8)).isEqualTo(RemoteLimits.OPEN_REQUESTS);
-    }
-
-    /** The node applies 50 commands in a tick. */
-    @Test
-    void aQueueAtTheNodeStaysShort() {
-        for (int i = 0; i < 50; i++) {
-            int sent = roundTrips(1, new Call(Count.class, 16), commands -> 1 + commands / 50, 8);
-            assertThat(sent / 50).as("ticks").isLessThan(Ticks.ofMillis(400));
-        }
     }
 
     @Test

@@ -2,31 +2,25 @@ package io.quorate.client.internal;
 
 import io.quorate.internal.format.SmallResults;
 import io.quorate.internal.messages.OpenWork;
+import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteLimits;
-import io.quorate.spi.support.Ticks;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Decides how far a connection goes beyond the commands that every node admits. A distance needs more of them under way, but a
- * queue only delays renewals and other clients, and unconfirmed results fill the table of sessions.
+ * The memory that a node grants one connection beyond the commands that every node admits: a {@link RemoteAnswer.Room}. It bounds the
+ * commands, and also their results, which fill the table of sessions until they are confirmed.
  *
- * <p>So each class of commands earns a <i>factor</i>, by which it may exceed the usual limits. The factor doubles in each round
- * trip while the window is in use, and halves while answers take 100 ms longer than the fastest one. Large results limit it at
- * once. A class that has not shown yet how slow it is, or how large its results are, has the factor 1. The node's
- * {@link RemoteAnswer.Room} bounds the bytes.
- *
- * <p>Commands under way cannot be taken back if they suddenly become slow, or their results large. So the factor is also limited
- * by what the distance needs, and much more tightly if the type of the results allows any size.
+ * <p>Each class of commands may exceed the usual number by a <i>factor</i>, for which its last result decides. Commands under way
+ * cannot be taken back if their results suddenly become large. So the factor is also limited by what the distance needs, and much more
+ * tightly if the type of the results allows any size.
  */
-final class WideWindow {
-    private static final int QUEUE_TICKS = Ticks.ofMillis(100);
+final class NodeRoom {
     private static final int ASK_TICKS = RemoteLimits.ROOM_TICKS / 4;
-
     private static final int MOST_FOR_ANY_RESULTS = 8;
     private static final int PER_TICK_FOR_SMALL_RESULTS = 4;
 
-    /** What a class of commands has earned. */
+    /** A class of commands. */
     static final class Kind {
         private final boolean hasSmallResults;
         private double factor = 1;
@@ -43,7 +37,7 @@ final class WideWindow {
 
     private final OpenWork open;
     private final Map<Class<?>, Kind> kinds = new HashMap<>();
-    /** The sum of the weights of the commands under way. The window is full at 1. */
+    /** The sum of the weights of the commands under way. The room is full at 1. */
     private double load;
 
     private long fastest = Long.MAX_VALUE;
@@ -53,7 +47,7 @@ final class WideWindow {
     private boolean isAsking;
     private long now;
 
-    WideWindow(OpenWork open) {
+    NodeRoom(OpenWork open) {
         this.open = open;
     }
 
@@ -62,7 +56,7 @@ final class WideWindow {
     }
 
     /** Returns the node's limit; 0 if there is only the usual one. */
-    int room() {
+    int bytes() {
         return room;
     }
 
@@ -121,15 +115,9 @@ final class WideWindow {
     }
 
     /** Notes the result of a command that is still counted. */
-    void applied(Kind kind, int bytes, long sentAt, int resultBytes) {
+    void applied(Kind kind, long sentAt, int resultBytes) {
         fastest = Math.min(fastest, now - sentAt);
-        double next = kind.factor;
-        if (now - sentAt > fastest + QUEUE_TICKS) {
-            next -= share(bytes) / 2;
-        } else if (load > 0.5) {
-            next += share(bytes);
-        }
         double most = room / 2.0 / RemoteLimits.OPEN_REQUESTS / CommandStream.keptBytes(resultBytes);
-        kind.factor = Math.max(1, Math.min(next, Math.min(most, kind.most(fastest))));
+        kind.factor = Math.max(1, Math.min(most, kind.most(fastest)));
     }
 }

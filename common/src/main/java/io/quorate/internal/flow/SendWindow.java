@@ -1,0 +1,147 @@
+package io.quorate.internal.flow;
+
+import io.quorate.spi.support.Ticks;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * Limits the commands under way in two units: the work of the state machine, and the {@linkplain ByteLimit bytes}. The <em>cost</em> of a
+ * command is the part of the window that it fills. The package describes the rules and their constants. Not thread-safe.
+ */
+public final class SendWindow {
+    public static final long SHARE_MICROS = 250_000;
+
+    private static final double FIRST_COST = 1.0 / 8;
+    private static final int UNPROVEN_COMMANDS = 384;
+    private static final int MOST_SAMPLES = 16_384;
+    private static final long NEAR_MICROS = 3_000;
+    private static final int HALF_LIFE_TICKS = Ticks.ofMillis(1_000);
+
+    /** The recent commands of one class. A sample fades with the work after it, so a rare slow command stays in the mean. */
+    private static final class Kind {
+        private double samples = 1;
+        private double sum;
+        private int underWay;
+        private double cost = FIRST_COST;
+
+        void fade(double factor) {
+            samples *= factor;
+            sum *= factor;
+        }
+    }
+
+    private final Map<Class<?>, Kind> kinds = new LinkedHashMap<>();
+    private final ByteLimit bytes;
+    private final long shareMicros;
+    private double load;
+    private int kindsUnderWay;
+    private int underWay;
+    private boolean hasLeases;
+    private long now;
+
+    /** Creates an empty window for commands with a deadline, whose bytes may queue for some time. */
+    public SendWindow(int deadlineTicks, long queueMicros) {
+        shareMicros = shareMicros(deadlineTicks);
+        bytes = new ByteLimit(queueMicros);
+    }
+
+    /** Returns the work in a window. Short deadlines need a shorter log. */
+    public static long shareMicros(int deadlineTicks) {
+        return Math.min(SHARE_MICROS, Math.max(1, Backlog.margin(deadlineTicks)) * 1_000L * Ticks.MILLIS);
+    }
+
+    public ByteLimit bytes() {
+        return bytes;
+    }
+
+    private Kind kind(Class<?> type) {
+        return kinds.computeIfAbsent(type, any -> new Kind());
+    }
+
+    /** Returns the expected cost of a command. */
+    public double cost(Class<?> type) {
+        return kind(type).cost;
+    }
+
+    /** Returns the cost of some time of the state machine. */
+    public double costOfWork(long micros) {
+        return (double) micros / (shareMicros + Math.min(bytes.distanceMicros(), 2 * SHARE_MICROS));
+    }
+
+    /** True if a further command may go. A class that hardly uses the window does not wait for the slow or large commands of others. */
+    public boolean hasRoom(Class<?> type, long size) {
+        return underWay < mostCommands() && ((load < 1 && !bytes.isFull()) || isLight(type, size));
+    }
+
+    /** True if a class hardly uses the window, even with a further command. All such classes leave half of it to the others. */
+    public boolean isLight(Class<?> type, long bytesEach) {
+        return (kind(type).underWay + 1) * Math.max(cost(type), bytes.cost(bytesEach))
+                < Math.min(FIRST_COST, 0.5 / (kindsUnderWay + 1));
+    }
+
+    /** Returns the number of commands that may go, and free their places, together. At least one. */
+    public int batch(Class<?> type, long bytesEach) {
+        double each = Math.max(cost(type), bytes.cost(bytesEach));
+        return (int) Math.max(1, Math.min(FIRST_COST / each, mostCommands() - underWay));
+    }
+
+    /** Returns the number of commands whose work fills the window. At least one. */
+    public int size(Class<?> type) {
+        return (int) Math.min(1 / cost(type), mostCommands());
+    }
+
+    private double mostCommands() {
+        return hasLeases ? UNPROVEN_COMMANDS * distanceFactor() : Integer.MAX_VALUE;
+    }
+
+    private double distanceFactor() {
+        return Math.max(1, (double) bytes.distanceMicros() / NEAR_MICROS);
+    }
+
+    /** Notes if anybody in the cluster holds a short lease. */
+    public void besideLeases(boolean areInUse) {
+        hasLeases = areInUse;
+    }
+
+    public void sent(Class<?> type, int count) {
+        Kind kind = kind(type);
+        kindsUnderWay += Integer.signum(kind.underWay + count) - Integer.signum(kind.underWay);
+        kind.underWay += count;
+        underWay += count;
+        load = underWay == 0 ? 0 : load + count * kind.cost;
+    }
+
+    public void ended(Class<?> type, int count) {
+        sent(type, -count);
+    }
+
+    /** Notes what some applied commands have cost together. The new estimate also holds for the commands under way. */
+    public void measured(Class<?> type, int count, double cost) {
+        Kind kind = kind(type);
+        double weight = 1 / Math.max(1, cost); // One very slow command must not outweigh many windows of fast ones.
+        double displaced = count == 1 ? 1 + cost : StrictMath.pow(1 + cost / count, count);
+        kind.fade(Math.min(1 / displaced, MOST_SAMPLES / kind.samples));
+        kind.samples += weight * count;
+        kind.sum += weight * cost;
+        estimate(kind);
+    }
+
+    /** Few samples allow only few commands (slow start). A long link grows faster, because each step costs a round trip. */
+    private void estimate(Kind kind) {
+        double least = FIRST_COST / Math.max(1, 1 + (kind.samples - 1) * distanceFactor());
+        double cost = Math.min(1, Math.max(kind.sum / kind.samples, least));
+        load += kind.underWay * (cost - kind.cost);
+        kind.cost = cost;
+    }
+
+    /** Advances time by one tick. Old samples say little about the next burst. */
+    public void tick() {
+        bytes.tick();
+        if (++now % HALF_LIFE_TICKS == 0) {
+            for (Kind kind : kinds.values()) {
+                kind.fade(Math.min(1, Math.max(0.5, UNPROVEN_COMMANDS * FIRST_COST / kind.samples)));
+                estimate(kind);
+            }
+        }
+    }
+}
