@@ -10,6 +10,7 @@ import io.quorate.testkit.sim.BusyCluster.Plan;
 import io.quorate.testkit.sim.BusyCluster.Shape;
 import io.quorate.testkit.sim.BusyCluster.Touch;
 import io.quorate.testkit.sim.BusyCluster.Work;
+import io.quorate.testkit.sim.RequestMix.Find;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -143,6 +144,34 @@ class BusyButNotOverloadedTest {
             cluster.sim.runFor(15_000);
             assertThat(imports.finish().count(Outcome.Overloaded.class)).isPositive();
             assertAllDecided(payments);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false, 100, 10000, 3000", "raft, true, 100, 10000, 3000", "raft, true, 1, 1000000, 1000"})
+    void queriesDoNotStarveBesideCommands(String protocol, boolean isRemote, int open, int micros, int queryMicros) {
+        try (BusyCluster cluster = start(protocol, Shape.PLAIN)) {
+            Client<Shop> importer = cluster.client(cluster.leader(), isRemote);
+            Client<Shop> reader = cluster.client(cluster.leader(), isRemote);
+            Calls imports = new Calls(cluster.sim).keepOpen(open, () -> importer.propose(new Work(micros)));
+            Calls queries = new Calls(cluster.sim).every(10_000, () -> reader.query(new Find(queryMicros)));
+            cluster.sim.runFor(20_000);
+            assertAllDecided(queries);
+            assertAllDecided(imports);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aFarClientWithAShortDeadlineGetsWhatTheNodeCanDo(boolean asks) {
+        try (BusyCluster cluster = start("raft", new Shape(false, false, 80))) {
+            Client<Shop> client = cluster.remote(cluster.leader(), 1_000);
+            Calls calls = new Calls(cluster.sim)
+                    .every(2_500, () -> asks ? client.query(new Find(5_000)) : client.propose(new Work(5_000)));
+            cluster.sim.runFor(3_000);
+            calls.forgetOutcomes();
+            cluster.sim.runFor(10_000);
+            assertThat(calls.count(Outcome.Decided.class)).as("%s", calls).isGreaterThan(1_700);
         }
     }
 

@@ -80,7 +80,7 @@ final class BusyCluster implements AutoCloseable {
 
     BusyCluster(SimSetup setup, Shape shape) {
         this.shape = shape;
-        StateMachine<Shop> plain = Shop.plain(Shop.Release.FIXED, shape.isStored)
+        StateMachine<Shop> plain = RequestMix.register(Shop.plain(Shop.Release.FIXED, shape.isStored))
                 .command(10, Work.class)
                 .command(11, Touch.class)
                 .command(12, Plan.class)
@@ -121,10 +121,20 @@ final class BusyCluster implements AutoCloseable {
     }
 
     Client<Shop> remote(String node, int deadlineMillis) {
-        SimClient<Shop> process = new SimClient<>(sim, machine, List.of(node), Ticks.ofMillis(deadlineMillis));
-        process.moveAway(shape.roundTripMillis / 2);
+        SimClient<Shop> process = dial(node, deadlineMillis);
         sim.await(() -> "the client connects", () -> process.node().isPresent(), 5_000);
         return process.client();
+    }
+
+    /** Starts a remote client, which connects while the cluster runs. */
+    SimClient<Shop> dial(String node) {
+        return dial(node, USUAL_DEADLINE_MILLIS);
+    }
+
+    private SimClient<Shop> dial(String node, int deadlineMillis) {
+        SimClient<Shop> process = new SimClient<>(sim, machine, List.of(node), Ticks.ofMillis(deadlineMillis));
+        process.moveAway(shape.roundTripMillis / 2);
+        return process;
     }
 
     /** Takes a lock, whose lease the client renews from now on. */

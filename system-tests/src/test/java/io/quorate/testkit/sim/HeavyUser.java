@@ -13,16 +13,21 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One run in which a heavy user asks for more than the appliers can do. A light client beside it sends five commands and one
- * query in a second, and holds a lease. No machine or link has a fault.
+ * One run in which a heavy user, or a {@link Crowd}, asks for more than the cluster can do. A light client beside it sends five
+ * commands and one query in a second, and may hold a lease. The demands are the properties of docs/overload.md.
+ *
+ * <p>"More is never less" has no check of its own: every number of callers and of open requests must reach 0.85 of the capacity.
  */
 final class HeavyUser {
     private static final int MILLIS = 15_000;
     private static final int FIRST_MILLIS = 3_000;
     private static final int WAVE_MILLIS = 11_000;
+    private static final int DEADLINE_MILLIS = BusyCluster.USUAL_DEADLINE_MILLIS;
+    private static final double CALM_LOAD = 0.79;
     private static final int FAST_ROWS = 6_000;
     private static final int SLOW_ROW_MICROS = 10_000;
 
@@ -33,7 +38,17 @@ final class HeavyUser {
         /** Keeps many fast commands open, which suddenly become slow. */
         IMPORTER,
         /** Sets many timers that are due together. */
-        TIMERS
+        TIMERS,
+        // A crowd, named after what it sends.
+        COMMANDS,
+        QUERIES,
+        COMMANDS_AND_QUERIES,
+        UPLOADS,
+        FAILURES;
+
+        boolean isCrowd() {
+            return compareTo(COMMANDS) >= 0;
+        }
     }
 
     private record Place(String node, boolean isRemote) {}
@@ -49,7 +64,9 @@ final class HeavyUser {
     private final Map<String, Long> troubles = new TreeMap<>();
 
     private BusyCluster cluster;
-    private Lease lease;
+    private Optional<Lease> lease = Optional.empty();
+    private Calls commands;
+    private Calls queries;
     private String leader;
     private long begin;
     private int rows;
@@ -58,7 +75,7 @@ final class HeavyUser {
         this.setup = setup;
         random = Randomness.of(setup.seed(), "heavy user");
         kind = Kind.values()[Math.floorMod(setup.seed(), Kind.values().length)];
-        shape = new Shape(random.chance(0.5), random.chance(0.4), random.chance(0.3) ? 40 : 0);
+        shape = new Shape(random.chance(0.5), random.chance(0.4) || kind == Kind.FAILURES, random.chance(0.3) ? 40 : 0);
         micros = kind == Kind.IMPORTER ? SLOW_ROW_MICROS : random.any(List.of(10_000, 20_000, 40_000));
     }
 
@@ -73,39 +90,61 @@ final class HeavyUser {
         troubles.forEach((trouble, millis) -> findings.add(trouble + " after " + millis + " ms"));
         return findings.isEmpty()
                 ? ""
-                : "seed " + setup.seed() + ": " + kind + " of " + micros / 1_000 + " ms each, " + shape + ", "
-                        + String.join(", ", story) + "\n    " + String.join("\n    ", findings);
+                : "seed " + setup.seed() + ": " + kind + ", " + shape + ", " + String.join(", ", story) + "\n    "
+                        + String.join("\n    ", findings);
     }
 
     private void play() {
         leader = cluster.leader();
         Place heavy = place();
         Place light = place();
-        story.add("leader " + leader + ", heavy " + heavy + ", light " + light);
+        story.add("leader " + leader + ", light " + light);
+        if (!kind.isCrowd()) {
+            story.add("heavy " + heavy + " with " + micros / 1_000 + " ms each");
+        }
         Client<Shop> client = cluster.client(light.node, light.isRemote);
-        lease = cluster.lease(client, Duration.ofSeconds(10));
+        if (!kind.isCrowd() || random.chance(0.7)) {
+            story.add("a lease");
+            lease = Optional.of(cluster.lease(client, Duration.ofSeconds(10)));
+        }
         // Two callers of one replica differ only in the classes of their commands.
-        boolean sharesClass = random.chance(0.3) && (light.isRemote || !light.equals(heavy));
+        boolean sharesClass = random.chance(0.3) && (light.isRemote || !(kind.isCrowd() || light.equals(heavy)));
         story.add(sharesClass ? "one class of commands" : "two classes of commands");
-        Calls commands =
+        commands =
                 new Calls(cluster.sim).every(200_000, () -> client.propose(sharesClass ? new Work(100) : new Touch()));
-        Calls queries = new Calls(cluster.sim).every(1_000_000, () -> client.query(new Bills(1_000)));
+        queries = new Calls(cluster.sim).every(1_000_000, () -> client.query(new Bills(1_000)));
         cluster.sim.runFor(random.below(1_000));
         begin = cluster.sim.nowMillis();
+        load(heavy);
+    }
+
+    private void load(Place heavy) {
         switch (kind) {
             case OVERLOAD -> overload(cluster.client(heavy.node, heavy.isRemote));
             case IMPORTER ->
                 importRows(heavy.isRemote ? cluster.remote(heavy.node, 60_000) : cluster.client(heavy.node, false));
             case TIMERS -> wave(cluster.client(heavy.node, heavy.isRemote));
+            default -> {
+                playCrowd(crowd(heavy.node));
+                return;
+            }
         }
+        checkLightClient();
+    }
+
+    private void checkLightClient() {
         commands.finish().losses().ifPresent(losses -> findings.add("the light client's commands: " + losses));
         queries.finish().losses().ifPresent(losses -> findings.add("the light client's queries: " + losses));
     }
 
-    /** Returns the commands that the cluster applies in some time. With {@code failingAlone}, it also waits for round trips. */
+    /** Returns the commands that the cluster applies in some time. */
     private int capacity(int millis) {
-        double share = !shape.failsAlone() ? 1 : shape.roundTripMillis() > 0 ? 0.4 : 0.95;
-        return (int) (share * millis * 1_000 / micros);
+        return (int) (busyShare() * millis * 1_000 / micros);
+    }
+
+    /** With {@code failingAlone}, the appliers also wait for round trips. */
+    private double busyShare() {
+        return !shape.failsAlone() ? 1 : shape.roundTripMillis() > 0 ? 0.4 : 0.95;
     }
 
     private Place place() {
@@ -117,7 +156,7 @@ final class HeavyUser {
         for (long left = millis; left > 0; left -= 50) {
             cluster.sim.runFor(50);
             List<String> now = new ArrayList<>(cluster.unready());
-            if (!lease.held()) {
+            if (lease.isPresent() && !lease.get().held()) {
                 now.add("the lease is lost");
             }
             if (!cluster.sim.leader().orElse("").equals(leader)) {
@@ -167,6 +206,107 @@ final class HeavyUser {
         Outcome<Integer> fired = cluster.await(client.query(new Bills(0)));
         if (!(fired instanceof Outcome.Decided<Integer> decided && decided.result() == timers)) {
             findings.add(timers + " timers of " + WAVE_MILLIS + " ms in all have not fired in time: " + fired);
+        }
+    }
+
+    // Crowds
+
+    /** Each node has its own capacity for queries, so their callers begin on one node. */
+    private Crowd crowd(String node) {
+        RequestMix mix = new RequestMix(Randomness.of(setup.seed(), "requests"));
+        switch (kind) {
+            case QUERIES -> mix.queries();
+            case COMMANDS_AND_QUERIES -> mix.commands().queries();
+            case FAILURES -> mix.failures(shape.roundTripMillis());
+            case UPLOADS -> {
+                long bytesPerSecond = 125_000L * random.any(List.of(20, 20, 50));
+                cluster.sim.traffic().limit(bytesPerSecond);
+                mix.uploads(bytesPerSecond);
+            }
+            default -> mix.commands();
+        }
+        boolean isSpread = kind != Kind.QUERIES && kind != Kind.COMMANDS_AND_QUERIES && random.chance(0.6);
+        Crowd crowd = new Crowd(cluster, mix, isSpread ? cluster.sim.names() : List.of(node));
+        story.add(crowd.toString());
+        return crowd;
+    }
+
+    /** Returns the part of the time in which the bottleneck can work for the crowd. */
+    private double crowdCapacity() {
+        return switch (kind) {
+            case QUERIES -> shape.failsAlone() ? 1 - 5 * 2 * shape.roundTripMillis() / 1_000.0 : 1;
+            case UPLOADS -> 1;
+            case FAILURES -> 1 / 3.0;
+            default -> busyShare();
+        };
+    }
+
+    private void playCrowd(Crowd crowd) {
+        double capacity = crowdCapacity();
+        watch(500);
+        if (random.chance(0.5)) {
+            Crowd.Tally burst = crowd.count();
+            crowd.burst(0.6 * DEADLINE_MILLIS * capacity);
+            watch(FIRST_MILLIS);
+            crowd.finish();
+            demandAllAnswers("a burst that fits", burst);
+        }
+        peak(crowd, capacity);
+        checkLightClient();
+        recover(crowd, capacity);
+    }
+
+    private void peak(Crowd crowd, double capacity) {
+        if (random.chance(0.6)) {
+            double load = random.any(List.of(1.3, 2.0, 3.0, 6.0));
+            story.add("a load of " + load);
+            crowd.offer(load * capacity);
+        } else {
+            int millis = random.any(List.of(1_000, 3_000, 6_000, 20_000));
+            story.add(millis + " ms of work open");
+            crowd.keepOpen(millis * capacity);
+        }
+        crowd.grow(DEADLINE_MILLIS);
+        crowd.turnOver(FIRST_MILLIS + MILLIS);
+        watch(FIRST_MILLIS);
+        Crowd.Tally peak = crowd.count();
+        watch(MILLIS);
+        double used = peak.answeredMicros / (1_000.0 * MILLIS * capacity);
+        if (used < 0.85 || peak.unknown >= 0.05 * (peak.answered + peak.unknown)) {
+            findings.add("wasted work: the answers use " + Math.round(100 * used) + " % of the capacity, " + peak);
+        }
+    }
+
+    /** Each node gets an equal share of the log, and queries get one beside it. A closed loop must fit into its share. */
+    private void recover(Crowd crowd, double capacity) {
+        int stall = random.any(List.of(0, 2_000, 8_000));
+        List<String> stalled = cluster.sim.names();
+        double catchUp = 0;
+        if (random.chance(0.7)) {
+            story.add("then a load of " + CALM_LOAD);
+            crowd.offer(CALM_LOAD * capacity);
+            if (random.chance(0.3)) { // A node that has stalled alone catches up only in the time that the load leaves.
+                stalled = random.some(stalled, 1);
+                catchUp = stall * CALM_LOAD / (1 - CALM_LOAD);
+            }
+        } else {
+            boolean hasOneShare = crowd.isOnOneNode() && stall < DEADLINE_MILLIS && kind != Kind.COMMANDS_AND_QUERIES;
+            int millis = DEADLINE_MILLIS / (hasOneShare ? 2 : 5);
+            story.add("then " + millis + " ms of work open");
+            crowd.keepOpen(millis * capacity);
+        }
+        story.add("a stall of " + stall + " ms on " + stalled);
+        stalled.forEach(node -> cluster.sim.node(node).hang(lanes -> List.of(lanes.applier()), 1_000L * stall));
+        cluster.sim.runFor(stall + (long) catchUp + 4L * DEADLINE_MILLIS);
+        Crowd.Tally calm = crowd.count();
+        cluster.sim.runFor(2_000);
+        crowd.finish();
+        demandAllAnswers("no recovery", calm);
+    }
+
+    private void demandAllAnswers(String subject, Crowd.Tally tally) {
+        if (tally.answered == 0 || tally.unknown + tally.refused > 0) {
+            findings.add(subject + ": " + tally);
         }
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Searches {@link HeavyUser}. Repeat one seed with {@code ./quorate test HeavyUserSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
 @Tag("slow")
 class HeavyUserSeedsTest {
-    private static final int SEEDS = Level.seeds(3, 6, 150);
+    private static final int SEEDS = Level.seeds(3, 8, 120);
     private static final long FROM = Long.getLong("quorate.seed", 1);
 
     @ParameterizedTest
