@@ -111,9 +111,6 @@ abstract class CommandStream implements CallSource {
                 if (failure.cause() == Cause.FAILED) {
                     measure(0);
                 }
-            } else if (answer instanceof RemoteAnswer.Overloaded full && full.pending() == full.limit()) {
-                // The node has memory left, so it has found the time too short.
-                times.answered(core.now(), sentAt, Math.min(due() - sentAt, core.deadlineTicks()));
             }
             if (!isDone) {
                 judge(answer);
@@ -150,7 +147,7 @@ abstract class CommandStream implements CallSource {
 
         private void measure(int resultBytes) {
             long ticks = core.now() - sentAt;
-            times.answered(core.now(), sentAt, ticks);
+            times.answered(core.now(), sentAt);
             core.contact.answeredAfter(ticks);
             window.bytes().measured(together, Math.max(1, ticks * Ticks.MILLIS) * 1_000);
             NodeLink link = core.contact.open();

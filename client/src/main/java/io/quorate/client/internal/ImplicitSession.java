@@ -182,6 +182,10 @@ class ImplicitSession extends CommandStream {
                 endWith(() -> new Outcome.Decided<>(value.index(), result(value)));
             } else if (answer instanceof Overloaded full && !mayBeApplied()) {
                 endWith(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
+                if (full.pending() == full.limit()
+                        && !backlog.isEmpty()) { // The node lacks time, also for the next ones.
+                    backlog.cut(core.now(), late -> ((Proposal<?>) late).shed(true));
+                }
             } else if (answer instanceof Failure failure) {
                 judge(failure);
             } else {

@@ -66,7 +66,7 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
         finish();
         if (answer instanceof Value value) {
             core.contact.answeredAfter(core.now() - sentAt);
-            core.questions.times.answered(core.now(), sentAt, core.now() - sentAt);
+            core.questions.times.answered(core.now(), sentAt);
             AnswerReader reader = core.contact.reader();
             complete(() -> new Outcome.Decided<>(value.index(), decode(reader, query, value)));
         } else if (answer instanceof RemoteAnswer.Overloaded full) {

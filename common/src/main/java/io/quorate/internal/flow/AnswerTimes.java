@@ -18,8 +18,8 @@ public final class AnswerTimes {
     private long answeredAt = Long.MIN_VALUE / 2;
     private long flowsSince;
 
-    /** Notes the answer to a request, which has taken some time or would have needed it. */
-    public void answered(long now, long sentAt, long taken) {
+    /** Notes the answer to a request. */
+    public void answered(long now, long sentAt) {
         flowsSince = hasPaused(now) ? now : flowsSince;
         answeredAt = now;
         if (sentAt >= roundBegan) {
@@ -29,7 +29,7 @@ public final class AnswerTimes {
             slowest = 0;
             roundBegan = now;
         }
-        slowest = Math.max(slowest, taken);
+        slowest = Math.max(slowest, now - sentAt);
         expected = Math.max(expected, Math.min(slowest, Math.min(lastRound, roundBefore)));
     }
 

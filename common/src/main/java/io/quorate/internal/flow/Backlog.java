@@ -166,10 +166,12 @@ public final class Backlog<T extends Backlog.Request> {
         } else if (now >= periodEnds) {
             beginPeriod(now);
         }
-        long least = leastLeft(needed);
-        weigh();
+        long least = leastLeft(needed + (weigh() ? period / 2 : 0));
         judgeLoad(now, least);
-        shedUpTo(now + (overloadPeriods > 0 ? Math.max(least, deadline - 2L * period) : least), now + least / 4, end);
+        shedUpTo(
+                now + (overloadPeriods > 0 ? Math.max(least, deadline - 2L * period) : least),
+                now + leastLeft(needed) * 3 / 4,
+                end);
     }
 
     private void judgeLoad(long now, long least) {
@@ -185,11 +187,11 @@ public final class Backlog<T extends Backlog.Request> {
         }
     }
 
-    /** Removes all requests but the new ones, because of a {@link StandingQueue}. */
+    /** Removes all requests but the new ones, because the node is overloaded. The backlog must not be empty. */
     public void cut(long now, Consumer<T> end) {
         endOverload();
         weigh();
-        shedUpTo(now + deadline - period, now, end);
+        shedUpTo(now + deadline - period, now + period, end);
     }
 
     private void beginPeriod(long now) {
@@ -204,8 +206,8 @@ public final class Backlog<T extends Backlog.Request> {
         }
     }
 
-    /** Applies the present costs. A class is light if another one has twice its work waiting. */
-    private void weigh() {
+    /** Applies the present costs. A class is light if another one has twice its work waiting. Returns true if such a one waits. */
+    private boolean weigh() {
         double most = 0;
         double last = 0;
         double before = 0;
@@ -218,9 +220,12 @@ public final class Backlog<T extends Backlog.Request> {
             before += kind.sentBefore * kind.cost;
         }
         rate = Math.max(last, before);
+        boolean hasLight = false;
         for (Kind kind : kinds.values()) {
             kind.isHeavy = 2 * kind.waiting * kind.cost >= most;
+            hasLight |= !kind.isHeavy && kind.waiting > 0;
         }
+        return hasLight;
     }
 
     /** A light request keeps its place for longer, and moves to the front as the heavy ones before it end. */

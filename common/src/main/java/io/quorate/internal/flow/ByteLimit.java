@@ -71,7 +71,7 @@ public final class ByteLimit {
         if (!hasQueued && together < LEAST_BYTES / 8) { // So few bytes show only the distance.
             assumed = Math.min(MOST_ASSUMED_BYTES, distance * ASSUMED_BYTES_PER_MICRO);
         }
-        double fitting = (double) together / taken * (base + queueMicros);
+        double fitting = Math.min((double) together / taken * (base + queueMicros), 2.0 * (together + LEAST_BYTES));
         boolean isFree =
                 taken <= base + (1 - DRAIN_GAIN) * queueMicros; // The rate is then only what the source has asked for.
         limit = Math.max(isFree ? limit : LEAST_BYTES, fitting);

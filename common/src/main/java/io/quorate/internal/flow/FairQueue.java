@@ -13,11 +13,10 @@ import java.util.TreeSet;
  */
 public final class FairQueue<S extends FairQueue.Source> {
     private static final double PART_BY_USE = 0.25;
+    private static final double NEGLIGIBLE = 1.0 / 32;
 
-    /** The most by which a source can be ahead or behind, and the lead with which a new one begins. */
+    /** The most by which a source can be ahead or behind. */
     private static final double MOST_CREDIT = 1;
-
-    private static final double FIRST_CREDIT = 1.0 / 64;
 
     /** A client, a session, or the callers of a replica. */
     public abstract static class Source {
@@ -53,7 +52,7 @@ public final class FairQueue<S extends FairQueue.Source> {
         if (!source.waits) {
             source.waits = true;
             source.finished = Double.isNaN(source.finished)
-                    ? time - FIRST_CREDIT
+                    ? time
                     : Math.max(time - MOST_CREDIT, Math.min(source.finished, time + MOST_CREDIT));
             source.next = source.finished + cost;
             source.due = due;
@@ -78,6 +77,12 @@ public final class FairQueue<S extends FairQueue.Source> {
         source.finished += cost;
         time = balance > 0 ? time : Math.max(time, Math.min(source.next, source.finished));
         balance += Math.min(cost, MOST_CREDIT) * (balance > 0 ? -PART_BY_USE : 1 - PART_BY_USE);
+    }
+
+    /** True if the requests of a source cost next to nothing, or if it has used least of several. */
+    public boolean isLight(Source source, int waiting) {
+        return waiting * (source.next - source.finished) < NEGLIGIBLE
+                || (byUse.size() > 1 && byUse.first().equals(source));
     }
 
     /** Returns the sources that wait. */

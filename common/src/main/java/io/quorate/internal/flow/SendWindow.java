@@ -10,8 +10,8 @@ import java.util.Map;
  */
 public final class SendWindow {
     public static final long SHARE_MICROS = 250_000;
+    public static final double FIRST_COST = 1.0 / 8;
 
-    private static final double FIRST_COST = 1.0 / 8;
     private static final int UNPROVEN_COMMANDS = 384;
     private static final int MOST_SAMPLES = 16_384;
     private static final long NEAR_MICROS = 3_000;

@@ -45,7 +45,7 @@
  * <tr><td>16,384, 1 s<td>the most samples of a class, and their half-life<td>enough for long links, and soon forgotten
  * <tr><td>32 KiB<td>the least limit on bytes<td>the nodes together then take 0.1 s of a link of 20 Mbit/s
  * <tr><td>3 MB/s, 1 MiB<td>the bandwidth that is assumed until a queue shows, and the most bytes for it<td>a long link is filled in its second round trip
- * <tr><td>110 ms<td>the time that a node's bytes may queue; a client's get two shares<td>a quarter of the time for a heartbeat, which waits behind the bytes of all nodes
+ * <tr><td>100 ms<td>the time that a node's bytes may queue; a client's get two shares<td>a heartbeat waits behind the bytes of all nodes, and may take 450 ms
  * <tr><td>3/4, 2 s<td>the gain of a drain, and the time after which a delay counts as no queue
  *     <td>the gain is that of BBR; a disk that becomes slow is understood within a deadline
  * <tr><td>1/4<td>the bytes of a window that leave in one turn<td>the links to and from the leader then work side by side
@@ -58,7 +58,9 @@
  * <tr><td>1/5<td>the <i>period</i>: the part of a deadline that an overloaded backlog keeps<td>several shares, so the window never starves
  * <tr><td>7 periods<td>the time of an overload<td>twice that still leaves one of the four deadlines of a recovery
  * <tr><td>1/4<td>the work that goes to the lightest source<td>no request waits more than a third longer than in one common queue
- * <tr><td>1, 1/64<td>the credit of a light source, and of a new one, in windows<td>a hundred new sources together get less than two
+ * <tr><td>1<td>the windows by which a source can be ahead or behind<td>an earlier burst is soon forgotten
+ * <tr><td>1/32<td>the waiting work of a source that a standing queue spares<td>a hundred of them take less than a period
+ * <tr><td>4<td>the sources beyond which a standing queue reacts half a period earlier<td>fewer ones notice their own overload
  * </table>
  */
 package io.quorate.internal.flow;

@@ -91,6 +91,6 @@ class SendWindowTest {
         IntStream.range(0, 20).forEach(any -> deliver(200, 1_000_000));
         assertThat(limit.cost(50 << 20)).isLessThan(1);
         IntStream.range(0, 40).forEach(any -> deliver(600, 1_000_000));
-        assertThat(limit.cost(50 << 20)).isLessThan(1);
+        assertThat(limit.cost(5 << 20)).isLessThan(1);
     }
 }

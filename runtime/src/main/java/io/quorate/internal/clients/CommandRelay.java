@@ -81,7 +81,7 @@ record CommandRelay(NodeId self, RequestGuard guard, Proposals proposals, Runnab
 
         private void propose(CommandRun next) {
             proposals.offer(
-                    new RelayedCommands(next, kind, version, admitted.due, new Replies(admitted, from, flushSoon)));
+                    new RelayedCommands(next, kind, version, admitted.time, new Replies(admitted, from, flushSoon)));
             from += next.count();
         }
     }

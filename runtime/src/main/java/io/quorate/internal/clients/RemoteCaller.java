@@ -14,6 +14,7 @@ import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.internal.request.ByteBudget;
+import io.quorate.internal.request.CallTime;
 import io.quorate.spi.Reception.Visitor;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.ByteBuffer;
@@ -41,7 +42,7 @@ final class RemoteCaller {
     /** An admitted request other than a command. It counts against the limits until it is answered, also if the client has left. */
     final class Ticket {
         final RemoteRequest request;
-        final long due = due();
+        final CallTime time = callTime();
         /** Gets the answer of a waiting request; null for other requests. Completing it ends the wait. */
         final CompletableFuture<RemoteAnswer> wait;
 
@@ -76,7 +77,7 @@ final class RemoteCaller {
     /** Admitted commands. Each must get exactly one answer. Their memory counts until the last one, because they share a frame. */
     final class Commands {
         final CommandRun run;
-        final long due = due();
+        final CallTime time = callTime();
         private int unanswered;
 
         private Commands(CommandRun run) {
@@ -148,6 +149,9 @@ final class RemoteCaller {
 
     private boolean readsLoad;
     private int ticksLeft = RemoteRequest.Cancel.NO_DEADLINE;
+    /** Stands for the deadline of the client. */
+    private int longestLeft;
+
     private long frameArrivedAt;
     private long untoldWorkMicros;
     private Era toldEra = Era.UNKNOWN;
@@ -189,11 +193,14 @@ final class RemoteCaller {
 
     synchronized void noteTimeLeft(int ticks) {
         ticksLeft = ticks;
+        longestLeft = ticks == RemoteRequest.Cancel.NO_DEADLINE ? longestLeft : Math.max(longestLeft, ticks);
     }
 
-    /** Returns the time until which the client waits for the request that is being read. */
-    private long due() {
-        return ticksLeft == RemoteRequest.Cancel.NO_DEADLINE ? Backlog.NEVER : frameArrivedAt + ticksLeft;
+    /** Returns the times of the request that is being read. */
+    private CallTime callTime() {
+        return ticksLeft == RemoteRequest.Cancel.NO_DEADLINE
+                ? new CallTime(frameArrivedAt, Backlog.NEVER)
+                : new CallTime(frameArrivedAt + ticksLeft - longestLeft, frameArrivedAt + ticksLeft);
     }
 
     synchronized boolean isNewer() {

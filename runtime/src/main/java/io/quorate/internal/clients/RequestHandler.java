@@ -247,7 +247,7 @@ public final class RequestHandler {
      */
     private void read(Ticket ticket, long enough, Runnable fromState) {
         long id = ticket.request.id();
-        PendingRead<Void> read = new PendingRead<>(ticket.caller(), ticket.due, () -> {
+        PendingRead<Void> read = new PendingRead<>(ticket.caller(), ticket.time, () -> {
             ticket.hasBegun = true;
             fromState.run();
             return new Outcome.Decided<>(0, null);

@@ -10,7 +10,7 @@ import java.util.function.Function;
 
 /** Counts the commands that have left {@link KeptCommands} against the window of this node, until they are applied. Owned by the loop. */
 final class CommandsUnderWay {
-    private static final long QUEUE_MICROS = 110_000;
+    private static final long QUEUE_MICROS = 100_000;
 
     final SendWindow window;
     final AnswerTimes times = new AnswerTimes();
@@ -72,7 +72,7 @@ final class CommandsUnderWay {
             }
             if (ended.sequence <= reached) {
                 long sentAt = ended.deadline - deadlineTicks + ended.keptTicks;
-                times.answered(now, sentAt, now - sentAt);
+                times.answered(now, sentAt);
             }
         }
     }

@@ -85,7 +85,7 @@ final class KeptCommands {
         Source source = sessions.computeIfAbsent(relayed.session(), session -> new Source());
         source.usedAt = now;
         source.hasGap &= !relayed.followsSettled();
-        relayed.shiftDue(now - open.counters().ticks());
+        relayed.time = relayed.time.plus(now - open.counters().ticks());
         if (source.hasGap) {
             handBack(relayed);
         } else if (relayed.isRenewal() && source.backlog.isEmpty()) {
@@ -102,10 +102,10 @@ final class KeptCommands {
         if (!isLate && turns.isEmpty() && commands.count() == 1 && underWay.hasRoom(commands)) {
             underWay.add(commands, now);
         } else if (source.backlog.offer(commands)) {
+            awaitTurn(source);
             if (isLate) {
                 shed(source);
             }
-            awaitTurn(source);
         } else {
             end(commands, overloaded());
         }
@@ -205,7 +205,11 @@ final class KeptCommands {
         boolean isSteady = underWay.times.areSteady(now);
         Consumer<Pending> refuse = late -> end(late, isSteady ? overloaded() : expired.apply(late));
         backlog.besideRivals(turns.size() > 1);
-        if (isSteady && standing.cuts(now, now + deadlineTicks - oldest.deadline, oldest.due() <= now + needed)) {
+        long began = oldest instanceof RelayedCommands relayed ? relayed.time.began() : oldest.deadline - deadlineTicks;
+        if (isSteady
+                && standing.cuts(
+                        now, now - began, Math.min(oldest.due(), now + deadlineTicks) - now - needed, turns.size())
+                && !turns.isLight(source, backlog.size())) {
             backlog.cut(now, refuse);
         } else { // A remote client keeps its own backlog short.
             backlog.shed(now, needed, isSteady && source.equals(local), refuse);

@@ -13,14 +13,12 @@ import java.util.function.Supplier;
  * @param <R> the type of results
  */
 public final class PendingRead<R> implements Backlog.Request {
-    /** The due time of a local read, until {@link Reads} sets it. */
-    static final long AT_DEADLINE = Long.MIN_VALUE;
-
     /** The reads of one source wait in one queue. */
     final Object source;
 
-    long due;
-    long waitsSince;
+    /** In {@link CommandCounters#ticks}. Null for a local read until {@link Reads} passes it on. */
+    CallTime time;
+
     /** Called once when the read leaves the applier's lane. */
     Runnable leaves = () -> {};
 
@@ -33,19 +31,19 @@ public final class PendingRead<R> implements Backlog.Request {
      * @param query asks the state machine; called on the applier's lane, at most once
      */
     public PendingRead(Class<?> question, Supplier<Outcome<R>> query) {
-        this(question, AT_DEADLINE, query);
+        this(question, null, query);
     }
 
-    /** Creates a read of a remote client, which waits until a time in {@link CommandCounters#ticks}. */
-    public PendingRead(Object client, long due, Supplier<Outcome<R>> query) {
+    /** Creates a read of a remote client. */
+    public PendingRead(Object client, CallTime time, Supplier<Outcome<R>> query) {
         this.source = client;
-        this.due = due;
+        this.time = time;
         this.query = query;
     }
 
     @Override
     public long due() {
-        return due;
+        return time.due();
     }
 
     @Override

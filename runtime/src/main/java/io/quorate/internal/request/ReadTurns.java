@@ -26,7 +26,7 @@ public final class ReadTurns {
     private final class Source extends FairQueue.Source {
         private final Backlog<PendingRead<?>> backlog = new Backlog<>(deadlineTicks, read -> 1);
         private final AnswerTimes times = new AnswerTimes();
-        private double lastCost;
+        private double lastCost = SendWindow.FIRST_COST;
         private long servedAt;
     }
 
@@ -63,9 +63,8 @@ public final class ReadTurns {
     /** Adds a read. {@link #serve} must follow. */
     void add(PendingRead<?> read) {
         Source source = sources.computeIfAbsent(read.source, any -> new Source());
-        read.waitsSince = ticks();
         if (source.backlog.offer(read)) {
-            turns.add(source, source.lastCost, read.due);
+            turns.add(source, source.lastCost, read.due());
         } else {
             read.shed(true, source.backlog.size());
         }
@@ -100,7 +99,7 @@ public final class ReadTurns {
         Backlog<PendingRead<?>> backlog = source.backlog;
         if (source.servedAt != now) {
             source.servedAt = now;
-            shed(backlog, now, source.times.needed(now));
+            shed(source, now);
         }
         boolean hasRun = !backlog.isEmpty() && backlog.take().serve();
         long spent = nanos.getAsLong() - lastNanos;
@@ -109,21 +108,29 @@ public final class ReadTurns {
         double cost = (double) spent / shareNanos;
         if (hasRun) {
             source.lastCost = cost;
-            source.times.answered(lastNanos / TICK_NANOS, now, spent / TICK_NANOS);
-            times.answered(lastNanos / TICK_NANOS, now, spent / TICK_NANOS);
+            source.times.answered(lastNanos / TICK_NANOS, now);
+            times.answered(lastNanos / TICK_NANOS, now);
         }
         turns.served(cost);
         if (!backlog.isEmpty()) {
-            turns.add(source, source.lastCost, backlog.peek().due);
+            turns.add(source, source.lastCost, backlog.peek().due());
         }
     }
 
-    private void shed(Backlog<PendingRead<?>> backlog, long now, long needed) {
+    private void shed(Source source, long now) {
+        Backlog<PendingRead<?>> backlog = source.backlog;
+        long needed = source.times.needed(now);
         PendingRead<?> oldest = backlog.peek();
         boolean isSteady = times.areSteady(now);
         int waiting = backlog.size();
         backlog.besideRivals(turns.size() > 1);
-        if (isSteady && standing.cuts(now, now - oldest.waitsSince, oldest.due <= now + needed)) {
+        if (isSteady
+                && standing.cuts(
+                        now,
+                        now - oldest.time.began(),
+                        Math.min(oldest.due(), now + deadlineTicks) - now - needed,
+                        turns.size())
+                && !turns.isLight(source, backlog.size())) {
             backlog.cut(now, late -> late.shed(true, waiting));
         } else {
             backlog.shed(now, needed, isSteady, late -> late.shed(isSteady, waiting));

@@ -45,10 +45,14 @@ public final class Reads {
 
         Passed(Collection<Waiting> reads) {
             this.reads = List.copyOf(reads);
-            long shift = turns.ticks() - now - Backlog.margin(limits.deadlineTicks());
+            long shift = turns.ticks() - now;
             for (Waiting one : reads) {
                 one.read.leaves = leaves;
-                one.read.due = one.read.due == PendingRead.AT_DEADLINE ? one.deadline + shift : one.read.due;
+                if (one.read.time == null) {
+                    long end = one.deadline + shift;
+                    one.read.time =
+                            new CallTime(end - limits.deadlineTicks(), end - Backlog.margin(limits.deadlineTicks()));
+                }
             }
         }
 

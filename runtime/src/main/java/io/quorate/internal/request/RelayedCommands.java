@@ -1,7 +1,6 @@
 package io.quorate.internal.request;
 
 import io.quorate.api.Outcome;
-import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.lanes.Renewal;
 import io.quorate.internal.messages.CommandRun;
 import io.quorate.internal.session.SessionEntry;
@@ -41,19 +40,19 @@ public final class RelayedCommands extends Pending {
     /** The commands that were split off before these. */
     private int offset;
 
-    private long due;
+    CallTime time;
     private int toldMicros;
 
     /**
      * Wraps commands that every replica with a version of the application can apply.
      *
-     * @param due the time until which the client waits, in {@link CommandCounters#ticks}
+     * @param time in {@link CommandCounters#ticks}
      */
-    public RelayedCommands(CommandRun run, Class<?> kind, int version, long due, Answers answers) {
+    public RelayedCommands(CommandRun run, Class<?> kind, int version, CallTime time, Answers answers) {
         super(version);
         this.run = run;
         this.kind = kind;
-        this.due = due;
+        this.time = time;
         this.answers = answers;
         this.view = run.view();
         this.isPaced = true;
@@ -72,19 +71,14 @@ public final class RelayedCommands extends Pending {
         return Renewal.class.isAssignableFrom(kind);
     }
 
-    /** Converts the due time to the ticks of the loop. */
-    void shiftDue(long ticks) {
-        due = due == Backlog.NEVER ? due : due + ticks;
-    }
-
     @Override
     public long due() {
-        return due;
+        return time.due();
     }
 
     /** Removes the first commands, and returns them. None has a sequence yet. */
     RelayedCommands splitOff(int count) {
-        RelayedCommands first = new RelayedCommands(run.part(0, count), kind, version, due, answers);
+        RelayedCommands first = new RelayedCommands(run.part(0, count), kind, version, time, answers);
         first.offset = offset;
         first.began = began;
         first.deadline = deadline;

@@ -30,6 +30,8 @@ import io.quorate.spi.Reception;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,9 +94,13 @@ class ClientServerTest extends ConfCase {
         }
     }
 
+    /** The number of {@link Blank} queries that each state has answered. */
+    private static final Map<Notes, Integer> BLANKS = Collections.synchronizedMap(new IdentityHashMap<>());
+
     record Blank(short kibibytes) implements Query<Notes, byte[]> {
         @Override
         public byte[] ask(Notes notes) {
+            BLANKS.merge(notes, 1, Integer::sum);
             return new byte[kibibytes << 10];
         }
     }
@@ -171,6 +177,16 @@ class ClientServerTest extends ConfCase {
     /** Lets the loop and the applier handle what they have got. */
     private void settle() {
         replica.read(notes -> true, Consistency.LOCAL).join().orThrow();
+    }
+
+    /** The reads of different callers take turns, so {@link #settle} may pass them. */
+    private void awaitQueries(int count) {
+        while (replica.read(notes -> BLANKS.getOrDefault(notes, 0), Consistency.LOCAL)
+                        .join()
+                        .orThrow()
+                < count) {
+            settle();
+        }
     }
 
     private double bufferedBytes() {
@@ -380,8 +396,7 @@ class ClientServerTest extends ConfCase {
         FakeClient client = admitted("writer");
         client.reads = false;
         client.send(many(200, id -> new Ask(id, 0, false, bytes(new Blank((short) 500)))));
-        settle();
-        settle();
+        awaitQueries(200);
         assertThat(bufferedBytes()).isBetween(500_000.0, 2_200_000.0);
 
         client.reads = true;
@@ -399,7 +414,7 @@ class ClientServerTest extends ConfCase {
             deaf.get(i).reads = false;
             deaf.get(i).send(List.of(new Ask(1, 0, false, bytes(new Blank((short) 900)))));
         }
-        settle();
+        awaitQueries(20);
         assertThat(bufferedBytes()).isBetween(800_000.0, 1_600_000.0);
         assertThat(admitted("writer").ask(new Open(1))).isInstanceOf(RemoteAnswer.Opened.class);
         deaf.forEach(node::left);

@@ -127,17 +127,18 @@ class ProposalsTest {
         CommandRun run =
                 (CommandRun) ClientFrame.read(ByteBuffer.wrap(frame.toBytes())).get(0);
         List<String> ends = new ArrayList<>();
-        proposals.offer(new RelayedCommands(run, String.class, 1, Backlog.NEVER, new RelayedCommands.Answers() {
-            @Override
-            public void judged(int position, SessionVerdict verdict) {
-                ends.add(position + " " + verdict);
-            }
+        proposals.offer(new RelayedCommands(
+                run, String.class, 1, new CallTime(0, Backlog.NEVER), new RelayedCommands.Answers() {
+                    @Override
+                    public void judged(int position, SessionVerdict verdict) {
+                        ends.add(position + " " + verdict);
+                    }
 
-            @Override
-            public void undecided(int position, Outcome<?> outcome, boolean isTooNew) {
-                ends.add(position + " " + outcome.getClass().getSimpleName());
-            }
-        }));
+                    @Override
+                    public void undecided(int position, Outcome<?> outcome, boolean isTooNew) {
+                        ends.add(position + " " + outcome.getClass().getSimpleName());
+                    }
+                }));
         loop.runAll();
         return ends;
     }

@@ -49,7 +49,7 @@ final class Crowd {
 
     private final BusyCluster cluster;
     private final Randomness random;
-    private final RequestMix mix;
+    final RequestMix mix;
     private final List<String> nodes;
     private final int size;
     private final double remoteShare;

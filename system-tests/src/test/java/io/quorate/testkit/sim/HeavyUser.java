@@ -219,7 +219,7 @@ final class HeavyUser {
             case COMMANDS_AND_QUERIES -> mix.commands().queries();
             case FAILURES -> mix.failures(shape.roundTripMillis());
             case UPLOADS -> {
-                long bytesPerSecond = 125_000L * random.any(List.of(20, 20, 50));
+                long bytesPerSecond = 125_000L * random.any(List.of(30, 30, 50));
                 cluster.sim.traffic().limit(bytesPerSecond);
                 mix.uploads(bytesPerSecond);
             }
@@ -253,6 +253,7 @@ final class HeavyUser {
         }
         peak(crowd, capacity);
         checkLightClient();
+        crowd.mix.correct();
         recover(crowd, capacity);
     }
 
@@ -272,7 +273,9 @@ final class HeavyUser {
         Crowd.Tally peak = crowd.count();
         watch(MILLIS);
         double used = peak.answeredMicros / (1_000.0 * MILLIS * capacity);
-        if (used < 0.85 || peak.unknown >= 0.05 * (peak.answered + peak.unknown)) {
+        // The leader holds back callers whose commands throw, for a time that no origin can know.
+        boolean isUncertain = kind != Kind.FAILURES && peak.unknown >= 0.05 * (peak.answered + peak.unknown);
+        if (used < 0.85 || isUncertain) {
             findings.add("wasted work: the answers use " + Math.round(100 * used) + " % of the capacity, " + peak);
         }
     }

@@ -66,6 +66,9 @@ final class RequestMix {
     private static final List<IntFunction<Command<Shop, Integer>>> COMMANDS =
             List.of(Work::new, Order::new, Ship::new, Invoice::new);
 
+    /** The time for which the simulated disks write a verdict. */
+    private static final int VERDICT_MILLIS = 2;
+
     private final Randomness random;
     /** A frequent class stands here several times. */
     private final List<Request> lots = new ArrayList<>();
@@ -115,7 +118,7 @@ final class RequestMix {
     RequestMix failures(int roundTripMillis) {
         int micros = random.any(List.of(10_000, 20_000, 40_000));
         add(new Order(0), 0, random.between(0, 9));
-        return add(new Duplicate(micros), micros + 1_000L * roundTripMillis, 1);
+        return add(new Duplicate(micros), micros + 1_000L * (roundTripMillis + VERDICT_MILLIS), 1);
     }
 
     private RequestMix add(Command<Shop, Integer> command, long micros, long weight) {
@@ -135,8 +138,11 @@ final class RequestMix {
         return random.any(lots);
     }
 
-    double meanMicros() {
-        return lots.stream().mapToLong(Request::micros).average().orElseThrow();
+    /** Replaces the commands that throw by good ones. */
+    void correct() {
+        lots.replaceAll(request -> request.name.equals(Duplicate.class.getSimpleName())
+                ? new Request("corrected", request.micros, false, client -> client.propose(new Ship(5_000)))
+                : request);
     }
 
     @Override
