@@ -45,7 +45,7 @@ abstract class CommandStream implements CallSource {
 
         private boolean isUnderWay;
         private boolean isDone;
-        private long sentAt;
+        long sentAt;
         /** The bytes that were under way with it. */
         private long together;
         /** Reads the result; null before it has arrived. */

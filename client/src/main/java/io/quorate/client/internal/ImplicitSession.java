@@ -182,9 +182,8 @@ class ImplicitSession extends CommandStream {
                 endWith(() -> new Outcome.Decided<>(value.index(), result(value)));
             } else if (answer instanceof Overloaded full && !mayBeApplied()) {
                 endWith(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
-                if (full.pending() == full.limit()
-                        && !backlog.isEmpty()) { // The node lacks time, also for the next ones.
-                    backlog.cut(core.now(), late -> ((Proposal<?>) late).shed(true));
+                if (full.pending() == full.limit()) { // The node has memory left, so it has found the time too short.
+                    times.refused(core.now(), sentAt, deadline - sentAt);
                 }
             } else if (answer instanceof Failure failure) {
                 judge(failure);

@@ -33,6 +33,12 @@ public final class AnswerTimes {
         expected = Math.max(expected, Math.min(slowest, Math.min(lastRound, roundBefore)));
     }
 
+    /** Notes that the node has refused a request which had some time left when it was sent. */
+    public void refused(long now, long sentAt, long left) {
+        answered(now, sentAt);
+        slowest = Math.max(slowest, left);
+    }
+
     /** Returns the time that a request must have left. Nothing is known after a pause. */
     public long needed(long now) {
         return hasPaused(now) ? 0 : withMargin();

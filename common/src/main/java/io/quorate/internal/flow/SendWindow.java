@@ -33,6 +33,10 @@ public final class SendWindow {
     private final Map<Class<?>, Kind> kinds = new LinkedHashMap<>();
     private final ByteLimit bytes;
     private final long shareMicros;
+    /** Most commands have the class of the one before. Null at first. */
+    private Class<?> lastType;
+
+    private Kind lastKind;
     private double load;
     private int kindsUnderWay;
     private int underWay;
@@ -55,7 +59,11 @@ public final class SendWindow {
     }
 
     private Kind kind(Class<?> type) {
-        return kinds.computeIfAbsent(type, any -> new Kind());
+        if (type != lastType) {
+            lastType = type;
+            lastKind = kinds.computeIfAbsent(type, any -> new Kind());
+        }
+        return lastKind;
     }
 
     /** Returns the expected cost of a command. */

@@ -30,7 +30,7 @@
  * {@code StandingQueue} does the same for many small sources together.
  *
  * <p>Reads need no window, because they are not in the log. They have backlogs and a {@code FairQueue} on the applier's lane, and take
- * turns with the commands.
+ * turns with the commands, which run in chunks of about 100 ms.
  *
  * <table>
  * <caption>The constants</caption>

@@ -19,6 +19,9 @@ public final class PendingRead<R> implements Backlog.Request {
     /** In {@link CommandCounters#ticks}. Null for a local read until {@link Reads} passes it on. */
     CallTime time;
 
+    /** The tick of the loop at which it ends. */
+    long deadline;
+
     /** Called once when the read leaves the applier's lane. */
     Runnable leaves = () -> {};
 

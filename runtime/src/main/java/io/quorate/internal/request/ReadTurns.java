@@ -7,6 +7,7 @@ import io.quorate.internal.flow.SendWindow;
 import io.quorate.internal.flow.StandingQueue;
 import io.quorate.spi.support.Ticks;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -60,26 +61,17 @@ public final class ReadTurns {
         return nanos.getAsLong() / TICK_NANOS;
     }
 
-    /** Adds a read. {@link #serve} must follow. */
-    void add(PendingRead<?> read) {
-        Source source = sources.computeIfAbsent(read.source, any -> new Source());
-        if (source.backlog.offer(read)) {
-            turns.add(source, source.lastCost, read.due());
-        } else {
-            read.shed(true, source.backlog.size());
-        }
-    }
-
     /** Runs reads until their time is used up, and then lets the other tasks of the lane pass. */
-    void serve() {
+    void serve(List<PendingRead<?>> reads) {
+        if (!hasYielded) {
+            refill();
+        }
+        reads.forEach(this::add);
         if (hasYielded) {
             return;
         }
-        long began = nanos.getAsLong();
-        budgetNanos = Math.min(budgetNanos + began - lastNanos, fallsBehind.getAsBoolean() ? TICK_NANOS : shareNanos);
-        lastNanos = began;
         while (!turns.isEmpty() && budgetNanos > 0) {
-            serve(turns.peek());
+            serveNext(turns.peek());
         }
         forgetIdleSources(lastNanos / TICK_NANOS);
         if (!turns.isEmpty()) {
@@ -88,26 +80,49 @@ public final class ReadTurns {
         }
     }
 
-    private void resume() {
-        hasYielded = false;
-        budgetNanos = TICK_NANOS;
-        serve();
+    boolean isEmpty() {
+        return turns.isEmpty();
     }
 
-    private void serve(Source source) {
+    private void refill() {
+        long began = nanos.getAsLong();
+        long others = began - lastNanos;
+        budgetNanos = fallsBehind.getAsBoolean()
+                ? Math.min(budgetNanos, TICK_NANOS)
+                : Math.min(budgetNanos + others, shareNanos);
+        lastNanos = began;
+    }
+
+    /** Each return brings a tick, so that reads can use a lane that has nothing else to do. */
+    private void resume() {
+        hasYielded = false;
+        budgetNanos = Math.max(budgetNanos, -shareNanos) + TICK_NANOS;
+        serve(List.of());
+    }
+
+    private void add(PendingRead<?> read) {
+        Source source = sources.get(read.source);
+        if (source == null) {
+            source = new Source();
+            sources.put(read.source, source);
+        }
+        if (turns.isEmpty() && budgetNanos > 0 && read.due() > lastNanos / TICK_NANOS) {
+            run(source, read);
+        } else if (source.backlog.offer(read)) {
+            turns.add(source, source.lastCost, read.due());
+        } else {
+            read.shed(true, source.backlog.size());
+        }
+    }
+
+    private void serveNext(Source source) {
         long now = lastNanos / TICK_NANOS;
         Backlog<PendingRead<?>> backlog = source.backlog;
         if (source.servedAt != now) {
-            source.servedAt = now;
             shed(source, now);
         }
-        boolean hasRun = !backlog.isEmpty() && backlog.take().serve();
-        long spent = nanos.getAsLong() - lastNanos;
-        lastNanos += spent;
-        budgetNanos -= spent;
-        double cost = (double) spent / shareNanos;
-        if (hasRun) {
-            source.lastCost = cost;
+        double cost = backlog.isEmpty() ? 0 : run(source, backlog.take());
+        if (cost > 0) {
             source.times.answered(lastNanos / TICK_NANOS, now);
             times.answered(lastNanos / TICK_NANOS, now);
         }
@@ -115,6 +130,19 @@ public final class ReadTurns {
         if (!backlog.isEmpty()) {
             turns.add(source, source.lastCost, backlog.peek().due());
         }
+    }
+
+    /** Returns the cost of a read; 0 if it had ended already. */
+    private double run(Source source, PendingRead<?> read) {
+        source.servedAt = lastNanos / TICK_NANOS;
+        if (!read.serve()) {
+            return 0;
+        }
+        long spent = nanos.getAsLong() - lastNanos;
+        lastNanos += spent;
+        budgetNanos -= spent;
+        source.lastCost = (double) spent / shareNanos;
+        return source.lastCost;
     }
 
     private void shed(Source source, long now) {

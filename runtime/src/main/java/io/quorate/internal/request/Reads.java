@@ -27,52 +27,51 @@ public final class Reads {
     /** The time after which a request without an answer is repeated. */
     private static final int PATIENCE_TICKS = 30;
 
-    private record Waiting(PendingRead<?> read, long deadline) {}
-
     /** The reads that have arrived before a request was sent. */
-    private record Asked(long request, Deque<Waiting> reads) {}
+    private record Asked(long request, Deque<PendingRead<?>> reads) {}
 
-    private record Granted(long index, long request, Deque<Waiting> reads) {}
+    private record Granted(long index, long request, Deque<PendingRead<?>> reads) {}
 
     /**
      * Reads on the applier's lane, in the order of their deadlines. The state machine may never return, so the loop ends
      * each read at its deadline. The read still counts as open until the lane has skipped it.
      */
     private final class Passed implements Runnable {
-        private final List<Waiting> reads;
+        private final List<PendingRead<?>> reads;
+        /** True if all have run at once, so that the loop need not look at each. */
+        private volatile boolean isDone;
         /** The number of reads that the loop has seen end. */
         private int ended;
 
-        Passed(Collection<Waiting> reads) {
+        Passed(Collection<PendingRead<?>> reads) {
             this.reads = List.copyOf(reads);
             long shift = turns.ticks() - now;
-            for (Waiting one : reads) {
-                one.read.leaves = leaves;
-                if (one.read.time == null) {
-                    long end = one.deadline + shift;
-                    one.read.time =
-                            new CallTime(end - limits.deadlineTicks(), end - Backlog.margin(limits.deadlineTicks()));
+            CallTime local = null;
+            for (PendingRead<?> read : reads) {
+                long began = read.deadline + shift - limits.deadlineTicks();
+                if (local == null || local.began() != began) {
+                    local = new CallTime(began, read.deadline + shift - Backlog.margin(limits.deadlineTicks()));
                 }
+                read.time = read.time == null ? local : read.time;
+                read.leaves = leaves;
             }
         }
 
         @Override
         public void run() {
-            for (Waiting read : reads) {
-                turns.add(read.read);
-            }
-            turns.serve();
+            turns.serve(reads);
+            isDone = turns.isEmpty();
         }
 
         /** Ends the reads with deadlines up to a time. Returns true if no read is left. */
         boolean end(long upTo, Consumer<PendingRead<?>> ending) {
-            for (; ended < reads.size(); ended++) {
-                Waiting next = reads.get(ended);
-                if (!next.read.outcome().isDone()) {
+            for (; !isDone && ended < reads.size(); ended++) {
+                PendingRead<?> next = reads.get(ended);
+                if (!next.outcome().isDone()) {
                     if (next.deadline > upTo) {
                         return false;
                     }
-                    ending.accept(next.read);
+                    ending.accept(next);
                 }
             }
             return true;
@@ -84,7 +83,7 @@ public final class Reads {
     private final Executor applier;
     private final ReadTurns turns;
     private final Predicate<NodeId> keepsSeveral;
-    private Deque<Waiting> waiting = new ArrayDeque<>();
+    private Deque<PendingRead<?>> waiting = new ArrayDeque<>();
     private final PriorityQueue<Granted> granted =
             new PriorityQueue<>(Comparator.comparingLong(Granted::index).thenComparingLong(Granted::request));
     private final Deque<Passed> passed = new ArrayDeque<>();
@@ -94,7 +93,7 @@ public final class Reads {
     private final Runnable leaves = open::decrementAndGet;
 
     /** The local reads that wait until this node is added. Before that, it has no state of the cluster. */
-    private final Deque<Waiting> stateless = new ArrayDeque<>();
+    private final Deque<PendingRead<?>> stateless = new ArrayDeque<>();
 
     private Executor whenOpen = Runnable::run;
 
@@ -154,8 +153,8 @@ public final class Reads {
      * @param read the read
      */
     public void add(PendingRead<?> read) {
-        Waiting added = new Waiting(read, now + limits.deadlineTicks());
-        closed.or(() -> barred).ifPresentOrElse(reason -> drop(added, reason), () -> waiting.add(added));
+        read.deadline = now + limits.deadlineTicks();
+        closed.or(() -> barred).ifPresentOrElse(reason -> drop(read, reason), () -> waiting.add(read));
     }
 
     /**
@@ -165,32 +164,31 @@ public final class Reads {
      * @param start runs a task as soon as this replica may use its state
      */
     public void addLocal(PendingRead<?> read, Executor start) {
-        Waiting added = new Waiting(read, now + limits.deadlineTicks());
+        read.deadline = now + limits.deadlineTicks();
         if (closed.isPresent()) {
-            drop(added, closed.get());
+            drop(read, closed.get());
         } else if (outside.isPresent()) {
-            stateless.add(added);
+            stateless.add(read);
             whenOpen = start;
         } else {
-            pass(List.of(added), start);
+            pass(List.of(read), start);
         }
     }
 
     /** Adds a read that needs no place and no deadline, because its client has both. Called on the applier's lane. */
     public void addOnLane(PendingRead<?> read) {
-        turns.add(read);
-        turns.serve();
+        turns.serve(List.of(read));
     }
 
-    private void pass(Collection<Waiting> reads, Executor start) {
+    private void pass(Collection<PendingRead<?>> reads, Executor start) {
         Passed all = new Passed(reads);
         passed.add(all);
         start.execute(() -> applier.execute(all));
     }
 
-    private void drop(Waiting read, String reason) {
+    private void drop(PendingRead<?> read, String reason) {
         open.decrementAndGet();
-        read.read.drop(reason);
+        read.drop(reason);
     }
 
     private void dropWaiting(String reason) {
@@ -254,10 +252,10 @@ public final class Reads {
     }
 
     /** Drops the reads with deadlines up to a time. Returns true if no read is left. */
-    private boolean expire(Deque<Waiting> reads, long upTo, Supplier<String> reason) {
+    private boolean expire(Deque<PendingRead<?>> reads, long upTo, Supplier<String> reason) {
         while (!reads.isEmpty() && reads.peek().deadline <= upTo) {
             open.decrementAndGet();
-            reads.remove().read.expire(reason.get());
+            reads.remove().expire(reason.get());
         }
         return reads.isEmpty();
     }
@@ -315,7 +313,7 @@ public final class Reads {
     private boolean begin(NodeId leader) {
         if (!limits.forward() && !leader.equals(self)) {
             open.addAndGet(-waiting.size());
-            waiting.forEach(read -> read.read.notLeader(leader));
+            waiting.forEach(read -> read.notLeader(leader));
             waiting.clear();
             return false;
         }
@@ -339,7 +337,7 @@ public final class Reads {
             askAgain(toRequest); // A leader with too many reads may still grant the earlier ones.
             return;
         }
-        Deque<Waiting> covered = asked.remove().reads;
+        Deque<PendingRead<?>> covered = asked.remove().reads;
         while (!asked.isEmpty() && asked.peek().request <= toRequest) {
             covered.addAll(asked.remove().reads);
         }

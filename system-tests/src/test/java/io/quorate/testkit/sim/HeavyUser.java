@@ -108,7 +108,8 @@ final class HeavyUser {
             lease = Optional.of(cluster.lease(client, Duration.ofSeconds(10)));
         }
         // Two callers of one replica differ only in the classes of their commands.
-        boolean sharesClass = random.chance(0.3) && (light.isRemote || !(kind.isCrowd() || light.equals(heavy)));
+        // A node estimates costs by class, so a cheap command in a class of the crowd would count as a costly one.
+        boolean sharesClass = random.chance(0.3) && !kind.isCrowd() && (light.isRemote || !light.equals(heavy));
         story.add(sharesClass ? "one class of commands" : "two classes of commands");
         commands =
                 new Calls(cluster.sim).every(200_000, () -> client.propose(sharesClass ? new Work(100) : new Touch()));
