@@ -35,7 +35,7 @@ final class Portions {
         return first > limit || backsOff(first) ? EntryRange.EMPTY : log.range(first, Math.min(limit, fit(first)));
     }
 
-    /** Lets the next message have the full size, because it belongs to a new ballot or connection. */
+    /** Lets the next message have the full size, because no earlier copy can be of use. */
     void reset() {
         previous = 0;
     }

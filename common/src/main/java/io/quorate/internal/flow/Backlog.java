@@ -28,6 +28,11 @@ public final class Backlog<T extends Backlog.Request> {
         long due();
 
         Class<?> type();
+
+        /** True if the caller would only repeat the request, so that an early refusal gains nothing. */
+        default boolean isPatient() {
+            return due() == NEVER;
+        }
     }
 
     /** The requests of one class. */
@@ -94,7 +99,7 @@ public final class Backlog<T extends Backlog.Request> {
             kind = new Kind();
             kinds.put(request.type(), kind);
         }
-        if (overloadPeriods > 0 && kind.isHeavy && work > rate && request.due() != NEVER) {
+        if (overloadPeriods > 0 && kind.isHeavy && work > rate && !request.isPatient()) {
             return false;
         }
         kind.waiting++;
@@ -188,10 +193,11 @@ public final class Backlog<T extends Backlog.Request> {
     }
 
     /** Removes all requests but the new ones, because the node is overloaded. The backlog must not be empty. */
-    public void cut(long now, Consumer<T> end) {
+    public void cut(long now, long oldestBegan, Consumer<T> end) {
         endOverload();
         weigh();
-        shedUpTo(now + deadline - period, now + period, end);
+        long time = Math.min(waiting.peek().due(), oldestBegan + deadline) - oldestBegan;
+        shedUpTo(now + time - period, now + period, end);
     }
 
     private void beginPeriod(long now) {

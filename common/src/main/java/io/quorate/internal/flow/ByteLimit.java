@@ -21,6 +21,7 @@ public final class ByteLimit {
     private long assumed;
 
     private boolean hasQueued;
+    private boolean isFast;
     private long distance = UNKNOWN;
     /** The time of a delivery without a queue. Unlike the distance, it follows a disk that has become slow. */
     private long base = UNKNOWN;
@@ -43,6 +44,11 @@ public final class ByteLimit {
     /** Returns the part of the limit that some bytes fill. */
     public double cost(long size) {
         return size / Math.max(limit, (double) assumed);
+    }
+
+    /** True if the last delivery has shown far more bandwidth than is in use. */
+    public boolean isFast() {
+        return isFast;
     }
 
     boolean isFull() {
@@ -71,7 +77,9 @@ public final class ByteLimit {
         if (!hasQueued && together < LEAST_BYTES / 8) { // So few bytes show only the distance.
             assumed = Math.min(MOST_ASSUMED_BYTES, distance * ASSUMED_BYTES_PER_MICRO);
         }
-        double fitting = Math.min((double) together / taken * (base + queueMicros), 2.0 * (together + LEAST_BYTES));
+        double byRate = (double) together / taken * (base + queueMicros);
+        double fitting = Math.min(byRate, 2.0 * (together + LEAST_BYTES));
+        isFast = byRate > 2 * fitting;
         boolean isFree =
                 taken <= base + (1 - DRAIN_GAIN) * queueMicros; // The rate is then only what the source has asked for.
         limit = Math.max(isFree ? limit : LEAST_BYTES, fitting);
@@ -97,7 +105,7 @@ public final class ByteLimit {
         }
     }
 
-    /** Forgets the measurements, because the commands go to another node. */
+    /** Forgets the measurements, because the commands go to another node. An assumption that has failed is not made again. */
     public void reroute() {
         limit = LEAST_BYTES;
         assumed = 0;

@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Keeps commands until the window of this node has room. The callers of the replica are one source, and so are its sessions, and each
- * session of a remote client. The commands have no sequence yet, so renewals pass them. Owned by the loop.
+ * Keeps commands until the window of this node has room. The callers of the replica are one source, and so is each session of a
+ * remote client. The commands have no sequence yet, so renewals pass them. Owned by the loop.
  *
  * @see io.quorate.internal.flow
  */
@@ -49,7 +49,6 @@ final class KeptCommands {
     private final FairQueue<Source> turns = new FairQueue<>();
     private final StandingQueue standing;
     private final Source local;
-    private final Source localSessions;
     private final Map<Long, Source> sessions = new HashMap<>();
     private long now;
 
@@ -65,12 +64,11 @@ final class KeptCommands {
         this.expired = expired;
         this.standing = new StandingQueue(deadlineTicks);
         this.local = new Source();
-        this.localSessions = new Source();
     }
 
     /** Returns the commands of the replica's own callers. Any thread may call this, and gets a recent number. */
     int ofLocalCallers() {
-        return local.backlog.size() + localSessions.backlog.size();
+        return local.backlog.size();
     }
 
     boolean isEmpty() {
@@ -79,7 +77,7 @@ final class KeptCommands {
 
     void add(Pending commands) {
         if (!(commands instanceof RelayedCommands relayed)) {
-            add(commands.isOfSession() ? localSessions : local, commands);
+            add(local, commands);
             return;
         }
         Source source = sessions.computeIfAbsent(relayed.session(), session -> new Source());
@@ -98,7 +96,7 @@ final class KeptCommands {
     private void add(Source source, Pending commands) {
         commands.source = source;
         // A remote command may have waited for long before it came here.
-        boolean isLate = commands.due() <= now + source.backlog.leastLeft(underWay.needed(now));
+        boolean isLate = !source.equals(local) && commands.due() <= now + needed(commands);
         if (!isLate && turns.isEmpty() && commands.count() == 1 && underWay.hasRoom(commands)) {
             underWay.add(commands, now);
         } else if (source.backlog.offer(commands)) {
@@ -178,20 +176,32 @@ final class KeptCommands {
         }
     }
 
+    private long began(Pending commands) {
+        return commands instanceof RelayedCommands relayed ? relayed.time.began() : commands.deadline - deadlineTicks;
+    }
+
+    /** Returns the time that commands must have left. Those of a client with a short deadline may have to do without a margin. */
+    private long needed(Pending commands) {
+        long needed = local.backlog.leastLeft(underWay.needed(now));
+        return commands.due() < began(commands) + Math.min(needed + needed / 2, deadlineTicks / 2)
+                ? needed * 2 / 3
+                : needed;
+    }
+
     private void shed(Source source) {
         Backlog<Pending> backlog = source.backlog;
         int before = backlog.size();
         if (before == 0) {
             return;
         }
-        long needed = backlog.leastLeft(underWay.needed(now));
+        long needed = needed(backlog.peek());
         shedLate(source, needed);
-        // Sessions repeat what this node cannot answer within its own deadline.
+        // Remote clients repeat what this node cannot answer within its own deadline.
         long limit = source.equals(local) ? now : now + needed;
         while (!backlog.isEmpty() && backlog.peek().deadline <= limit) {
             end(backlog.peek(), expired.apply(backlog.remove()));
         }
-        if (backlog.size() < before && !source.equals(local) && !source.equals(localSessions)) {
+        if (backlog.size() < before && !source.equals(local)) {
             source.hasGap = true;
             while (!backlog.isEmpty()) {
                 handBack(backlog.remove());
@@ -203,14 +213,15 @@ final class KeptCommands {
         Backlog<Pending> backlog = source.backlog;
         Pending oldest = backlog.peek();
         boolean isSteady = underWay.times.areSteady(now);
-        Consumer<Pending> refuse = late -> end(late, isSteady ? overloaded() : expired.apply(late));
+        Consumer<Pending> refuse =
+                late -> end(late, isSteady && !late.isPatient() ? overloaded() : expired.apply(late));
         backlog.besideRivals(turns.size() > 1);
-        long began = oldest instanceof RelayedCommands relayed ? relayed.time.began() : oldest.deadline - deadlineTicks;
+        long began = began(oldest);
         if (isSteady
                 && standing.cuts(
                         now, now - began, Math.min(oldest.due(), now + deadlineTicks) - now - needed, turns.size())
                 && !turns.isLight(source, backlog.size())) {
-            backlog.cut(now, refuse);
+            backlog.cut(now, began, refuse);
         } else { // A remote client keeps its own backlog short.
             backlog.shed(now, needed, isSteady && source.equals(local), refuse);
         }

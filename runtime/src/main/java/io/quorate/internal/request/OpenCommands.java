@@ -115,7 +115,7 @@ public final class OpenCommands {
      * @param result the result of the state machine, or the {@link CommandFailure} of a skipped command
      */
     public void applied(long sequence, long index, Object result) {
-        Pending command = decided(sequence, index);
+        Pending command = decided(sequence, index, true);
         if (command instanceof PendingCommand single && result instanceof CommandFailure failure) {
             single.future.fail(failure.exception());
         } else if (command != null) {
@@ -125,14 +125,15 @@ public final class OpenCommands {
 
     /** Notes the time for which the state machine has worked on a command. Called on the applier's lane, before its result. */
     public synchronized void worked(long sequence, long micros) {
-        Pending command = find(sequence);
-        if (command == null) {
-            command = watched.get(sequence);
-        }
+        Pending command = measured(sequence);
         if (command != null) {
             command.workMicros = (int) Math.min(Integer.MAX_VALUE, command.workMicros + micros);
-            command.executed++;
         }
+    }
+
+    private Pending measured(long sequence) {
+        Pending command = find(sequence);
+        return command != null ? command : watched.get(sequence);
     }
 
     private synchronized void reach(long sequence) {
@@ -163,8 +164,8 @@ public final class OpenCommands {
     }
 
     /** Removes and counts a decided command, after all that it has overtaken. Returns null if it has ended already. */
-    private Pending decided(long sequence, long index) {
-        Pending command = removeIfFirst(sequence, index);
+    private Pending decided(long sequence, long index, boolean hasRun) {
+        Pending command = removeIfFirst(sequence, index, hasRun);
         if (command == null) {
             for (long older = first(); older < sequence; older = first()) {
                 settle(older, Outcome.Dropped.retryable("overtaken by a later command on the way to the leader"));
@@ -178,7 +179,11 @@ public final class OpenCommands {
         return command;
     }
 
-    private synchronized Pending removeIfFirst(long sequence, long index) {
+    private synchronized Pending removeIfFirst(long sequence, long index, boolean hasRun) {
+        Pending command = measured(sequence);
+        if (command != null && hasRun) {
+            command.executed++;
+        }
         answered = index; // Before the command is removed: see lastAnswered.
         reached = sequence;
         return sequence == first ? remove(sequence) : null;
@@ -198,7 +203,10 @@ public final class OpenCommands {
      * @param verdict the verdict
      */
     public void judged(long sequence, long index, SessionVerdict verdict) {
-        Pending command = decided(sequence, index);
+        boolean hasRun = verdict instanceof SessionVerdict.Answered known
+                ? known.index() == index
+                : verdict instanceof SessionVerdict.Failed;
+        Pending command = decided(sequence, index, hasRun);
         if (command != null) {
             command.judged(sequence, index, verdict);
         }

@@ -28,7 +28,7 @@ public final class ReadTurns {
         private final Backlog<PendingRead<?>> backlog = new Backlog<>(deadlineTicks, read -> 1);
         private final AnswerTimes times = new AnswerTimes();
         private double lastCost = SendWindow.FIRST_COST;
-        private long servedAt;
+        private long servedAt = sweptAt - 1;
     }
 
     private final Executor lane;
@@ -109,10 +109,16 @@ public final class ReadTurns {
         if (turns.isEmpty() && budgetNanos > 0 && read.due() > lastNanos / TICK_NANOS) {
             run(source, read);
         } else if (source.backlog.offer(read)) {
-            turns.add(source, source.lastCost, read.due());
+            awaitTurn(source);
         } else {
             read.shed(true, source.backlog.size());
         }
+    }
+
+    /** A client with a long deadline, or one that tells none, must not always come last. */
+    private void awaitTurn(Source source) {
+        CallTime time = source.backlog.peek().time;
+        turns.add(source, source.lastCost, Math.min(time.due(), time.began() + deadlineTicks));
     }
 
     private void serveNext(Source source) {
@@ -128,7 +134,7 @@ public final class ReadTurns {
         }
         turns.served(cost);
         if (!backlog.isEmpty()) {
-            turns.add(source, source.lastCost, backlog.peek().due());
+            awaitTurn(source);
         }
     }
 
@@ -159,7 +165,7 @@ public final class ReadTurns {
                         Math.min(oldest.due(), now + deadlineTicks) - now - needed,
                         turns.size())
                 && !turns.isLight(source, backlog.size())) {
-            backlog.cut(now, late -> late.shed(true, waiting));
+            backlog.cut(now, oldest.time.began(), late -> late.shed(true, waiting));
         } else {
             backlog.shed(now, needed, isSteady, late -> late.shed(isSteady, waiting));
         }

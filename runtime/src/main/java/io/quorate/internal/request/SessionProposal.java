@@ -1,6 +1,5 @@
 package io.quorate.internal.request;
 
-import io.quorate.internal.flow.Backlog;
 import io.quorate.internal.session.SessionVerdict;
 import java.util.Optional;
 
@@ -24,8 +23,8 @@ public final class SessionProposal extends PendingCommand {
     }
 
     @Override
-    public long due() {
-        return Backlog.NEVER;
+    public boolean isPatient() {
+        return true;
     }
 
     @Override

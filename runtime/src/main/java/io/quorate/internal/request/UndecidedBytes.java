@@ -46,7 +46,7 @@ final class UndecidedBytes {
     }
 
     boolean hasRoomInTurn() {
-        return newest == null || limit.cost(newest.bytes) < MOST_IN_TURN;
+        return newest == null || limit.isFast() || limit.cost(newest.bytes) < MOST_IN_TURN;
     }
 
     void add(Pending commands) {

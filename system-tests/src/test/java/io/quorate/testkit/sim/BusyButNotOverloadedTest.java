@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
+import io.quorate.api.Session;
+import io.quorate.api.Session.Answer;
 import io.quorate.coordination.Lease;
 import io.quorate.testkit.sim.BusyCluster.Plan;
 import io.quorate.testkit.sim.BusyCluster.Shape;
@@ -13,6 +15,8 @@ import io.quorate.testkit.sim.BusyCluster.Work;
 import io.quorate.testkit.sim.RequestMix.Find;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,6 +176,25 @@ class BusyButNotOverloadedTest {
             calls.forgetOutcomes();
             cluster.sim.runFor(10_000);
             assertThat(calls.count(Outcome.Decided.class)).as("%s", calls).isGreaterThan(1_700);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aDeepSessionRunsAtFullSpeedAndLetsOtherCommandsPass(boolean isRemote) {
+        try (BusyCluster cluster = start("raft", Shape.PLAIN)) {
+            Client<Shop> client = cluster.client(cluster.follower(), isRemote);
+            Session<Shop> session = cluster.await(client.session());
+            List<CompletableFuture<Answer<Integer>>> rows = Stream.generate(() -> session.propose(new Work(10_000)))
+                    .limit(2_000)
+                    .toList();
+            Calls payments = new Calls(cluster.sim).every(200_000, () -> client.propose(new Touch()));
+            cluster.sim.runFor(22_000);
+            assertThat(rows.stream()
+                            .filter(row -> row.getNow(null) instanceof Answer.Applied)
+                            .count())
+                    .isEqualTo(2_000);
+            assertAllDecided(payments);
         }
     }
 

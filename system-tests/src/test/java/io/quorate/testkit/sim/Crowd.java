@@ -150,10 +150,10 @@ final class Crowd {
                     }
                     if (outcome instanceof Outcome.Decided) {
                         then.run();
+                    } else if (retriesLeft == 0) {
+                        after(3 * RETRY_MICROS, then);
                     } else {
-                        after(
-                                RETRY_MICROS,
-                                retriesLeft == 0 ? then : () -> attempt(caller, request, retriesLeft - 1, then));
+                        after(RETRY_MICROS, () -> attempt(caller, request, retriesLeft - 1, then));
                     }
                 });
     }
