@@ -7,7 +7,8 @@ import io.quorate.spi.support.Ticks;
  * the deliveries: it probes above the bandwidth-delay product, and drains once a queue shows. Not thread-safe.
  */
 public final class ByteLimit {
-    private static final long LEAST_BYTES = 32 << 10;
+    public static final long LEAST_BYTES = 32 << 10;
+
     private static final long ASSUMED_BYTES_PER_MICRO = 3;
     private static final long MOST_ASSUMED_BYTES = 1 << 20;
     private static final double DRAIN_GAIN = 0.75;
@@ -51,8 +52,9 @@ public final class ByteLimit {
         return isFast;
     }
 
-    boolean isFull() {
-        return cost(bytes) >= 1;
+    /** Returns the bytes that may still go. */
+    public long room() {
+        return Math.max(0, Math.max((long) limit, assumed) - bytes);
     }
 
     /** Adds bytes, and returns all that are under way. */

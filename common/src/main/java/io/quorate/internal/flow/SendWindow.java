@@ -78,7 +78,7 @@ public final class SendWindow {
 
     /** True if a further command may go. A class that hardly uses the window does not wait for the slow or large commands of others. */
     public boolean hasRoom(Class<?> type, long size) {
-        return underWay < mostCommands() && ((load < 1 && !bytes.isFull()) || isLight(type, size));
+        return underWay < mostCommands() && ((load < 1 && bytes.room() > 0) || isLight(type, size));
     }
 
     /** True if a class hardly uses the window, even with a further command. All such classes leave half of it to the others. */

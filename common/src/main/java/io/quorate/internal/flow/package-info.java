@@ -3,7 +3,7 @@
  * requests wait where they can still be refused.
  *
  * <pre>
- * local callers --------------------------&gt; Backlog --+
+ * local callers ---------------------------&gt; Backlog --+
  * remote client: Backlog -&gt; SendWindow ---&gt; Backlog --+-&gt; FairQueue -&gt; SendWindow of the node -&gt; log
  * </pre>
  *
@@ -32,6 +32,8 @@
  * <p>Reads need no window, because they are not in the log. They have backlogs and a {@code FairQueue} on the applier's lane, and take
  * turns with the commands, which run in chunks of about 100 ms.
  *
+ * <p>A constant that concerns one class alone has its reason there.
+ *
  * <table>
  * <caption>The constants</caption>
  * <tr><th>value<th>meaning<th>reason
@@ -49,8 +51,9 @@
  * <tr><td>3/4, 2 s<td>the gain of a drain, and the time after which a delay counts as no queue
  *     <td>the gain is that of BBR; a disk that becomes slow is understood within a deadline
  * <tr><td>1/4<td>the bytes of a window that leave in one turn<td>the links to and from the leader then work side by side
+ * <tr><td>1/2<td>the part of a deadline after which a command in the log closes the window<td>the commands behind it can still be answered in time
  * <tr><td>500 ms<td>the wait at a node above which a client narrows its window, by the square of the ratio
- *     <td>a hundred clients then wait there for less than 2 s
+ *     <td>the wait then grows only with the cube root of the number of clients
  * <tr><td>1/2, 500 ms<td>the margin on the time of an answer, and its limit<td>two more nodes may fill their windows meanwhile
  * <tr><td>1 s<td>a pause in the answers, and the time after it without refusals<td>an election takes about as long
  * <tr><td>1/20<td>the part of a deadline for the way to the caller<td>it covers jitter and ticks; a client adds its round trip

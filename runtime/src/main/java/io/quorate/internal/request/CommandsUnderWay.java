@@ -36,8 +36,16 @@ final class CommandsUnderWay {
         this.bytes = new UndecidedBytes(window.bytes(), open);
     }
 
-    boolean hasRoom(Pending next) {
-        return bytes.hasRoomInTurn() && window.hasRoom(next.kind, next.bytesEach());
+    /** The window does not see every bottleneck, such as the rounds of verdicts. So an old command in the log closes it, too. */
+    boolean hasRoom(Pending next, long now) {
+        boolean isLogLong = !commands.isEmpty() && 2 * (now - sentAt(commands.peek())) > deadlineTicks;
+        return bytes.hasRoomInTurn()
+                && window.hasRoom(next.kind, next.bytesEach())
+                && (!isLogLong || window.isLight(next.kind, next.bytesEach()));
+    }
+
+    private long sentAt(Pending sent) {
+        return sent.deadline - deadlineTicks + sent.keptTicks;
     }
 
     /** Returns the ticks that a command must have left. An idle node tries any, because only an answer corrects an old estimate. */
@@ -51,7 +59,7 @@ final class CommandsUnderWay {
         open.add(added);
         commands.add(added);
         window.sent(added.kind, added.count());
-        bytes.add(added);
+        bytes.add(added.bytes(), added.count(), added.lastSequence());
     }
 
     /** Frees the places of the commands that have ended. */
@@ -71,8 +79,7 @@ final class CommandsUnderWay {
                 ended.source.measured(cost / ended.executed);
             }
             if (ended.sequence <= reached) {
-                long sentAt = ended.deadline - deadlineTicks + ended.keptTicks;
-                times.answered(now, sentAt);
+                times.answered(now, sentAt(ended));
             }
         }
     }

@@ -97,7 +97,7 @@ final class KeptCommands {
         commands.source = source;
         // A remote command may have waited for long before it came here.
         boolean isLate = !source.equals(local) && commands.due() <= now + needed(commands);
-        if (!isLate && turns.isEmpty() && commands.count() == 1 && underWay.hasRoom(commands)) {
+        if (!isLate && turns.isEmpty() && commands.count() == 1 && underWay.hasRoom(commands, now)) {
             underWay.add(commands, now);
         } else if (source.backlog.offer(commands)) {
             awaitTurn(source);
@@ -126,7 +126,7 @@ final class KeptCommands {
         while (!turns.isEmpty()) {
             Source source = turns.peek();
             Pending next = source.backlog.peek();
-            if (next != null && !underWay.hasRoom(next)) {
+            if (next != null && !underWay.hasRoom(next, now)) {
                 return;
             }
             turns.served(next == null ? 0 : letGo(source, next));
@@ -137,7 +137,7 @@ final class KeptCommands {
     /** Lets commands go out of turn, because they would wait for room that they do not need. */
     private void releaseLight(Source source) {
         for (Pending next = source.backlog.peek();
-                next != null && window.isLight(next.kind, next.bytesEach()) && underWay.hasRoom(next);
+                next != null && window.isLight(next.kind, next.bytesEach()) && underWay.hasRoom(next, now);
                 next = source.backlog.peek()) {
             letGo(source, next);
         }

@@ -375,7 +375,8 @@ public final class Proposals {
     }
 
     private Optional<Forward> message() {
-        int size = choose();
+        long room = Math.min(limits.messageBytes(), underWay.bytes.roomAfter(sent));
+        int size = room == 0 ? 0 : choose(room);
         if (size == 0) {
             chosen.clear();
             return Optional.empty();
@@ -390,6 +391,7 @@ public final class Proposals {
                 command.addTo(block, origin, last);
             }
         }
+        underWay.bytes.forwarded(size, firstChosen, last);
         long after = sent;
         heard = sent == taken ? now : heard;
         sent = last;
@@ -402,7 +404,7 @@ public final class Proposals {
      * Chooses the next commands that fit into a message, and returns their size. Later commands wait for one that needs
      * a newer version, so that all are applied in order.
      */
-    private int choose() {
+    private int choose(long room) {
         int size = 0;
         long last = open.last();
         firstChosen = Math.max(sent + 1, open.first());
@@ -413,7 +415,7 @@ public final class Proposals {
                 continue;
             }
             int bytes = origin.entryBytes(command.payloadBytes(sequence));
-            boolean isFull = size > 0 && size + bytes > limits.messageBytes();
+            boolean isFull = size > 0 && size + bytes > room;
             if (isFull || !versions.isInForce(command.version)) {
                 break;
             }

@@ -14,6 +14,9 @@ final class UndecidedBytes {
     /** Links pass on whole frames, so a window in one frame would use only one link at a time. */
     private static final double MOST_IN_TURN = 0.25;
 
+    /** Commands may end, by their deadline or by an earlier copy, while their bytes still fill a link. They count for at least this time. */
+    private static final long LOST_MICROS = 1_000_000;
+
     /** The commands of one turn. */
     private static final class Flight {
         private long bytes;
@@ -32,34 +35,60 @@ final class UndecidedBytes {
     private Flight newest;
 
     private long lastIndex;
-    /** The last sequence whose time may include an election. */
+    /** The last sequence that the present leader must get again, and the last one that is counted for it. */
     private long rerouted;
+
+    private long counted;
 
     UndecidedBytes(ByteLimit limit, OpenCommands open) {
         this.limit = limit;
         this.open = open;
     }
 
+    /** Counts the open commands anew as they go to a new leader. All at once, they could depose that one, too. */
     void reroute() {
+        sent.forEach(flight -> limit.ended(flight.bytes));
+        inLog.forEach(flight -> limit.ended(flight.bytes));
+        sent.clear();
+        inLog.clear();
+        newest = null;
         limit.reroute();
         rerouted = open.last();
+        counted = 0;
+    }
+
+    private boolean isRepeating() {
+        return counted < rerouted && open.first() <= rerouted;
+    }
+
+    /** Returns the most bytes of a message that follows a sequence; 0 if it must wait. */
+    long roomAfter(long sequence) {
+        return isRepeating() ? Math.max(limit.room(), sequence < counted ? ByteLimit.LEAST_BYTES : 0) : Long.MAX_VALUE;
+    }
+
+    /** Notes a message to the leader. */
+    void forwarded(long bytes, long firstSequence, long lastSequence) {
+        if (isRepeating() && lastSequence > counted) {
+            add(bytes, (int) (lastSequence - Math.max(counted, firstSequence - 1)), lastSequence);
+        }
     }
 
     boolean hasRoomInTurn() {
-        return newest == null || limit.isFast() || limit.cost(newest.bytes) < MOST_IN_TURN;
+        return !isRepeating() && (newest == null || limit.isFast() || limit.cost(newest.bytes) < MOST_IN_TURN);
     }
 
-    void add(Pending commands) {
+    void add(long bytes, int count, long lastSequence) {
         if (newest == null) {
             newest = new Flight();
             newest.sentAt = open.counters().micros();
             newest.index = lastIndex;
             sent.add(newest);
         }
-        newest.bytes += commands.bytes();
-        newest.together = limit.sent(commands.bytes());
-        newest.lastSequence = commands.lastSequence();
-        newest.index += commands.count();
+        newest.bytes += bytes;
+        newest.together = limit.sent(bytes);
+        newest.lastSequence = lastSequence;
+        counted = lastSequence;
+        newest.index += count;
     }
 
     /** Notes the log of this node, and the last sequence that the leader has taken. */
@@ -69,24 +98,27 @@ final class UndecidedBytes {
         if (sent.isEmpty() && inLog.isEmpty()) {
             return;
         }
-        long ended = open.first() - 1;
-        while (!sent.isEmpty() && sent.peek().lastSequence <= Math.max(taken, ended)) {
+        int now = open.counters().micros();
+        while (!sent.isEmpty() && sent.peek().lastSequence <= taken) {
             sent.peek().index = Math.max(sent.peek().index, lastIndex);
             inLog.add(sent.remove());
         }
-        // The news of a decision queues behind later entries. A follower that waited for it would send in bursts, and
-        // leave the link idle.
-        land(Math.max(status.decided(), status.role() == Role.LEADER ? 0 : status.durable()), taken, ended);
-    }
-
-    private void land(long stored, long taken, long ended) {
-        while (!inLog.isEmpty() && (inLog.peek().index <= stored || inLog.peek().lastSequence <= ended)) {
+        // The news of a decision queues behind later entries. A follower that waited for it would send in bursts.
+        long stored = Math.max(status.decided(), status.role() == Role.LEADER ? 0 : status.durable());
+        while (!inLog.isEmpty() && inLog.peek().index <= stored) {
             Flight done = inLog.remove();
             limit.ended(done.bytes);
-            if (done.lastSequence > rerouted && done.lastSequence <= taken) {
-                limit.measured(
-                        done.together, Integer.toUnsignedLong(open.counters().micros() - done.sentAt));
-            }
+            limit.measured(done.together, Integer.toUnsignedLong(now - done.sentAt));
+        }
+        forgetLost(inLog, now);
+        forgetLost(sent, now);
+    }
+
+    private void forgetLost(Queue<Flight> flights, int now) {
+        while (!flights.isEmpty()
+                && Integer.toUnsignedLong(now - flights.peek().sentAt) > LOST_MICROS
+                && flights.peek().lastSequence < open.first()) {
+            limit.ended(flights.remove().bytes);
         }
     }
 }

@@ -146,10 +146,10 @@ class ProposalsTest {
     @Test
     void eachCommandOfARunEndsOnceAndByItself() {
         proposals = Requests.proposals(N1, 1, new ReplicaLimits(true, DEADLINE, 2_100, 200, 400, 0, 0, 0), loop);
+        lead(leader(N2, 1));
         var unused = propose("a");
         List<String> ends = relay(5);
         assertThat(relay(4)).containsExactly("0 Overloaded", "1 Overloaded", "2 Overloaded", "3 Overloaded");
-        lead(leader(N2, 1));
         route();
         assertThat(after).as("the beginnings of the messages").containsExactly(0L, 3L, 5L);
 
