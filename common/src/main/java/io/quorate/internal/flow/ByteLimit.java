@@ -93,6 +93,11 @@ public final class ByteLimit {
         } else if ((now - slowSince) * Ticks.MILLIS * 1_000 >= taken / 2) { // After one pause, all come together.
             drain(together, taken);
         }
+        if (queueMicros
+                > SendWindow
+                        .SHARE_MICROS) { // So long a queue may also be the harmless one before the window of a node.
+            limit = Math.max(limit, together / 2.0);
+        }
     }
 
     /** A delay that outlasts the drain is no queue of these bytes. The next drain goes below that new base, and so corrects it. */
