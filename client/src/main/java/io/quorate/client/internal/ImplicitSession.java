@@ -184,6 +184,7 @@ class ImplicitSession extends CommandStream {
                 endWith(() -> new Outcome.Overloaded<>(full.pending(), full.limit()));
                 if (full.pending() == full.limit()) { // The node has memory left, so it has found the time too short.
                     times.refused(core.now(), sentAt, deadline - sentAt);
+                    backlog.refused(core.now(), late -> ((Proposal<?>) late).shed(true));
                 }
             } else if (answer instanceof Failure failure) {
                 judge(failure);

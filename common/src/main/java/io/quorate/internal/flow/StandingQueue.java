@@ -6,8 +6,6 @@ package io.quorate.internal.flow;
  * wait for more than a period. This expires like the overload of a {@link Backlog}. All times are ticks. Not thread-safe.
  */
 public final class StandingQueue {
-    private static final int FEW_SOURCES = 4;
-
     private final int deadline;
     private final int period;
     private long lateSince = Long.MIN_VALUE / 2;
@@ -22,14 +20,13 @@ public final class StandingQueue {
      * Looks at the oldest request of a source. Returns true if the source must shed all but its new requests.
      *
      * @param waited the time for which the request has waited, also at its client
-     * @param spare the time that it has left beyond its need. Clients shed a request before that is used up, unseen by the node
-     * @param sources the sources that wait
+     * @param isLate true if it cannot be answered in time
      */
-    public boolean cuts(long now, long waited, long spare, int sources) {
+    public boolean cuts(long now, long waited, boolean isLate) {
         if (waited <= period) {
             return false;
         }
-        if (spare <= (sources > FEW_SOURCES ? period / 2 : 0) && now >= overloadEnds) {
+        if (isLate && now >= overloadEnds) {
             lateSince = now - lateSince > deadline ? now : lateSince;
             if (now - lateSince >= period) {
                 overloadEnds = now + (long) Backlog.OVERLOAD_PERIODS * period;

@@ -27,7 +27,8 @@
  * the time that requests have really waited. Only after a request was too late, and while more waits than fits into a deadline, it is
  * <em>overloaded</em>: it then refuses at once, and like FQ-CoDel only the classes with the most work waiting. That state expires by
  * itself, because a caller that answers each refusal with a new request never lets the queue run empty.
- * {@code StandingQueue} does the same for many small sources together.
+ * {@code StandingQueue} does the same for many small sources together. A client whose command
+ * the node refuses is overloaded, too.
  *
  * <p>Reads need no window, because they are not in the log. They have backlogs and a {@code FairQueue} on the applier's lane, and take
  * turns with the commands, which run in chunks of about 100 ms.
@@ -63,7 +64,6 @@
  * <tr><td>1/4<td>the work that goes to the lightest source<td>no request waits more than a third longer than in one common queue
  * <tr><td>1<td>the windows by which a source can be ahead or behind<td>an earlier burst is soon forgotten
  * <tr><td>1/32<td>the waiting work of a source that a standing queue spares<td>a hundred of them take less than a period
- * <tr><td>4<td>the sources beyond which a standing queue reacts half a period earlier<td>fewer ones notice their own overload
  * </table>
  */
 package io.quorate.internal.flow;

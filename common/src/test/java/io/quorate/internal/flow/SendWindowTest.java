@@ -72,6 +72,15 @@ class SendWindowTest {
     }
 
     @Test
+    void aRowOfSlowCommandsNarrowsTheWindowSoonButASingleOneDoesNot() {
+        rounds(5, IMPORT, 0);
+        window.measured(IMPORT, 1, window.costOfWork(10_000));
+        assertThat(window.size(IMPORT)).isGreaterThan(100_000);
+        IntStream.range(0, 15).forEach(any -> window.measured(IMPORT, 1, window.costOfWork(10_000)));
+        assertThat(window.size(IMPORT)).isLessThan(100);
+    }
+
+    @Test
     void fastCommandsPassASlowOneThatFillsTheWindow() {
         rounds(5, PAYMENT, 100);
         rounds(3, IMPORT, 2_200_000);

@@ -74,8 +74,9 @@ final class Crowd {
         }
     }
 
-    boolean isOnOneNode() {
-        return nodes.size() == 1;
+    /** Remote clients leave a node that misses their deadlines. */
+    boolean staysOnOneNode(boolean stalls) {
+        return nodes.size() == 1 && (!stalls || remoteShare == 0);
     }
 
     /** Lets the other callers come within some time. */

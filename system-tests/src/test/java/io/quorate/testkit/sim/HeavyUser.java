@@ -294,7 +294,8 @@ final class HeavyUser {
                 catchUp = stall * CALM_LOAD / (1 - CALM_LOAD);
             }
         } else {
-            boolean hasOneShare = crowd.isOnOneNode() && stall < DEADLINE_MILLIS && kind != Kind.COMMANDS_AND_QUERIES;
+            boolean hasOneShare =
+                    crowd.staysOnOneNode(stall > 0) && stall < DEADLINE_MILLIS && kind != Kind.COMMANDS_AND_QUERIES;
             int millis = DEADLINE_MILLIS / (hasOneShare ? 2 : 5);
             story.add("then " + millis + " ms of work open");
             crowd.keepOpen(millis * capacity);

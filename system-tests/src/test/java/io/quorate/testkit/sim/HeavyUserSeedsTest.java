@@ -8,6 +8,7 @@ import io.quorate.system.sim.Level;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Searches {@link HeavyUser}. Repeat one seed with {@code ./quorate test HeavyUserSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
@@ -26,6 +27,18 @@ class HeavyUserSeedsTest {
         assertThat(String.join(
                         "\n", findings.stream().filter(text -> !text.isEmpty()).toList()))
                 .as(protocol)
+                .isEmpty();
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource({
+        "raft, 305, the window is not filled again with rows that have become slow",
+        "raft, 499, a heavy class gives way to a light one only during an overload",
+        "omnipaxos, 611, the backlogs of clients do not prolong the overload of their node"
+    })
+    void aRareCaseKeepsTheProperties(String protocol, long seed, String subject) {
+        assertThat(new HeavyUser(SimSetup.of(Quorate.with().protocol(protocol), seed)).run())
+                .as(subject)
                 .isEmpty();
     }
 }
