@@ -147,7 +147,7 @@ final class MemberWatch {
         } else if (!record.isSteady()) {
             return Condition.FIT;
         }
-        return record.isProven() ? Condition.STEADY : Condition.SHAKY;
+        return record.isProven() && !usability.isStrained(member) ? Condition.STEADY : Condition.SHAKY;
     }
 
     private Node node(Member member, Condition condition) {

@@ -44,8 +44,12 @@ record Outlook(
                                 + " reach all voters, or lacks the autopilot; ask for its status"));
         now.voters().stream()
                 .filter(voter -> voter.is(Condition.SHAKY) && isPreferred(voter))
-                .forEach(voter -> lines.add(voter.id()
-                        + " has failed several times, so it gets the lead only after a longer time without a failure"));
+                .forEach(
+                        voter -> lines.add(
+                                voter.id()
+                                        + (watch.of(voter.member()).isProven()
+                                                ? " has lagged as the leader, so it gets the lead only when it keeps pace again"
+                                                : " has failed several times, so it gets the lead only after a longer time without a failure")));
         waiting.forEach(node -> obstacle(node, lines));
         if (!now.hasMajorities()) {
             lines.add("it changes no voters, because the quorums are no majorities");

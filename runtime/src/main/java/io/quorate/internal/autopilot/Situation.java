@@ -34,7 +34,7 @@ record Situation(
         /** It is silent, lags, lacks a link to a voter, or runs without the autopilot. */
         UNFIT,
         FIT,
-        /** It has been fit for ten seconds, but has failed so often that it is not preferred to a member that works. */
+        /** It has been fit for ten seconds, but has failed often or was too slow as the leader. So it is not preferred to a member that works. */
         SHAKY,
         /** It has been fit for ten seconds. */
         STEADY

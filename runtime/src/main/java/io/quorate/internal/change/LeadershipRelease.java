@@ -3,7 +3,6 @@ package io.quorate.internal.change;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.peers.ConnectedNodes;
-import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.spi.Admission;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;
@@ -12,10 +11,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Transfers leadership to another voter if this replica should not lead, because it cannot serve clients or is about to
+ * Transfers leadership to another voter if this replica should not lead, because it lags or is about to
  * close. Owned by the loop.
  */
 public final class LeadershipRelease {
@@ -23,6 +23,9 @@ public final class LeadershipRelease {
 
     /** The time after which the next voter is asked. A voter that does not lead by then may hang. */
     private static final long AGAIN_TICKS = Ticks.ofMillis(150);
+    /** A replica that still serves gives each voter eight times as long, because a slow transfer is better than a broken one. */
+    private static final int CALM_DOUBLINGS = 3;
+
     /** The number of attempts after which the time between them no longer grows. It is more than a minute then. */
     private static final int MOST_DOUBLINGS = 9;
     /** The longest time for which a closing replica waits for another leader. */
@@ -31,19 +34,13 @@ public final class LeadershipRelease {
     private final ChangeContext replica;
     private final ConnectedNodes connected;
     private final List<CompletableFuture<Void>> leaving = new ArrayList<>();
-    private Optional<Reason> reason = Optional.empty();
-    /** True if the reason lasts until the process ends. */
-    private boolean lasts;
-
     private ToLongFunction<Member> rank = voter -> 0;
     private long now;
     private long closeAt = Long.MAX_VALUE;
     private long askAt;
     private int asked;
-    /** The number of transfers that the protocol has begun since another replica last led. */
+    /** The number of transfers that the protocol has begun for the present reason. */
     private int begun;
-
-    private record Reason(String text, long needed) {}
 
     /**
      * Creates a release that is not needed yet.
@@ -56,34 +53,28 @@ public final class LeadershipRelease {
         this.connected = connected;
     }
 
-    /**
-     * Notes a reason that lasts until the process ends.
-     *
-     * @param text continues the sentence "because this replica"
-     * @param needed the index that a better leader has applied; 0 if any other voter is better
-     */
-    public void because(String text, long needed) {
-        reason = Optional.of(new Reason(text, needed));
-        lasts = true;
+    /** Lets the voters with the lowest rank be asked first. */
+    public void rankBy(ToLongFunction<Member> ofVoter) {
+        rank = ofVoter;
     }
 
     /**
-     * Notes that the state machine does not return. This is a reason until it {@linkplain #responds responds}.
+     * Asks one of some {@link #heirs} to lead, unless it is too early for another attempt. The leader calls this in each tick.
      *
-     * @param index the first index that it has not applied; a better leader has applied it
+     * @param reason continues the sentence "because this replica"
      */
-    public void hangsBefore(long index) {
-        if (!lasts) {
-            reason = Optional.of(new Reason("waits for its state machine", index));
+    public void handOver(List<Member> heirs, String reason, boolean isUrgent) {
+        if (leaving.isEmpty() && now >= askAt) {
+            begun = Math.max(begun, isUrgent ? 0 : CALM_DOUBLINGS);
+            ask(heirs, reason);
         }
     }
 
-    /** Notes that the state machine does not hang. */
-    public void responds() {
-        if (!lasts && reason.isPresent()) {
-            reason = Optional.empty();
+    /** Notes that there is no reason to hand over, so the next one starts afresh. */
+    public void stay() {
+        if (leaving.isEmpty() && now >= askAt) {
+            asked = 0;
             begun = 0;
-            askAt = now;
         }
     }
 
@@ -93,12 +84,7 @@ public final class LeadershipRelease {
      * @param left completes as soon as another replica leads or none can, and after half a second at the latest
      */
     public void leave(CompletableFuture<Void> left) {
-        leave(left, voter -> 0);
-    }
-
-    /** Does the same, and first asks the voters with the lowest rank. */
-    void leave(CompletableFuture<Void> left, ToLongFunction<Member> ofVoter) {
-        rank = ofVoter;
+        asked = 0;
         leaving.add(left);
         askAt = now;
         closeAt = now + CLOSING_TICKS;
@@ -113,23 +99,28 @@ public final class LeadershipRelease {
         }
         Optional<NodeId> leader = replica.leader();
         boolean leads = leader.filter(replica.self()::equals).isPresent();
-        List<NodeId> heirs = leads ? heirs() : List.of();
         if (!leads) {
             askAt = now + pause();
         }
-        if (!heirs.isEmpty() && now >= askAt) {
-            ask(heirs.get(asked++ % heirs.size()));
-        } else if ((heirs.isEmpty() && leader.isPresent()) || now >= closeAt) {
+        if ((!leads && leader.isPresent()) || now >= closeAt) {
             end();
+        } else if (leads && !leaving.isEmpty()) {
+            askBeforeClosing();
         }
     }
 
-    private void ask(NodeId heir) {
-        LOG.info(
-                "{} asks {} to lead, because this replica {}",
-                replica.self(),
-                heir,
-                leaving.isEmpty() ? reason.orElseThrow().text : "is about to close");
+    private void askBeforeClosing() {
+        List<Member> heirs = heirs(any -> true);
+        if (heirs.isEmpty()) {
+            end();
+        } else if (now >= askAt) {
+            ask(heirs, "is about to close");
+        }
+    }
+
+    private void ask(List<Member> heirs, String reason) {
+        NodeId heir = heirs.get(asked++ % heirs.size()).id();
+        LOG.info("{} asks {} to lead, because this replica {}", replica.self(), heir, reason);
         begun += replica.core().get().transferLeadership(heir) == Admission.ACCEPTED ? 1 : 0;
         askAt = now + pause();
     }
@@ -146,28 +137,24 @@ public final class LeadershipRelease {
     public void end() {
         asked = 0;
         begun = 0;
+        askAt = now + AGAIN_TICKS;
         closeAt = Long.MAX_VALUE;
         leaving.forEach(left -> left.complete(null));
         leaving.clear();
     }
 
-    /** Returns the other voters that can be reached, the one with the highest applied index first. */
-    private List<NodeId> heirs() {
-        long needed = leaving.isEmpty() ? reason.orElseThrow().needed : 0;
+    /** Returns the other voters that can be reached and meet a condition: by their rank, and then the highest applied index first. */
+    public List<Member> heirs(Predicate<Member> isFit) {
         return replica.newest().voters().stream()
                 .filter(voter -> !voter.id().equals(replica.self())
                         && connected.at(voter.id()).isPresent())
-                .filter(voter -> applied(voter) >= needed)
-                .sorted(Comparator.comparingLong(rank).thenComparingLong(voter -> -applied(voter)))
-                .map(Member::id)
+                .filter(isFit)
+                .sorted(Comparator.comparingLong(rank)
+                        .thenComparingLong(voter -> -replica.peerReports().applied(voter)))
                 .toList();
     }
 
-    private long applied(Member voter) {
-        return replica.peerReports().standing(voter).map(Standing::applied).orElse(-1L);
-    }
-
     boolean isIdle() {
-        return leaving.isEmpty() && reason.isEmpty();
+        return leaving.isEmpty() && asked == 0;
     }
 }

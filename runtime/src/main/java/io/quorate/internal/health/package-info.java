@@ -12,8 +12,7 @@
  *
  * <p>If the state machine throws an exception, the replica is degraded until its next start. It still votes and keeps
  * its log, but applies and answers nothing. The same happens if this release cannot read a command or a snapshot. A
- * degraded leader asks a voter to lead that has applied the entry ({@code LeadershipRelease}). A leader also does this
- * when it is closed, or while its state machine hangs ({@code BusyLeader}).
+ * leader that is degraded, hung or slow asks a voter to lead that is ahead of it ({@code LaggingLeader}).
  *
  * <h2>Status and metrics</h2>
  *

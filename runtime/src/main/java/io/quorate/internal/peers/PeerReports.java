@@ -130,6 +130,11 @@ public final class PeerReports implements Component {
         return fresh(member).map(Heard::standing);
     }
 
+    /** Returns the last entry that a member has applied; -1 if it cannot be reached. */
+    public long applied(Member member) {
+        return standing(member).map(Standing::applied).orElse(-1L);
+    }
+
     /** True if another member that can be reached has applied the entry with an index. */
     public boolean hasAnotherApplied(Configuration configuration, long index) {
         return configuration.members().stream()

@@ -59,7 +59,7 @@ public interface FailingAlone extends Component {
     default void threw(Thrown thrown) {}
 
     /**
-     * Ranks the successors of a closing leader, the lowest first. If the oldest process leads, a rolling upgrade reaches the leader
+     * Ranks the successors of a leader, the lowest first. If the oldest process leads, a rolling upgrade reaches the leader
      * last, and so no command works there that still throws on its followers.
      */
     default long runningSince(Member voter) {

@@ -2,6 +2,7 @@ package io.quorate.internal.change;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.Nodes;
 import io.quorate.internal.peers.ConnectedNodes;
@@ -16,6 +17,9 @@ class LeadershipReleaseTest {
     private final ConnectedNodes connected = new ConnectedNodes();
     private final LeadershipRelease release = new LeadershipRelease(replica.context, connected);
 
+    private long needed = Long.MAX_VALUE;
+    private boolean isUrgent = true;
+
     LeadershipReleaseTest() {
         replica.leader = Optional.of(FakeChangeContext.SELF);
         replica.stands("n2", 100);
@@ -26,6 +30,13 @@ class LeadershipReleaseTest {
 
     private void ticks(int count) {
         for (int i = 0; i < count; i++) {
+            List<Member> heirs =
+                    release.heirs(voter -> replica.context.peerReports().applied(voter) >= needed);
+            if (heirs.isEmpty()) {
+                release.stay();
+            } else if (replica.leader.isPresent()) {
+                release.handOver(heirs, "lags", isUrgent);
+            }
             release.tick();
         }
     }
@@ -33,7 +44,7 @@ class LeadershipReleaseTest {
     /** A voter that hangs must not keep a leader in office that cannot serve clients. */
     @Test
     void aDegradedLeaderAsksTheNextVoterIfOneDoesNotTakeOver() {
-        release.because("cannot serve clients", 50);
+        needed = 50;
         ticks(50);
         assertThat(asked).startsWith("n2", "n3", "n2");
     }
@@ -41,7 +52,7 @@ class LeadershipReleaseTest {
     /** Each transfer interrupts the service, and perhaps no other voter reaches a quorum. */
     @Test
     void aDegradedLeaderAsksLessAndLessOftenIfItLeadsAgainEachTime() {
-        release.because("cannot serve clients", 50);
+        needed = 50;
         for (int i = 0; i < 60; i++) {
             replica.leader = Optional.empty();
             ticks(50);
@@ -54,37 +65,39 @@ class LeadershipReleaseTest {
     @Test
     void aVoterWithoutAConnectionIsNotAsked() {
         connected.remove(NodeId.of("n2"));
-        release.because("cannot serve clients", 50);
+        needed = 50;
         ticks(40);
         assertThat(asked).isNotEmpty().containsOnly("n3");
     }
 
     @Test
     void aDegradedLeaderAsksNoVoterThatHasNotAppliedMore() {
-        release.because("cannot serve clients", 95);
+        needed = 95;
         ticks(40);
         assertThat(asked).isNotEmpty().containsOnly("n2");
     }
 
     @Test
     void aBusyLeaderAsksOnlyVotersThatGotFurtherAndOnlyWhileItIsBusy() {
-        release.hangsBefore(101);
+        needed = 101;
         ticks(40);
         assertThat(asked).isEmpty();
-        release.hangsBefore(95);
+        needed = 95;
         ticks(1);
-        release.responds();
+        needed = Long.MAX_VALUE;
         ticks(100);
         assertThat(asked).containsExactly("n2");
     }
 
     @Test
-    void aDegradedLeaderGivesWayAlthoughItsStateMachineResponds() {
-        release.because("cannot serve clients", 95);
-        release.hangsBefore(101);
-        release.responds();
-        ticks(1);
-        assertThat(asked).containsExactly("n2");
+    void aLeaderThatStillServesGivesTheVoterWithTheLowestRankASecond() {
+        release.rankBy(voter -> voter.id().equals(NodeId.of("n3")) ? 0 : 1);
+        isUrgent = false;
+        needed = 50;
+        ticks(100);
+        assertThat(asked).containsExactly("n3");
+        ticks(100);
+        assertThat(asked).containsExactly("n3", "n2");
     }
 
     @Test
