@@ -215,14 +215,13 @@ class LeaderVerdictTest {
     }
 
     @Test
-    void aLeaderWithABrokenInstallationFailsNoCommand() {
+    void aClassThatOnlyTheLeaderLacksLetsTheCommandFailAlone() {
         cluster.upgrade(third, machine(Release.QUIRKY));
         cluster.untilAllServe();
         lead(third);
-        assertThat(cluster.result(cluster.replica(follower).propose(new Print(false))))
-                .isTrue();
-        cluster.until("the failure", () -> cluster.is(leader, State.DEGRADED));
-        assertViews(List.of(follower, third), "created", "first", "printed");
+        failure(cluster.replica(follower).propose(new Print(false)));
+        assertThat(cluster.leader()).isEqualTo(leader);
+        assertViews(sim.names(), "created", "first");
     }
 
     @Test
