@@ -58,6 +58,10 @@ enum Ingredient {
     HALF_ALIVE(Kind.CHORE),
     /** A caller sends more slow commands than the cluster can apply. */
     OVERLOAD(Kind.CHORE),
+    /** The state machine of a member is too slow for a load that the others can carry. */
+    SLOW_MEMBER(Kind.CHORE),
+    /** A full heap degrades a member, whose process then pauses. */
+    DEGRADED_MEMBER(Kind.CHORE),
 
     /** Faults of processes, disks, links and connections of clients. */
     FAULTS(Kind.TROUBLE),
@@ -120,7 +124,12 @@ enum Ingredient {
         }
         return (this == CANCELLATION && other.kind == Kind.OPERATION)
                 || (this == STORED_STATE && other == MOVE_TO_DATABASE)
-                || (this == TIGHT_LIMITS && other == OVERLOAD);
+                || (this == TIGHT_LIMITS && other.bringsLoad());
+    }
+
+    /** True if this step proposes heavy lines of the {@link Ledger} at any member. */
+    boolean bringsLoad() {
+        return this == OVERLOAD || this == SLOW_MEMBER || this == DEGRADED_MEMBER;
     }
 
     /** True if a trouble can happen within this chore. */

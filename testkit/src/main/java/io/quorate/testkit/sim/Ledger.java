@@ -53,8 +53,8 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     public record Line(String text) implements Command<Ledger, View> {
         @Override
         public View apply(Ledger ledger, Context context) {
-            if (ledger.world.heavyMicros > 0 && text.startsWith(HEAVY)) {
-                SlowTask.spend(ledger.world.heavyMicros);
+            if (text.startsWith(HEAVY)) {
+                ledger.observed.workHard();
             }
             View result = ledger.apply(this, context, text);
             if (ledger.hasAlarms && context.index() % 5 == 0) {
@@ -168,6 +168,8 @@ public final class Ledger implements SnapshotFormat<Ledger> {
 
     private boolean otherwise;
     private boolean isBroken;
+    private boolean isHeapFull;
+    private int slowness = 1;
     /** True after a command that only the next release knows. */
     private boolean extended;
 
@@ -391,6 +393,27 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     void breakDown() {
         isBroken = true;
         world.expectsDegraded = true;
+    }
+
+    /** Lets each later heavy line take a multiple of its time in this process. */
+    void slowDown(int factor) {
+        slowness = factor;
+    }
+
+    /** Lets the next heavy line degrade the replica of this process, even if commands fail alone. */
+    void fillHeap() {
+        isHeapFull = true;
+    }
+
+    boolean isHeapFull() {
+        return isHeapFull;
+    }
+
+    private void workHard() {
+        if (isHeapFull) {
+            throw new OutOfMemoryError("the simulator has filled the heap of " + node);
+        }
+        SlowTask.spend((long) slowness * world.heavyMicros);
     }
 
     /** Returns the present view. */

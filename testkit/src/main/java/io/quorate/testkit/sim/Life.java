@@ -39,10 +39,11 @@ final class Life extends RandomScenario {
     /** The random numbers of the present step. */
     Randomness choices;
 
+    /** False in steps without load, because requests could hide that the nodes do not act by themselves. */
+    boolean isBusy;
+
     private final String replay;
     private Configuration genesis;
-    /** False in steps without load, because requests could hide that the nodes do not act by themselves. */
-    private boolean isBusy;
 
     Life(SimSetup swarm, LifePlan plan, LifeService.Maker maker, String replay) {
         super(Randomness.of(swarm.seed(), "life"), new SimCluster(world(swarm, plan, maker)));
@@ -66,7 +67,7 @@ final class Life extends RandomScenario {
                 setup, maker.application(), plan.has(Ingredient.REMOTE_CLIENTS), plan.has(Ingredient.STORED_STATE));
         world.features = EnumSet.of(Ingredient.PAUSE);
         plan.items().forEach(item -> world.features.add(item.what()));
-        world.hasSlowTasks = plan.has(Ingredient.OVERLOAD);
+        world.hasSlowTasks = plan.has(Ingredient.OVERLOAD) || plan.has(Ingredient.SLOW_MEMBER);
         if (plan.has(Ingredient.AUTOPILOT)) {
             world.membership = LifeAutopilot.settings(setup);
         }
@@ -171,6 +172,8 @@ final class Life extends RandomScenario {
                         entry(Ingredient.CHURN, autopilot::churn),
                         entry(Ingredient.HALF_ALIVE, strain::halfAlive),
                         entry(Ingredient.OVERLOAD, strain::overload),
+                        entry(Ingredient.SLOW_MEMBER, () -> strain.lag(LifeLag::slowDown)),
+                        entry(Ingredient.DEGRADED_MEMBER, () -> strain.lag(LifeLag::degrade)),
                         entry(Ingredient.DEAD_VOTER, changes::countOnADeadVoter),
                         entry(Ingredient.UNDECIDED_CHANGE, changes::leaveOneUndecided),
                         entry(Ingredient.PAUSE, this::pause))

@@ -136,8 +136,9 @@ public final class LifeSearch {
     }
 
     /**
-     * Returns this search with your application. It gets all faults and operations, except the move to a database. The search
-     * fails if a release is refused, its version does not come into force, a replica is degraded or does not serve, or the states differ.
+     * Returns this search with your application. It gets all faults and operations, except the move to a database, an overload,
+     * a slow state machine and a full heap. The search fails if a release is refused,
+     * its version does not come into force, a replica is degraded or does not serve, or the states differ.
      *
      * @param releases the releases in their order. With a store, each node has a real database in a temporary directory
      * @param commands returns any command that a node with a release may propose, also an earlier one. The releases count
@@ -221,7 +222,7 @@ public final class LifeSearch {
         }
         if (maker.application().isPresent()) {
             impossible.addAll(OF_LEDGER);
-            impossible.add(Ingredient.OVERLOAD);
+            Stream.of(Ingredient.values()).filter(Ingredient::bringsLoad).forEach(impossible::add);
             impossible.addAll(OF_ITS_USERS);
             impossible.addAll(List.of(Ingredient.MOVE_TO_DATABASE, Ingredient.RESTORED_COPY, Ingredient.OLD_MAJORITY));
         }

@@ -4,8 +4,9 @@ import io.quorate.api.Outcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
-/** The steps of a {@link Life} in which nobody helps the cluster: a member is half alive, or a caller sends too much. */
+/** The steps of a {@link Life} in which nobody helps the cluster: a member is half alive or lags, or a caller sends too much. */
 final class LifeStrain {
     /** Three times as many commands arrive as the state machine can apply. */
     private static final int HEAVY_MICROS = 60_000;
@@ -25,9 +26,7 @@ final class LifeStrain {
 
     /** The other members must serve beside such a member. Like any absent machine, it may stay so during the next steps. */
     boolean halfAlive() {
-        Optional<SimNode> leader = life.cluster.leader().map(life.cluster::node).filter(life.members()::contains);
-        SimNode victim =
-                leader.filter(any -> life.choices.chance(0.5)).orElseGet(() -> life.choices.any(life.members()));
+        SimNode victim = oftenTheLeader();
         if (!life.trouble.canSpare(victim)) {
             return false;
         }
@@ -37,6 +36,23 @@ final class LifeStrain {
         life.majority.allServe();
         life.pass(life.choices.below(2 * LifeAutopilot.REPLACE_AFTER_MILLIS));
         return true;
+    }
+
+    boolean lag(Consumer<LifeLag> fault) {
+        SimNode victim = oftenTheLeader();
+        if (!life.trouble.canSpare(victim)) {
+            return false;
+        }
+        life.cluster.world.claims.stormBegins();
+        fault.accept(new LifeLag(life, victim));
+        life.majority.allServe();
+        life.cluster.world.claims.stormEnds();
+        return true;
+    }
+
+    private SimNode oftenTheLeader() {
+        Optional<SimNode> leader = life.cluster.leader().map(life.cluster::node).filter(life.members()::contains);
+        return leader.filter(any -> life.choices.chance(0.5)).orElseGet(() -> life.choices.any(life.members()));
     }
 
     /**
@@ -53,12 +69,16 @@ final class LifeStrain {
         life.tell("the caller of " + two.get(0).place + " sends too much");
         world.claims.stormBegins();
         world.heavyMicros = HEAVY_MICROS;
+        Optional<String> leader = life.cluster.leader();
         sendHeavy(two.get(0), ++overloads);
         List<Operation> light = new ArrayList<>();
         for (long left = life.choices.between(4, 16); left > 0; left--) {
             light.add(life.service.propose(two.get(1).id.text()));
             life.pass(LIGHT_PAUSE_MILLIS);
         }
+        life.check(
+                mayChangeLeader() || life.cluster.leader().equals(leader),
+                () -> "an overload of equally fast members has changed the leader");
         life.trouble.strike();
         life.trouble.end();
         if (life.trouble.happened().isPresent() || life.plan.has(Ingredient.SLOW_QUERIES)) {
@@ -74,6 +94,12 @@ final class LifeStrain {
                 light.stream().noneMatch(one -> one.outcome().orElse(null) instanceof Outcome.Unknown),
                 () -> "an overload has cost another caller its deadline: " + light);
         return true;
+    }
+
+    private boolean mayChangeLeader() {
+        return life.plan.has(Ingredient.AUTOPILOT)
+                || life.plan.has(Ingredient.SLOW_QUERIES)
+                || !life.machines.absent().isEmpty();
     }
 
     private void sendHeavy(SimNode sender, int overload) {

@@ -135,6 +135,14 @@ public final class TimeOracle {
         return ended || alarms.values().stream().allMatch(alarm -> alarm.fired > 0 || (alarm.isDate && !allAreUp));
     }
 
+    /** Returns for how long the oldest open timer was due at the last command. Timers for a date do not count, because they may wait. */
+    public long overdueMillis() {
+        return alarms.values().stream()
+                .filter(alarm -> alarm.fired == 0 && !alarm.isDate)
+                .mapToLong(alarm -> time() - alarm.due)
+                .reduce(0, Math::max);
+    }
+
     /** True if commands have set timers. */
     public boolean hasTimers() {
         return !alarms.isEmpty();
