@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * One random run with commands and migrations that write and then throw, in all releases or in some, during the faults of {@link
- * ShopTrouble}. No operator helps. The run demands:
+ * ShopTrouble}. In some runs, they also throw at random ({@link FlakyTrials}). No operator helps. The run demands:
  *
  * <ul>
  *   <li>Once the faults stand still, a new command is decided within seconds, also while one node stays faulty.
@@ -35,6 +35,7 @@ final class FailingCommands {
     private static final long QUIET_MILLIS = 30_000;
 
     private final Randomness random;
+    private final FlakyTrials flaky;
     private final ShopReleases releases;
     private final ShopCluster cluster;
     private final SimCluster sim;
@@ -43,10 +44,11 @@ final class FailingCommands {
     private final ShopTrouble trouble;
 
     /** What a run has reached. */
-    record Report(int failed, int degraded, int changes, int migrated, long fetched, long millis) {
+    record Report(int failed, int disputed, int degraded, int changes, int migrated, long fetched, long millis) {
         Report plus(Report other) {
             return new Report(
                     failed + other.failed,
+                    disputed + other.disputed,
                     degraded + other.degraded,
                     changes + other.changes,
                     migrated + other.migrated,
@@ -57,7 +59,8 @@ final class FailingCommands {
 
     FailingCommands(SimSetup setup) {
         random = Randomness.of(setup.seed(), "failing commands");
-        releases = new ShopReleases(setup.seed());
+        flaky = new FlakyTrials(setup.seed());
+        releases = new ShopReleases(setup.seed(), flaky);
         cluster = new ShopCluster(setup, releases.first());
         sim = cluster.sim;
         load = new ShopLoad(cluster, history, new SimClient<>(sim, releases.first(), sim.names()).client());
@@ -70,7 +73,11 @@ final class FailingCommands {
             sim.names().forEach(load::started);
             cluster.untilAllServe();
             sim.runFor(600); // The rules for verdicts begin when the leader has heard the release of every member.
+            if (flaky.isOn()) {
+                trouble.disputeTrials(load);
+            }
             workDuringFaults();
+            flaky.end();
             Optional<String> faulty = trouble.standStill();
             demandService(faulty);
             trouble.end();
@@ -82,6 +89,7 @@ final class FailingCommands {
             compareStates();
             return new Report(
                     history.failed.size(),
+                    flaky.disputed(),
                     history.degradations(),
                     trouble.changesDone(),
                     last.contains("migrated") ? 1 : 0,

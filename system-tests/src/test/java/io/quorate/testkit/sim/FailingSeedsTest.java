@@ -27,5 +27,6 @@ class FailingSeedsTest {
                 .orElseThrow();
         System.out.println(protocol + ": " + SEEDS + " runs, " + all);
         assertThat(all.failed()).isGreaterThanOrEqualTo(SEEDS / 2);
+        assertThat(all.disputed()).isGreaterThanOrEqualTo(SEEDS / 10);
     }
 }

@@ -25,7 +25,7 @@ class LibraryChangeTest {
 
     private static StateMachine<Shop> with(String library) {
         Release results = library.equals("Shelf 1") ? Release.BUGGY : Release.FIXED;
-        return StateMachine.<Shop>stored(directory -> new ShopStore(directory, results, library))
+        return StateMachine.<Shop>stored(directory -> new ShopStore(directory, new Shop(results), library))
                 .command(1, Round.class);
     }
 

@@ -6,6 +6,7 @@ import io.quorate.api.Query;
 import io.quorate.api.Report;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.state.TrialContext;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -14,6 +15,9 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** An application whose commands write, set a timer, and then throw in some releases. Its state lists all effects. */
 final class Shop {
@@ -43,8 +47,27 @@ final class Shop {
     final List<String> lines = new ArrayList<>();
     final Release release;
 
+    /** Gets the name of each command or migration that the release can handle in a trial, and may throw. */
+    private final Consumer<String> inTrial;
+
     Shop(Release release) {
+        this(release, name -> {});
+    }
+
+    private Shop(Release release, Consumer<String> inTrial) {
         this.release = release;
+        this.inTrial = inTrial;
+    }
+
+    private void check(String name, Context context) {
+        release.check(name);
+        if (context instanceof TrialContext trial) {
+            AtomicBoolean isConfirmed = new AtomicBoolean();
+            trial.whenConfirmed(() -> isConfirmed.set(true));
+            if (!isConfirmed.get()) {
+                inTrial.accept(name);
+            }
+        }
     }
 
     /** Adds a name, and returns its position. A name that ends with {@code +OTHER} sets a timer for that other name. */
@@ -55,7 +78,7 @@ final class Shop {
             if (name.contains("+")) {
                 context.after(Duration.ofMillis(30), new Put(name.substring(name.indexOf('+') + 1)));
             }
-            shop.release.check(name);
+            shop.check(name, context);
             shop.lines.set(shop.lines.size() - 1, name);
             return shop.lines.size() - 1;
         }
@@ -104,6 +127,10 @@ final class Shop {
     static final StateMachine<Till> TILL = StateMachine.of(Till::new).command(1, Pay.class);
 
     static SnapshotFormat<Shop> format(Release release) {
+        return format(() -> new Shop(release));
+    }
+
+    private static SnapshotFormat<Shop> format(Supplier<Shop> shops) {
         return new SnapshotFormat<>() {
             @Override
             public void save(Shop shop, OutputStream out) throws IOException {
@@ -112,7 +139,7 @@ final class Shop {
 
             @Override
             public Shop load(InputStream in) throws IOException {
-                Shop shop = new Shop(release);
+                Shop shop = shops.get();
                 shop.read(in);
                 return shop;
             }
@@ -121,9 +148,14 @@ final class Shop {
 
     /** Returns version 1 of the application, without {@code failingAlone}. */
     static StateMachine<Shop> plain(Release release, boolean isStored) {
+        return plain(release, isStored, name -> {});
+    }
+
+    static StateMachine<Shop> plain(Release release, boolean isStored, Consumer<String> inTrial) {
+        Supplier<Shop> shops = () -> new Shop(release, inTrial);
         StateMachine<Shop> empty = isStored
-                ? StateMachine.stored(directory -> new ShopStore(directory, release))
-                : StateMachine.of(() -> new Shop(release)).snapshots(format(release));
+                ? StateMachine.stored(directory -> new ShopStore(directory, shops.get()))
+                : StateMachine.of(shops).snapshots(format(shops));
         return empty.migration((shop, context) -> shop.lines.add("created"))
                 .command(1, Put.class)
                 .with(100, TILL);
@@ -134,7 +166,7 @@ final class Shop {
         return first.version(2)
                 .migration((shop, context) -> {
                     shop.lines.add("migrated");
-                    shop.release.check("bug in the migration");
+                    shop.check("bug in the migration", context);
                 })
                 .command(2, Refund.class)
                 .query(3, Size.class);

@@ -23,7 +23,8 @@ import java.util.stream.Collectors;
 
 /** Records what the clients of a {@link Shop} are told, and compares it with the state at the end. */
 final class ShopHistory {
-    private static final Pattern THROWN = Pattern.compile("cannot handle (bug in the migration|[a-z0-9+]+)");
+    private static final Pattern THROWN =
+            Pattern.compile("(?<!this trial )cannot handle (bug in the migration|[a-z0-9+]+)");
     private static final int MOST_FINDINGS = 5;
 
     /** The position that each acknowledged command has returned. */

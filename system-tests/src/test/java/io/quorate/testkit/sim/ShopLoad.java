@@ -56,9 +56,12 @@ final class ShopLoad {
         }
     }
 
-    /** Sends one command or a burst through one client, and reads on any node. */
     void step() {
-        String node = random.any(sim.names());
+        step(random.any(sim.names()));
+    }
+
+    /** Sends one command or a burst through a node or the remote client, and reads on any node. */
+    void step(String node) {
         long kind = random.below(10);
         for (int left = random.any(List.of(1, 1, 1, 2, 3, 6)); left > 0; left--) {
             if (kind < 2) {

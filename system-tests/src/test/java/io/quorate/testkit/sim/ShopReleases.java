@@ -14,6 +14,7 @@ import java.util.TreeMap;
  */
 final class ShopReleases {
     private final Randomness random;
+    private final FlakyTrials flaky;
     private final boolean isStored;
     private final boolean hasReports;
     private final List<Build> builds = new ArrayList<>();
@@ -25,7 +26,8 @@ final class ShopReleases {
 
     private record Build(Release release, int version) {}
 
-    ShopReleases(long seed) {
+    ShopReleases(long seed, FlakyTrials flaky) {
+        this.flaky = flaky;
         random = Randomness.of(seed, "shop releases");
         isStored = seed % 2 == 1;
         hasReports = hasReports(seed);
@@ -67,7 +69,7 @@ final class ShopReleases {
     }
 
     private StateMachine<Shop> machine(Release release, int version) {
-        StateMachine<Shop> plain = Shop.plain(release, isStored).failingAlone();
+        StateMachine<Shop> plain = Shop.plain(release, isStored, flaky::attempt).failingAlone();
         StateMachine<Shop> first = hasReports ? plain.query(5, Shop.Lines.class) : plain;
         return switch (version) {
             case 1 -> first;

@@ -24,13 +24,13 @@ final class ShopStore implements Store<Shop> {
 
     private record Commit(List<String> lines, Optional<byte[]> position, String library) {}
 
-    ShopStore(Path directory, Shop.Release release) {
-        this(directory, release, "Shelf 1");
+    ShopStore(Path directory, Shop shop) {
+        this(directory, shop, "Shelf 1");
     }
 
-    ShopStore(Path directory, Shop.Release release, String library) {
+    ShopStore(Path directory, Shop shop, String library) {
         this.directory = directory;
-        this.shop = new Shop(release);
+        this.shop = shop;
         COMMITS.putIfAbsent(directory, new Commit(List.of(), Optional.empty(), library));
         this.library = new Library(library, !last().library.equals(library), Optional.empty());
         rollback();

@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 /** The faults, upgrades and changes of members that happen to a {@link ShopCluster}. They run beside each other. */
 final class ShopTrouble {
     private static final int MOST_CHANGES = 2;
+    private static final int DISPUTES = 3;
     private static final long FOR_EVER_MICROS = 3_600_000_000L;
 
     private record Kind(String name, Consumer<String> fault) {}
@@ -84,6 +85,34 @@ final class ShopTrouble {
         sim.runUntil(() -> !killsAtFailure, 2_500);
         later(1, sim::heal);
         sim.runFor(random.below(600));
+    }
+
+    /** Lets several replicas try the same entries, because their leader is late or cut off. */
+    void disputeTrials(ShopLoad load) {
+        sim.runFor(1_500); // The leader now tries undecided entries.
+        for (int round = 0; round < DISPUTES; round++) {
+            String leader = leader();
+            if (random.chance(0.3)) {
+                load.step(leader);
+                sim.runFor(random.below(8));
+            }
+            if (random.chance(0.5)) {
+                note("isolate " + leader);
+                sim.isolate(leader);
+            }
+            if (random.chance(0.6)) {
+                note("hang " + leader);
+                hang(leader, random.between(400_000, 1_500_000));
+            }
+            var unused = load.proposeGood(leader); // Followers try only the first open entry.
+            load.step(leader);
+            for (long left = random.between(3, 8); left > 0; left--) {
+                load.step(random.any(sim.others(leader)));
+                sim.runFor(150);
+            }
+            sim.heal();
+            sim.runFor(random.below(300));
+        }
     }
 
     void step() {
