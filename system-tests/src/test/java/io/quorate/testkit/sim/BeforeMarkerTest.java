@@ -8,6 +8,7 @@ import io.quorate.Quorate;
 import io.quorate.api.Change;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.Configuration;
+import io.quorate.api.Consistency;
 import io.quorate.api.EntryKind;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
@@ -108,6 +109,16 @@ class BeforeMarkerTest {
         cluster.until("the failures", () -> cluster.is(leader, State.DEGRADED) && cluster.is(follower, State.DEGRADED));
         cluster.untilServing(third);
         assertViews(List.of(third), "created", "first", "bug");
+    }
+
+    @Test
+    void aReadBehindACommandThatThrowsSeesNothingOfIt() {
+        cluster.sim.runFor(50);
+        cluster.sim.node(third).hang(lanes -> List.of(lanes.applier()), 200_000);
+        var unused = propose(third, "bug");
+        cluster.sim.runFor(100);
+        assertThat(cluster.result(cluster.replica(third).read(Shop::view, Consistency.LOCAL)))
+                .containsExactly("created", "first");
     }
 
     /** Lets a command of the third node be decided, before that node has tried it. */
