@@ -86,6 +86,10 @@ final class BankProcesses implements AutoCloseable {
         }
     }
 
+    void signal(String node, String name) {
+        running.get(node).signal(name);
+    }
+
     long pid(String node) {
         return running.get(node).pid();
     }
@@ -166,7 +170,7 @@ final class BankProcesses implements AutoCloseable {
         }
     }
 
-    private Path output(String node) {
+    Path output(String node) {
         return files.directory().resolve(node + ".txt");
     }
 

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The present build replaces the nodes of 0.3.0 one by one, while commands throw. The last step brings the marker. */
+/** The present build replaces the nodes of a release one by one, while commands throw. From 0.3.0, the last step brings the marker. */
 @Tag(Baseline.TAG)
 @Tag("search")
 class MarkerUpgradeTest {
@@ -30,7 +30,18 @@ class MarkerUpgradeTest {
     @MethodSource("protocols")
     @OnlyRelease("0.3.0")
     void aRollingUpgradeWhileCommandsThrowEndsWithTheMarker(String protocol) throws IOException {
-        Build release = Build.of(Baseline.named("0.3.0"));
+        upgradeFrom("0.3.0", protocol, true);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("protocols")
+    @OnlyRelease("0.4.0")
+    void aRollingUpgradeAfterTheMarkerWorksWhileCommandsThrow(String protocol) throws IOException {
+        upgradeFrom("0.4.0", protocol, false);
+    }
+
+    private void upgradeFrom(String name, String protocol, boolean endsWayBack) throws IOException {
+        Build release = Build.of(Baseline.named(name));
         List<Application> applications = Stream.of(Application.values())
                 .filter(application ->
                         application.failsAlone() && (Level.isDeep() || application == Application.FAILING_SQLITE))
@@ -43,7 +54,9 @@ class MarkerUpgradeTest {
                 Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, "");
                 MarkedCluster marked = new MarkedCluster(cluster, present, directory);
                 upgrade(marked, old);
-                marked.assertWayBackHasEnded(old);
+                if (endsWayBack) {
+                    marked.assertWayBackHasEnded(old);
+                }
             });
         }
     }
