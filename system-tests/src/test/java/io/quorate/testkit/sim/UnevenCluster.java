@@ -90,11 +90,7 @@ final class UnevenCluster implements AutoCloseable {
     StateMachine<Shop> machine(String node) {
         Host host = host(node);
         StateMachine<Shop> empty = shape.isStored()
-                ? StateMachine.stored(directory -> {
-                    ShopStore store = new ShopStore(directory, Release.FIXED);
-                    host.runs(store.state());
-                    return store;
-                })
+                ? StateMachine.stored(directory -> new ShopStore(directory, host.runs(new Shop(Release.FIXED))))
                 : StateMachine.of(() -> host.runs(new Shop(Release.FIXED))).snapshots(format(host));
         return (shape.failsAlone() ? empty.failingAlone() : empty)
                 .command(1, Shop.Put.class)
