@@ -208,6 +208,19 @@ class LaggingLeaderTest {
         assertThat(sim.leader()).contains(leader);
     }
 
+    @Test
+    void aLeaderThatUndoesAFailureDoesNotWaitForAnOlderVoterThatLags() {
+        start(FAILING_ALONE);
+        sim.crash(follower);
+        sim.restart(follower);
+        cluster.host(sim.others(leader).get(0)).slowness = 20;
+        load(50);
+        sim.runFor(RECOVERY_MILLIS);
+        var unused = cluster.replica(follower).propose(new Print(false));
+        sim.runFor(2_000);
+        assertThat(sim.leader()).contains(follower);
+    }
+
     // The leader stays
 
     @Test
