@@ -8,6 +8,9 @@ import java.util.function.Consumer;
 
 /** The steps of a {@link Life} in which nobody helps the cluster: a member is half alive or lags, or a caller sends too much. */
 final class LifeStrain {
+    /** Nodes that have just returned may still elect another leader, whatever the load. */
+    private static final long ELECTION_MILLIS = 1_500;
+
     /** Three times as many commands arrive as the state machine can apply. */
     private static final int HEAVY_MICROS = 60_000;
 
@@ -64,6 +67,9 @@ final class LifeStrain {
         List<SimNode> two = life.choices.some(life.majority.askable(), 2);
         if (two.size() < 2) {
             return false;
+        }
+        if (!mayChangeLeader()) {
+            life.pass(ELECTION_MILLIS);
         }
         SimWorld world = life.cluster.world;
         life.tell("the caller of " + two.get(0).place + " sends too much");
