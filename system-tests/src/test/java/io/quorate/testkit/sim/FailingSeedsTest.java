@@ -7,6 +7,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.FailingCommands.Report;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,5 +29,11 @@ class FailingSeedsTest {
         System.out.println(protocol + ": " + SEEDS + " runs, " + all);
         assertThat(all.failed()).isGreaterThanOrEqualTo(SEEDS / 2);
         assertThat(all.disputed()).isGreaterThanOrEqualTo(SEEDS / 10);
+    }
+
+    @Test
+    void aLeaderThatHangsInARewindDoesNotWaitForAVoterThatNeedsItsSnapshot() {
+        Report run = new FailingCommands(SimSetup.swarm(Quorate.with().protocol("raft"), 695)).run();
+        assertThat(run.failed()).isPositive();
     }
 }
