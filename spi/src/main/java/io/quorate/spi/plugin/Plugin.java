@@ -152,6 +152,18 @@ public abstract class Plugin {
     }
 
     /**
+     * Tells if this is a storage that keeps its data on the heap, and is empty at each start. The runtime then warns of
+     * the risk, keeps the log short, and refuses a state in a database. Such a storage must forget everything: a
+     * replica that remembers its identity without its votes could vote twice. Other roles ignore this method.
+     *
+     * @return false by default
+     * @since 0.5.0
+     */
+    public boolean forgetsAtRestart() {
+        return false;
+    }
+
+    /**
      * Returns the SPI version for which it was built.
      *
      * @return the version from the constructor

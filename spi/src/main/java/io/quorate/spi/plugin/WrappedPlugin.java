@@ -38,6 +38,11 @@ public final class WrappedPlugin<T> extends Plugin {
     }
 
     @Override
+    public boolean forgetsAtRestart() {
+        return plain.forgetsAtRestart();
+    }
+
+    @Override
     public Module module(Settings settings) {
         Module inner = plain.module(settings);
         return binder -> {

@@ -468,6 +468,7 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
      */
     @Test
     public void aDirectoryMayHaveAnyName() throws Exception {
+        assumeItRemembers();
         Path directory = root.resolve("my data #1 %41");
         try (LogStorage storage = written.check(open(directory))) {
             storage.recover();

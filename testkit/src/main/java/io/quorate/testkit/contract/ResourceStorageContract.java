@@ -238,6 +238,7 @@ abstract class ResourceStorageContract extends StorageCase {
      */
     @Test
     public void aClosedStorageLeavesNoThreads() throws Exception {
+        assumeItRemembers();
         int starts = 6;
         opened().close();
         ThreadGroup group = new ThreadGroup("storage");

@@ -31,7 +31,7 @@ final class QuorateNode implements Node {
     QuorateNode(Quorates quorates, NodeSpec spec) {
         replica = quorates.start(
                 spec,
-                storage -> spec.durable() ? new CountedStorage(storage, syncs, logBytes) : new MemoryLog(),
+                storage -> spec.durable() ? new CountedStorage(storage, syncs, logBytes) : storage,
                 this::counted,
                 machine.machine());
     }

@@ -13,6 +13,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.Transport;
 import io.quorate.spi.plugin.WrappedPlugin;
 import io.quorate.storage.file.plugin.FileStoragePlugin;
+import io.quorate.storage.memory.plugin.MemoryStoragePlugin;
 import io.quorate.transport.tcp.plugin.TcpTransportPlugin;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,6 +31,9 @@ import java.util.stream.IntStream;
  * @param settings the settings that differ from the defaults
  */
 public record Quorates(String name, Config settings) implements Candidate {
+    /** Snapshot settings that keep a log in memory small. */
+    private static final String SHORT_LOG = "step = 50, bytes = 16 MiB, margin-bytes = 8 MiB, max-log-bytes = 32 MiB";
+
     /**
      * Creates a candidate with the default settings.
      *
@@ -60,7 +64,10 @@ public record Quorates(String name, Config settings) implements Candidate {
             UnaryOperator<Transport> transport,
             StateMachine<S> machine) {
         return Quorate.with(
-                        new WrappedPlugin<>(new FileStoragePlugin(), LogStorage.class, storage),
+                        new WrappedPlugin<>(
+                                spec.durable() ? new FileStoragePlugin() : new MemoryStoragePlugin(),
+                                LogStorage.class,
+                                storage),
                         new WrappedPlugin<>(new TcpTransportPlugin(), Transport.class, transport))
                 .start(config(spec), machine);
     }
@@ -111,7 +118,7 @@ public record Quorates(String name, Config settings) implements Candidate {
                 name,
                 members,
                 spec.directory().resolve("log"),
-                spec.durable() ? "" : MemoryLog.SNAPSHOTS,
+                spec.durable() ? "" : SHORT_LOG,
                 spec.delay().isZero() ? "" : spec.bindAddress());
         return ConfigFactory.parseString(text).withFallback(settings);
     }

@@ -11,6 +11,7 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Transport;
+import io.quorate.storage.memory.internal.MemoryLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ class CountersTest {
     @Test
     void aWriteThatFailsIsNotCounted() {
         CountedStorage storage = new CountedStorage(
-                new MemoryLog() {
+                new CountedStorage(new MemoryLog(), new LongAdder(), new LongAdder()) {
                     @Override
                     public void write(LogWrite write) {
                         throw new IllegalStateException("full");

@@ -1,0 +1,2 @@
+/** The log of the storage {@code memory}. Not for applications. */
+package io.quorate.storage.memory.internal;

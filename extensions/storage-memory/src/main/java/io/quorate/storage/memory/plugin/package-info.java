@@ -1,0 +1,2 @@
+/** Makes the storage {@code memory} available in configuration files. */
+package io.quorate.storage.memory.plugin;

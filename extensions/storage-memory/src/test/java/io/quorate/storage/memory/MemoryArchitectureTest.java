@@ -1,0 +1,11 @@
+package io.quorate.storage.memory;
+
+import io.quorate.testkit.arch.HouseRules;
+import org.junit.jupiter.api.Test;
+
+final class MemoryArchitectureTest {
+    @Test
+    void keepsTheHouseRules() {
+        HouseRules.module("io.quorate.storage.memory");
+    }
+}
