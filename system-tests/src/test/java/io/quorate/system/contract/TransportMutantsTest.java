@@ -83,7 +83,7 @@ final class TransportMutantsTest {
             closeFreesTheAddress | keeps its address | StreamTransport | one.close(); | if (self == null) { one.close(); }
             framesArriveInOrderWithTheHelloOfTheirSender | names the wrong sender | StreamTransport | receiver.received(from, frame) | receiver.received(self, frame)
             closeFreesTheAddress | leaks a thread | StreamTransport | while (!isClosed) {\\n                wait( | while (true) {\\nwait(
-            aReplyReachesTheStartThatSpokeAndNoOther | serves one connection at a time | StreamTransport | run("reader", () -> serve(channel, streams.isLocal(bytes))); | serve(channel, streams.isLocal(bytes));
+            aReplyReachesTheStartThatSpokeAndNoOther | serves one connection at a time | StreamTransport | run("reader", () -> serve(channel)); | serve(channel);
             eachVisitorHearsItsOwnAnswers | answers the newest visitor | StreamVisitor | private final FrameChannel channel; | private static FrameChannel channel;
             whoIsNotLetInIsToldWhy | says that a refused visitor left | StreamVisitor | channel.write(Greeting.refused(refusal.get())); | transport.call(() -> reception.get().left(this));\\nchannel.write(Greeting.refused(refusal.get()));
             theEndOfAVisitIsTold | hides the end of a visit | StreamVisitor | transport.call(() -> reception.get().left(this)); |
@@ -122,10 +122,10 @@ final class TransportMutantsTest {
             closeCanBeRepeated | throws if it is closed | StreamTransport | Map<NodeId, PeerStream> next = new HashMap<>(); | if (isClosed) { throw new IllegalStateException("closed"); }\\nMap<NodeId, PeerStream> next = new HashMap<>();
             endedVisitsLeaveNothingBehind | remembers each visitor | StreamTransport | channel.close();\\n        open.remove(channel); | channel.close();\\nif (accepted.containsKey(channel)) { open.remove(channel); }
             theEndOfAVisitIsTold | takes answers for a visitor that left | StreamVisitor | channel.close(); // From now on, answers are lost. |
-            theEndOfAVisitIsTold | reports the end of an unknown visitor | StreamVisitor | reception.get().left(this) | reception.get().left(new StreamVisitor(transport, channel, isLocal))
+            theEndOfAVisitIsTold | reports the end of an unknown visitor | StreamVisitor | reception.get().left(this) | reception.get().left(new StreamVisitor(transport, channel, isLocal, isClient))
             closeWaitsForTheReception | closes during a call of the reception | StreamVisitor | transport.call(() -> reception.get().asked(this, request)); | reception.get().asked(this, request);
-            whatAVisitorAsksIsAnsweredInOrder | loses an empty request | StreamDialer | if (!channel.send(List.of(request))) { | if (request.hasRemaining() && !channel.send(List.of(request))) {
-            theEndOfTheNodeIsNoticed | hides that a request is lost | StreamDialer | if (!channel.send(List.of(request))) { | if (!channel.send(List.of(request)) && host == null) {
+            whatAVisitorAsksIsAnsweredInOrder | loses an empty request | StreamDialer | channel.write(List.of(request)); | if (request.hasRemaining()) { channel.write(List.of(request)); }
+            theEndOfTheNodeIsNoticed | hides that a request is lost | StreamDialer | channel.write(List.of(request)); | channel.send(List.of(request));
             whereNobodyListensNobodyRefuses | dials for ever | StreamDialer | task.get(patience.toNanos(), TimeUnit.NANOSECONDS) | task.get(1, TimeUnit.DAYS)
             aProbeOfASilentListenerEnds | sends no signs of life | FrameChannel | while (waiting.isEmpty() && !isClosed && System.nanoTime() - end < 0) | while (waiting.isEmpty() && !isClosed)
             aProbeOfASilentListenerEnds | waits for ever for a silent node | FrameChannel | since != 0 && | false &&
