@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -78,6 +79,11 @@ public abstract class ForwardingTransport implements Transport {
     @Override
     public List<NodeId> peersWithoutTls() {
         return transport.peersWithoutTls();
+    }
+
+    @Override
+    public Optional<Dialer> dialer() {
+        return transport.dialer();
     }
 
     @Override

@@ -2,22 +2,30 @@ package io.quorate.testkit.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Transport;
+import io.quorate.spi.plugin.Dialer;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -358,6 +366,38 @@ public abstract class TransportContract extends ConnectionContract {
         String nobody = freeAddress();
         assertThatThrownBy(() -> probed(a, nobody), "a probe of an address without a listener")
                 .hasCauseInstanceOf(IOException.class);
+    }
+
+    /**
+     * A probe and a dialer report a closed port as a {@link ConnectException}. A transport also works without that, so this
+     * clause then skips itself, and says what the transport loses.
+     */
+    @Test
+    public void aClosedPortIsReportedAsRefused() throws IOException {
+        String nobody = freeAddress();
+        assumeRefused(
+                "Transport.probe",
+                () -> probed(a, nobody),
+                "a crashed leader is replaced only after the election timeout");
+        Optional<Dialer> visitor = dialer();
+        if (visitor.isPresent()) {
+            assumeRefused(
+                    "Dialer.dial",
+                    () -> visitor.get().dial(nobody, Duration.ofSeconds(3)).close(),
+                    "the command recover needs --force");
+        }
+    }
+
+    private static void assumeRefused(String method, ThrowingCallable call, String loss) {
+        Throwable failure = catchThrowable(call);
+        assertThat(failure)
+                .as("the failure of %s at an address without a listener", method)
+                .isNotNull();
+        assumeTrue(
+                Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                        .anyMatch(ConnectException.class::isInstance),
+                method + " reports a closed port without a java.net.ConnectException among the causes, so " + loss
+                        + ": " + failure);
     }
 
     /** A silent listener neither blocks a probe for ever nor ends a connection. After a close, no probe completes. */

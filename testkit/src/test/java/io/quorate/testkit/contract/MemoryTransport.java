@@ -4,6 +4,7 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Transport;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -198,8 +199,10 @@ final class MemoryTransport implements Transport {
             }
             if (there.isPresent()) {
                 answer.complete(has(TransportFlaw.TELLS_THE_PROBER_ITSELF) ? self : there.get());
+            } else if (has(TransportFlaw.ANSWERS_FOR_A_CLOSED_PORT)) {
+                answer.complete(self);
             } else if (!has(TransportFlaw.PROBES_FOR_EVER) && !has(TransportFlaw.WAITS_FOR_THE_SILENT)) {
-                answer.completeExceptionally(new IOException("nobody"));
+                answer.completeExceptionally(new ConnectException("nobody"));
             }
             return answer;
         }

@@ -48,6 +48,16 @@ final class TransportContractBitesTest {
                 .containsAll(clauses);
     }
 
+    @Test
+    void aClosedPortWithAnotherExceptionSkipsTheClauseWithAdvice() throws NoSuchMethodException {
+        Method clause = TransportContract.class.getMethod("aClosedPortIsReportedAsRefused");
+        assertThat(catchThrowable(() -> run(new Flawed(TransportFlaw.PROBES_FOR_EVER), clause)))
+                .isInstanceOf(TestAbortedException.class)
+                .hasMessageContainingAll("ConnectException", "election timeout");
+        assertThat(catchThrowable(() -> run(new Flawed(TransportFlaw.PROBES_ANY_CLUSTER), clause)))
+                .isNull();
+    }
+
     private static void run(TransportContract contract, Method clause) throws Throwable {
         try {
             contract.startTwoNodes();

@@ -32,6 +32,7 @@ enum TransportFlaw {
     TELLS_THE_PROBER_ITSELF("aProbeTellsWhoAnswers"),
     BREAKS_OFF_ON_PROBE("aProbeDisturbsNoConnection"),
     PROBES_FOR_EVER("aProbeOfNobodyFails"),
+    ANSWERS_FOR_A_CLOSED_PORT("aClosedPortIsReportedAsRefused"),
     WAITS_FOR_THE_SILENT("aProbeOfASilentListenerEnds"),
     PROBES_ANY_CLUSTER("aProbeOfAnotherClusterFails"),
     COUNTS_SENT_FRAMES("framesThatWereSentTakeNoRoom"),
