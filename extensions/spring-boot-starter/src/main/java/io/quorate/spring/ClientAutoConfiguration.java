@@ -2,7 +2,10 @@ package io.quorate.spring;
 
 import io.quorate.api.Client;
 import io.quorate.api.StateMachine;
+import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
+import io.quorate.spi.plugin.Dialer;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -15,7 +18,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Opens a remote client with the settings {@code quorate.client.*}, unless the application defines its own. The client
- * connects in the background. It is never lazy, so that wrong settings stop the start.
+ * connects in the background. It is never lazy, so that wrong settings stop the start. A bean of the type {@link Dialer}
+ * connects it to nodes with another transport than {@code tcp}.
  *
  * @since 0.2.0
  */
@@ -30,6 +34,12 @@ public final class ClientAutoConfiguration {
         return new ShutdownOrder(Client.class);
     }
 
+    private static Clients clients(Environment environment, ObjectProvider<Dialer> dialers) {
+        Clients clients = ClientSettings.read(environment);
+        Dialer dialer = dialers.getIfUnique();
+        return dialer == null ? clients : clients.dialer(dialer);
+    }
+
     @Configuration(proxyBeanMethods = false)
     @Conditional(RoleConditions.IsClient.class)
     @ConditionalOnBean(StateMachine.class)
@@ -38,8 +48,9 @@ public final class ClientAutoConfiguration {
         /** Among several machines, Spring would silently choose a bean with the name of the parameter. */
         @Bean(CLIENT)
         @Lazy(false)
-        Client<?> client(StateMachine<?> onlyOrPrimaryMachine, Environment environment) {
-            return ClientSettings.read(environment).open(onlyOrPrimaryMachine);
+        Client<?> client(
+                StateMachine<?> onlyOrPrimaryMachine, Environment environment, ObjectProvider<Dialer> dialers) {
+            return clients(environment, dialers).open(onlyOrPrimaryMachine);
         }
 
         @Bean
@@ -58,8 +69,8 @@ public final class ClientAutoConfiguration {
         @Bean(CLIENT)
         @Lazy(false)
         @SuppressWarnings("unchecked") // No code outside of coordination can name its state.
-        Client<Void> client(Environment environment) {
-            return (Client<Void>) ClientSettings.read(environment).open(Coordination.MACHINE);
+        Client<Void> client(Environment environment, ObjectProvider<Dialer> dialers) {
+            return (Client<Void>) clients(environment, dialers).open(Coordination.MACHINE);
         }
     }
 }

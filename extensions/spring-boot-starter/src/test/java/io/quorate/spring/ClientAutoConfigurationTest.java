@@ -9,6 +9,7 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
+import io.quorate.spi.plugin.Dialer;
 import io.quorate.spring.SchedulerLockTest.MachineWithPart;
 import io.quorate.spring.SchedulerLockTest.Report;
 import io.quorate.testkit.FreePorts;
@@ -93,6 +94,18 @@ class ClientAutoConfigurationTest extends StarterCase {
 
             awaitHealth(client, waiting);
         });
+    }
+
+    @Test
+    void aClientConnectsThroughTheDialerBean() {
+        Dialer other = (node, patience) -> {
+            throw new Dialer.RefusedException("another transport");
+        };
+        for (var runner : List.of(client(), client().withUserConfiguration(MachineWithPart.class))) {
+            runner.withBean(Dialer.class, () -> other)
+                    .run(client -> await().untilAsserted(
+                                    () -> assertThat(health(client)).contains("another transport")));
+        }
     }
 
     @Test

@@ -94,7 +94,7 @@ final class LockCommand implements Callable<Integer> {
     private int connectAndRun(Signals signals) {
         InterruptOnExit exit = new InterruptOnExit();
         try (exit;
-                Client<?> client = connection.connect();
+                Client<?> client = connection.connect(spec.commandLine());
                 Coordination coordination = Coordination.of(client)) {
             return run(JobStarter.ofThisMachine(), coordination.lock(name), signals);
         } catch (StartException e) {

@@ -8,6 +8,7 @@ import io.quorate.coordination.Coordination;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
 /** The options with which a command reaches the locks of a cluster. */
@@ -38,13 +39,21 @@ final class LockConnection {
             description = "For nodes of an application: the number under which it includes Coordination.MACHINE.")
     private Integer part;
 
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "The configuration file of any node, to connect with its transport. Not needed for tcp.")
+    private Path configuration;
+
     /** Stands for the state of an application, of which this client uses only one part. */
     private static final class Host {}
 
     /** Returns a client that a node has admitted. The caller closes it. */
-    Client<?> connect() {
+    Client<?> connect(CommandLine line) {
         UsageException.check(part == null || part > 0, "--part must be above 0, not " + part);
-        return clients().connect(machine());
+        Clients clients =
+                configuration == null ? clients() : clients().dialer(AdminCommand.dialer(line, configuration));
+        return clients.connect(machine());
     }
 
     /** Returns the reason why {@link #connect} has failed, with advice. */

@@ -88,7 +88,7 @@ final class LocksCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         check();
         AnswerPrinter printer = new AnswerPrinter(spec.commandLine(), json);
-        try (Client<?> client = connection.connect()) {
+        try (Client<?> client = connection.connect(spec.commandLine())) {
             LockTable table = LockTable.of(client);
             return printer.print(
                     ended == null ? LockAnswers.list(table.list(prefix, limit + 1), limit) : end(table, printer));
