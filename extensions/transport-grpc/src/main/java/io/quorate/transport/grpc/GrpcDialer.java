@@ -1,0 +1,17 @@
+package io.quorate.transport.grpc;
+
+import io.quorate.spi.stream.StreamDialer;
+import java.util.Optional;
+
+/**
+ * Connects a remote client to nodes with the transport {@code grpc}: {@code Clients.to(address).dialer(new GrpcDialer())}.
+ * Thread-safe.
+ *
+ * @since 0.5.0
+ */
+public final class GrpcDialer extends StreamDialer {
+    /** Creates a dialer without a certificate, which {@code Clients.tls} adds. */
+    public GrpcDialer() {
+        super(new GrpcStreams(Optional.empty(), Optional.empty(), Optional.empty()));
+    }
+}
