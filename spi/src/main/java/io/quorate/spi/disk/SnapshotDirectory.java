@@ -3,8 +3,8 @@ package io.quorate.spi.disk;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.SnapshotStore;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -25,7 +25,7 @@ import java.util.zip.CRC32C;
  * its checksum is right.
  */
 public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(SnapshotDirectory.class.getName());
+    private static final GuardedLogger LOG = new GuardedLogger(SnapshotDirectory.class);
     private static final String PUBLISHED = "snapshot-";
     private static final String DRAFT = "draft-";
 
@@ -79,6 +79,9 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
     public List<Published> list() throws IOException {
         List<Published> found = new ArrayList<>();
         for (Path file : files(PUBLISHED)) {
+            if (ForeignData.isOfFileStorage(file.getFileName().toString())) {
+                throw new IOException(file + " is a snapshot of the storage file. " + ForeignData.ADVICE);
+            }
             Published published = published(file);
             if (!current(published.snapshot().mark()).contains(file)) {
                 continue;
@@ -86,10 +89,7 @@ public final class SnapshotDirectory implements SnapshotStore, AutoCloseable {
             if (isGood(file, published.snapshot())) {
                 found.add(published);
             } else {
-                LOG.log(
-                        Level.WARNING,
-                        "{0} is damaged: length or checksum differ from the file name; the snapshot is ignored",
-                        file);
+                LOG.warn("{} is damaged: length or checksum differ from the file name; the snapshot is ignored", file);
             }
         }
         found.sort(

@@ -22,7 +22,7 @@ class TableStorageTest {
     private final MapTables tables = new MapTables();
 
     /** Tables in memory that remain after a close. */
-    private static final class MapTables implements Tables {
+    private static class MapTables implements Tables {
         private final Map<String, byte[]> cells = new HashMap<>();
         private final Map<Long, byte[]> entries = new HashMap<>();
         private boolean removes = true;
@@ -89,6 +89,17 @@ class TableStorageTest {
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("removeEntries has left entry 2");
         }
+    }
+
+    @Test
+    void emptyTablesOfAnotherKindAreRefused() throws IOException {
+        try (TableStorage storage = opened()) {
+            storage.write(LogWrite.of(LogWrite.Cell.IDENTITY, new byte[1]));
+        }
+        assertThatThrownBy(new TableStorage(root, directory -> new MapTables() {})::recover)
+                .hasMessageContainingAll("MapTables", "withReplaced");
+        tables.cells.clear(); // The same kind with a lost database is a node that has lost its disk.
+        opened().close();
     }
 
     @Test

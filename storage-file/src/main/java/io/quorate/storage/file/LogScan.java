@@ -1,6 +1,7 @@
 package io.quorate.storage.file;
 
 import io.quorate.spi.disk.Disk;
+import io.quorate.spi.disk.ForeignData;
 import io.quorate.spi.logging.ForeignText;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -68,12 +69,39 @@ final class LogScan {
             if (number > 0) {
                 segments.add(number);
             } else if (!isHarmless(name)) {
-                throw new IOException(disk.path() + "/" + ForeignText.line(name)
-                        + " does not belong to a Quorate log. The directory must"
-                        + " hold nothing else: name another directory, or move the file away if you know its origin.");
+                throw foreign(disk, name, hasSegments(disk.list()));
             }
         }
         return segments;
+    }
+
+    /** Refuses the directory of another storage before a lock file is created there. */
+    static void refuseOtherStorage(Disk disk) throws IOException {
+        List<String> names;
+        try {
+            names = disk.list();
+        } catch (IOException e) {
+            return; // Disk.acquire creates the directory, or explains the failure.
+        }
+        Optional<String> other =
+                names.stream().filter(name -> !isHarmless(name)).findFirst();
+        if (other.isPresent() && !names.contains(RealDisk.LOCK) && !hasSegments(names)) {
+            throw foreign(disk, other.get(), false);
+        }
+    }
+
+    /** Includes segments with {@link LocalizedNames}. */
+    private static boolean hasSegments(List<String> names) {
+        return names.stream().anyMatch(name -> name.startsWith("segment-"));
+    }
+
+    private static IOException foreign(Disk disk, String name, boolean isBesideLog) {
+        return new IOException(disk.path() + "/" + ForeignText.line(name) + " does not belong to a Quorate log"
+                + (isBesideLog
+                        ? ". The directory must hold nothing else: name another directory, or move the file away if you know its origin."
+                        : " of the storage file, whose directory must hold nothing else. If this node is new, name"
+                                + " another directory. Otherwise, it may have used another storage. "
+                                + ForeignData.ADVICE));
     }
 
     /** True for the files that may lie beside the segments. */
