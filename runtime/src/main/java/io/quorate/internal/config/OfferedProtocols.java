@@ -17,8 +17,8 @@ import java.util.TreeMap;
  */
 final class OfferedProtocols {
     private static final GuardedLogger LOG = new GuardedLogger(OfferedProtocols.class);
-    private static final String AUTOMATIC = "automatic";
-    private static final String AUTOMATIC_ELECTION = "ble";
+    static final String AUTOMATIC = "automatic";
+    static final String AUTOMATIC_ELECTION = "ble";
 
     private final PartChoice choice;
     private final Plugins plugins;

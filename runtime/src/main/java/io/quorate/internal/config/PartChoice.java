@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Decides where each part of a replica comes from: from the application, or from the plugin that the configuration names. */
 final class PartChoice {
@@ -54,6 +55,19 @@ final class PartChoice {
         return overrides.replacement(part).isPresent()
                 ? role.key()
                 : chosen(role).map(Plugin::section).orElse(role.key());
+    }
+
+    /** Returns the sections of the plugins that the configuration does not choose for a role. */
+    Stream<String> idleSections(Role role) {
+        String name = name(role).orElse("");
+        String meant = role == Role.LEADER_ELECTION && name.equals(OfferedProtocols.AUTOMATIC)
+                ? OfferedProtocols.AUTOMATIC_ELECTION
+                : name;
+        return plugins.named(role, meant).stream()
+                .flatMap(chosen -> plugins.of(role).stream()
+                        .map(Plugin::section)
+                        .distinct()
+                        .filter(section -> !section.equals(chosen.section())));
     }
 
     /** False for a plugin with its own Guice module, whose providers may open something. */

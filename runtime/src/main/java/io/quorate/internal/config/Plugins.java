@@ -127,6 +127,11 @@ public final class Plugins {
         return byRole.get(role).containsKey(name);
     }
 
+    /** Finds a plugin as {@link #choose} does, but reports no problem. */
+    Optional<Plugin> named(Role role, String name) {
+        return of(role).stream().filter(plugin -> plugin.name().equals(name)).findFirst();
+    }
+
     /** True if the program has passed a {@link WrappedPlugin} for a role. */
     boolean wraps(Role role) {
         return of(role).stream().anyMatch(WrappedPlugin.class::isInstance);

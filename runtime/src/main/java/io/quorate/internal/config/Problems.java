@@ -158,6 +158,13 @@ final class Problems {
         return given.hasPathOrNull(key);
     }
 
+    /** True if the user has set a key, or one in its section. {@code ConfigFactory.load()} also passes all defaults. */
+    boolean isSetByUser(String key) {
+        return given.withOnlyPath(key).entrySet().stream()
+                .anyMatch(entry ->
+                        !"reference.conf".equals(entry.getValue().origin().resource()));
+    }
+
     /**
      * Throws all collected problems, if there are any.
      *

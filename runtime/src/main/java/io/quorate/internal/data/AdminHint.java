@@ -14,6 +14,11 @@ public final class AdminHint {
             "stop all nodes, continue with the newest directory (quorate recover --config FILE),"
                     + " and add the other nodes again with empty ones; see docs/disaster.md";
 
+    /** The same for a storage in memory. Each node that runs tells new ones of the old cluster, so that they form none. */
+    public static final String START_ANEW = "If a majority of the voters has restarted with a storage in memory, the"
+            + " cluster is lost: stop all nodes, and start them when none runs any more. They then form an empty"
+            + " cluster; docs/storages.md explains how to save the state first";
+
     private static final String ADMIN = "quorate admin ";
     private static final String CONNECT = "--connect ";
 

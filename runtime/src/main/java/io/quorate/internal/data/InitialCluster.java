@@ -18,9 +18,21 @@ import java.util.UUID;
  * @param members the first voters and their addresses; empty on a node that only joins
  * @param quorums the sizes of the quorums
  * @param mayExist false if no earlier cluster of these nodes can exist, which only the simulator knows
+ * @param forgets true if the storage of the node is new at each start
  */
 public record InitialCluster(
-        String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums, boolean mayExist) {
+        String cluster,
+        String protocol,
+        SortedMap<NodeId, String> members,
+        Quorums quorums,
+        boolean mayExist,
+        boolean forgets) {
+    /** Creates the settings of a node with a disk. */
+    public InitialCluster(
+            String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums, boolean mayExist) {
+        this(cluster, protocol, members, quorums, mayExist, false);
+    }
+
     /** Creates the settings of a node that cannot know if the cluster exists. */
     public InitialCluster(String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums) {
         this(cluster, protocol, members, quorums, true);
@@ -29,6 +41,11 @@ public record InitialCluster(
     /** Copies the map. */
     public InitialCluster {
         members = Collections.unmodifiableSortedMap(new TreeMap<>(members));
+    }
+
+    /** Returns these settings for a node whose storage is new at each start. */
+    public InitialCluster forgetting() {
+        return new InitialCluster(cluster, protocol, members, quorums, mayExist, true);
     }
 
     /**

@@ -43,6 +43,16 @@ class PluginsTest extends ConfCase {
     }
 
     @Test
+    void aMissingExtensionIsNamed() {
+        plugins.remove(0);
+        assertThat(failure(withLines("transport = grpc", "leader-election = pulse")))
+                .hasMessageContainingAll(
+                        "add io.quorate:quorate-storage-memory",
+                        "add io.quorate:quorate-transport-grpc",
+                        "add io.quorate:quorate-leader-election-pulse");
+    }
+
+    @Test
     void twoOfOneNameAreBothNamed() {
         plugins.add(new SecondMemory());
         assertProblems(

@@ -1,0 +1,38 @@
+package io.quorate.system.assembly;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.quorate.Quorate;
+import io.quorate.api.Problem;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class IdleSectionsTest extends StorageCluster {
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "transport = unix, transport-unix.directory = sockets, transport-tcp.tls.directory = certs | transport-tcp",
+                "reconfiguration = floor, reconfiguration-policy.require-learners = true | reconfiguration-policy",
+                "reconfiguration-floor.voters = 3 | reconfiguration-floor",
+                "leader-election-pulse.term = 1s | leader-election-pulse",
+                "storage = memory | storage-file",
+                "reconfiguration = stop-sign, reconfiguration-policy.lag = 5 |",
+                "leader-election-ble.heartbeat-timeout = 1s, protocol-raft.election-timeout = 1s |"
+            })
+    void onlyASectionThatTheUserSetsInVainGetsAWarning(String settings, String idle) {
+        protocol = "omnipaxos";
+        Config plain = config(1, storage("file", "log") + settings);
+        for (Config config : List.of(plain, plain.withFallback(ConfigFactory.defaultReferenceUnresolved()))) {
+            assertThat(Quorate.with().risks(config))
+                    .noneMatch(problem ->
+                            problem.key().contains(".tls.") || problem.key().contains("max-application"))
+                    .filteredOn(problem -> problem.text().contains("has no effect"))
+                    .extracting(Problem::key)
+                    .isEqualTo(idle == null ? List.of() : List.of("quorate." + idle));
+        }
+    }
+}
