@@ -34,6 +34,7 @@ class StructureTest {
             "testkit",
             "extensions/coordination",
             "extensions/metrics-micrometer",
+            "extensions/storage-memory",
             "tools/cli",
             "leader-election-ble",
             "protocol-omnipaxos",
@@ -145,6 +146,12 @@ class StructureTest {
                 .dependOnClassesThat()
                 .resideInAPackage(legacy)
                 .check(RUNTIME);
+    }
+
+    @Test
+    void thePartsForPluginsDoNotLogPastSlf4j() throws IOException {
+        assertThat(sources("spi"))
+                .allSatisfy(file -> assertThat(file).content(UTF_8).doesNotContain("System.getLogger"));
     }
 
     /** The logging backend belongs to the application, and may block or throw. */
