@@ -33,6 +33,7 @@ class StructureTest {
             "client",
             "testkit",
             "extensions/coordination",
+            "extensions/leader-election-pulse",
             "extensions/metrics-micrometer",
             "extensions/storage-memory",
             "tools/cli",

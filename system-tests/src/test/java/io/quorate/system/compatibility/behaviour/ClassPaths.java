@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 /** The class paths of released tests. Like a program, they are compiled with their release and run with a later one. */
 final class ClassPaths {
+    private static final String PULSE = "quorate-leader-election-pulse";
+
     private ClassPaths() {}
 
     /** Returns the release with its examples, and the present libraries for what only tests need. */
@@ -24,7 +26,7 @@ final class ClassPaths {
 
     /** Returns the examples of the release and the published modules of the present build, with their libraries. */
     static List<Path> toRun(Baseline release) throws IOException {
-        List<Path> entries = presentModules();
+        List<Path> entries = presentModules(release);
         entries.addAll(presentLibraries());
         List<Path> replaced = release.classPath();
         release.classPathWithExamples().stream()
@@ -35,9 +37,14 @@ final class ClassPaths {
         return entries;
     }
 
-    private static List<Path> presentModules() throws IOException {
+    private static List<Path> presentModules(Baseline release) throws IOException {
         Pom root = Pom.read(Repository.ROOT.resolve("pom.xml"));
-        List<String> published = root.published();
+        List<String> published = new ArrayList<>(root.published());
+        if (release.classPathWithExamples().stream()
+                .noneMatch(jar -> jar.getFileName().toString().startsWith(PULSE))) {
+            // These examples contain the election themselves, and no module that they depend on brings it.
+            published.remove(PULSE);
+        }
         List<Path> entries = new ArrayList<>();
         for (Pom module : root.modules()) {
             if (published.contains(module.artifactId())) {

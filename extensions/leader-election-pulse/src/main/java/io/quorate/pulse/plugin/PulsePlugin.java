@@ -1,6 +1,6 @@
-package io.quorate.examples.election.plugin;
+package io.quorate.pulse.plugin;
 
-import io.quorate.examples.election.PulseElection;
+import io.quorate.pulse.PulseElection;
 import io.quorate.spi.plugin.Plugin;
 import java.time.Duration;
 

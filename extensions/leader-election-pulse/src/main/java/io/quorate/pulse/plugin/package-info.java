@@ -1,2 +1,2 @@
 /** The plugin of the election {@code pulse}. */
-package io.quorate.examples.election.plugin;
+package io.quorate.pulse.plugin;

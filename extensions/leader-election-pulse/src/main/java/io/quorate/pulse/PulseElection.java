@@ -1,4 +1,4 @@
-package io.quorate.examples.election;
+package io.quorate.pulse;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
@@ -44,7 +44,7 @@ public final class PulseElection implements LeaderElection {
      * @return the factory
      */
     public static ElectionFactory of(int termTicks) {
-        return ElectionFactory.of(Pulse.CODEC, setup -> new PulseElection(setup, termTicks));
+        return ElectionFactory.of(PulseCodec.CODEC, setup -> new PulseElection(setup, termTicks));
     }
 
     private PulseElection(ElectionSetup setup, int termTicks) {

@@ -1,4 +1,4 @@
-package io.quorate.examples.election;
+package io.quorate.pulse;
 
 import io.quorate.spi.ElectionFactory;
 import io.quorate.testkit.contract.LeaderElectionContract;

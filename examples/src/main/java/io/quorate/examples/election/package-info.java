@@ -1,5 +1,0 @@
-/**
- * An example of a custom leader election. It depends only on {@code io.quorate.spi}, and is chosen with {@code
- * quorate.leader-election = pulse}. {@code io.quorate.testkit.contract.LeaderElectionContract} tests it.
- */
-package io.quorate.examples.election;

@@ -1,0 +1,12 @@
+package io.quorate.pulse;
+
+import io.quorate.testkit.arch.HouseRules;
+import org.junit.jupiter.api.Test;
+
+/** Checks the dependencies of this module. */
+class HouseRulesTest {
+    @Test
+    void keepsTheHouseRules() {
+        HouseRules.core("io.quorate.pulse");
+    }
+}
