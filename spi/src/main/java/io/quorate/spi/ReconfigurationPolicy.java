@@ -9,30 +9,14 @@ import java.util.Objects;
  * effect.
  *
  * <p>This policy refuses fewer than three voters, and leaves all other decisions to another policy, such as
- * {@link io.quorate.spi.support.BuiltInPolicy}:
+ * {@link io.quorate.spi.support.BuiltInPolicy}. As a {@link io.quorate.spi.support.SimplePolicy}, it needs only one method:
  *
  * <pre>{@code
- * record AtLeastThree(ReconfigurationPolicy rest) implements ReconfigurationPolicy {
+ * record AtLeastThree(ReconfigurationPolicy rest) implements SimplePolicy {
  *     public Plan plan(Configuration current, Configuration next, Capabilities capabilities) {
  *         return next.voters().size() < 3
  *                 ? new Plan.Refuse("only " + next.voterIds() + " would vote; name at least 3 voters")
  *                 : rest.plan(current, next, capabilities);
- *     }
- *
- *     public long lag() {
- *         return rest.lag();
- *     }
- *
- *     public Donors donors() {
- *         return rest.donors();
- *     }
- *
- *     public int retentionMillis() {
- *         return rest.retentionMillis();
- *     }
- *
- *     public boolean requireLearners() {
- *         return rest.requireLearners();
  *     }
  * }
  * }</pre>
