@@ -20,7 +20,11 @@ public final class NodeDialer {
      * @throws io.quorate.api.ConfigurationException if settings are invalid; lists all problems
      */
     public static Optional<Dialer> of(ReplicaBuilder builder, Path file) {
-        Config config = ConfigurationFiles.read(file);
+        return of(builder, ConfigurationFiles.read(file));
+    }
+
+    /** Returns the dialer for a configuration that has been read already. */
+    public static Optional<Dialer> of(ReplicaBuilder builder, Config config) {
         return ofOutermost(builder, config)
                 .or(() -> builder.overrides().decorators().containsKey(Transport.class)
                         ? ofOutermost(builder.undecorated(), config)

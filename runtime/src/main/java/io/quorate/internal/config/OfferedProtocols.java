@@ -26,6 +26,7 @@ final class OfferedProtocols {
     private final SortedMap<String, ProtocolFactory> offered = new TreeMap<>();
     private final Optional<String> wanted;
     private final Optional<ElectionFactory> election;
+    private boolean wantedAsksForElection;
 
     OfferedProtocols(PartChoice choice, Plugins plugins, Problems problems) {
         this.choice = choice;
@@ -73,6 +74,14 @@ final class OfferedProtocols {
         return offered;
     }
 
+    /** Returns the plugin of the election that the chosen protocol uses. Call it after {@link #find}. */
+    Optional<Plugin> usedElection() {
+        return choice.name(Role.LEADER_ELECTION)
+                .filter(name -> wantedAsksForElection)
+                .flatMap(name ->
+                        plugins.choose(Role.LEADER_ELECTION, isAutomatic() ? AUTOMATIC_ELECTION : name, problems));
+    }
+
     /** Directories and other nodes know a protocol by its name, so no other protocol may take that name. */
     private void addReplacement(Module module) {
         LentElection lent = new LentElection(election);
@@ -109,6 +118,7 @@ final class OfferedProtocols {
 
     private void offer(String name, ProtocolFactory factory, LentElection lent) {
         offered.put(name, factory);
+        wantedAsksForElection |= isWanted(name) && lent.asked();
         if (!isWanted(name) || lent.asked()) {
             return;
         }

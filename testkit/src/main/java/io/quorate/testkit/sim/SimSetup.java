@@ -6,9 +6,12 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.spi.ReconfigurationPolicy;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
+import io.quorate.spi.support.BuiltInPolicy;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.spi.support.Randomness;
+import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -301,6 +304,13 @@ public record SimSetup(
                 later,
                 sessions,
                 Optional.of(other));
+    }
+
+    /** Returns the policy of every node. */
+    ReconfigurationPolicy reconfiguration() {
+        return ConfiguredProtocol.from(factory)
+                .policy()
+                .orElseGet(() -> new BuiltInPolicy(later.voters, 1_000, donors, false, 10_000));
     }
 
     /** False for every third seed. Only a replica without waiting clients defers decisions, and runs must reach that code. */

@@ -2,6 +2,7 @@ package io.quorate.testkit.internal.verdict;
 
 import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import java.io.File;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Writes the command that repeats a run of the simulator. Like every such command, it uses default settings. */
+/** Writes the command that repeats a run of the simulator. It knows only the settings of a {@link ConfiguredProtocol}. */
 public final class Replay {
     /** The protocols on the class path of the script {@code quorate}. */
     private static final Set<String> BUILT_IN = Set.of("omnipaxos", "raft");
@@ -26,11 +27,13 @@ public final class Replay {
      */
     public static String of(ProtocolFactory factory, long seed, String faults) {
         String run = " --seed " + seed + (faults.isEmpty() ? "" : " --faults " + faults);
-        if (BUILT_IN.contains(factory.name())
-                && Files.isRegularFile(Path.of(System.getProperty("tests.root", "."), "quorate"))) {
-            return "./quorate sim --protocol " + factory.name() + run;
+        String settings = ConfiguredProtocol.from(factory).variant().options();
+        boolean builtIn = BUILT_IN.contains(factory.name())
+                && Files.isRegularFile(Path.of(System.getProperty("tests.root", "."), "quorate"));
+        if (builtIn || !settings.isEmpty()) {
+            return "./quorate sim --protocol " + factory.name() + settings + run;
         }
-        return nameOrClass(factory)
+        return nameOrClass(ConfiguredProtocol.from(factory).plain())
                 .map(protocol -> quoted(Path.of(System.getProperty("java.home"), "bin", "java")
                                 .toString()) + " -cp " + quoted(classPath())
                         + " io.quorate.testkit.Simulator --protocol " + quoted(protocol) + run)
