@@ -1,14 +1,18 @@
 package io.quorate.examples.cli;
 
-import io.quorate.Quorate;
 import io.quorate.cli.UsageException;
 import io.quorate.examples.life.ServiceLife;
 import io.quorate.testkit.Simulator;
+import io.quorate.testkit.internal.variant.ConfiguredProtocol;
+import io.quorate.testkit.internal.variant.Variant;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The options of {@code ./quorate sim}, which select one of two searches and its seeds. */
@@ -46,6 +50,9 @@ final class SimOptions {
             description = "Searches the life of a service for this time, such as 10m, or 600 for seconds.")
     private Duration time;
 
+    @Mixin
+    private SetOption settings;
+
     void check() {
         UsageException.check(seeds == null || seeds >= 1, "--seeds must be 1 or more, not " + seeds);
         UsageException.check(
@@ -60,15 +67,33 @@ final class SimOptions {
 
     /** Returns true if no seed has found a violation. */
     boolean run(String protocol, PrintStream out) {
+        boolean faultsOnly = life == null && time == null;
+        List<ConfiguredProtocol> all =
+                settings.configure(faultsOnly ? List.of(protocol) : ServiceLife.protocols(protocol));
+        UsageException.check(
+                !faultsOnly || all.stream().allMatch(one -> one.policy().isEmpty()),
+                "--set names a policy, but only the life of a service changes its members freely: add --life");
+        boolean well = true;
+        for (Variant variant :
+                faultsOnly ? all.stream().map(ConfiguredProtocol::variant).toList() : settings.variants()) {
+            if (!variant.equals(Variant.DEFAULTS)) {
+                out.printf(Locale.ROOT, "%n## %s%n%n", variant.label(protocol));
+            }
+            well &= search(protocol, variant, out);
+        }
+        return well;
+    }
+
+    private boolean search(String protocol, Variant variant, PrintStream out) {
         Set<Integer> only = Objects.requireNonNullElse(faults, Set.of());
         long first = Objects.requireNonNullElse(from, 1L);
         int count = Objects.requireNonNullElse(seeds, time == null ? USUAL_SEEDS : Integer.MAX_VALUE);
         if (life == null && time == null) {
-            Simulator faultsOnly = new Simulator(Quorate.with().protocol(protocol), out);
+            Simulator faultsOnly = new Simulator(ConfiguredProtocol.of(protocol, variant), out);
             return seed == null ? faultsOnly.many(first, count) : faultsOnly.one(seed, only);
         }
         try {
-            ServiceLife search = new ServiceLife(protocol, Objects.requireNonNullElse(life, WHOLE_LIFE));
+            ServiceLife search = new ServiceLife(protocol, Objects.requireNonNullElse(life, WHOLE_LIFE), variant);
             return seed == null
                     ? search.many(first, count, Optional.ofNullable(time), out)
                     : search.one(seed, only, out);

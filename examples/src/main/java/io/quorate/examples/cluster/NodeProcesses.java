@@ -1,9 +1,11 @@
 package io.quorate.examples.cluster;
 
 import com.typesafe.config.ConfigUtil;
+import io.quorate.Quorate;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.examples.kv.KvNode;
 import io.quorate.internal.admin.AdminClient;
+import io.quorate.internal.config.NodeDialer;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
@@ -32,13 +34,16 @@ public final class NodeProcesses implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofMinutes(10);
 
     private final Path directory;
-    private final String protocol;
+    /** The line with which the file of each node begins. */
+    private final String shared;
+
     private final long heap;
     /** The ports for the other nodes, followed by the ports for Redis clients. */
     private final List<Integer> ports =
             Stream.generate(FreePorts::next).limit(2 * MOST).toList();
 
     private final Map<String, Process> running = new TreeMap<>();
+    private Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
 
     /** A condition to wait for. */
     interface Condition {
@@ -54,8 +59,21 @@ public final class NodeProcesses implements AutoCloseable {
      * @param heap the heap of each process in MiB
      */
     NodeProcesses(Path directory, String protocol, long heap) throws IOException {
+        this(directory, heap, "quorate.protocol = " + protocol);
+    }
+
+    /** Creates a cluster without nodes, whose protocol and other plugins a file chooses. */
+    NodeProcesses(Path directory, Path settings, long heap) {
+        this(
+                directory,
+                heap,
+                "include required(file("
+                        + ConfigUtil.quoteString(settings.toAbsolutePath().toString()) + "))");
+    }
+
+    private NodeProcesses(Path directory, long heap, String shared) {
         this.directory = directory;
-        this.protocol = protocol;
+        this.shared = shared;
         this.heap = heap;
     }
 
@@ -83,20 +101,25 @@ public final class NodeProcesses implements AutoCloseable {
                 String.format(
                         Locale.ROOT,
                         """
+                %s
                 quorate {
-                  cluster = example, node = %s, protocol = %s, address = "%s"
+                  cluster = example, node = %s, address = "%s"
                   members { %s }
                   storage-file.directory = %s
                   snapshots { entries = 10000000, bytes = 1TiB, max-log-bytes = 1TiB, margin-entries = 0 }
                 }
                 kv.redis = "127.0.0.1:%d"
                 """,
+                        shared,
                         name,
-                        protocol,
                         address(name),
                         members,
                         ConfigUtil.quoteString(home.resolve("data").toString()),
                         redis(List.of(name)).get(0)));
+        if (running.isEmpty()) {
+            dialer = NodeDialer.of(Quorate.with(), file)
+                    .orElseThrow(() -> new IllegalStateException("the transport of " + file + " admits no operator"));
+        }
         start(name, KvNode.class, file.toString());
     }
 
@@ -137,8 +160,7 @@ public final class NodeProcesses implements AutoCloseable {
         return adminAt(address(name));
     }
 
-    private static AdminClient adminAt(String address) {
-        Dialer dialer = ServiceLoader.load(Dialer.class).findFirst().orElseThrow();
+    private AdminClient adminAt(String address) {
         return new AdminClient(dialer, address, PATIENCE);
     }
 

@@ -9,6 +9,7 @@ import static io.quorate.examples.compare.FaultTrial.PAUSE;
 import static io.quorate.examples.compare.FaultTrial.WRITES;
 
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
 import io.quorate.testkit.sim.SimCluster;
@@ -31,13 +32,16 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
 
     @Override
     public List<String> method() {
+        boolean plain =
+                protocols.stream().allMatch(one -> ConfiguredProtocol.label(one).equals(one.name()));
         return List.of(
                 String.format(
                         Locale.ROOT,
                         "Each fault begins at a random moment and lasts %d s. Clients write to every node every %d ms,"
-                                + " and stay with their node. The protocols have their default timeouts.",
+                                + " and stay with their node. The protocols have their default timeouts%s.",
                         FAULT_MILLIS / 1_000,
-                        FaultTrial.WRITE_MILLIS),
+                        FaultTrial.WRITE_MILLIS,
+                        plain ? "" : ", unless their names show others"),
                 "The last three faults are partial partitions. In the first, only the links of one follower work (quorum"
                         + " loss). In the second, this follower also lags and does not reach the leader (constrained"
                         + " election). In the third, the link between the leader and one follower is cut (chain).",
@@ -68,7 +72,9 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
     private Experiment experiment(String title, int nodes, Consumer<SimCluster> fault) {
         Map<String, Trial> trials = new LinkedHashMap<>();
         for (ProtocolFactory protocol : protocols) {
-            trials.put(protocol.name(), seed -> Optional.of(new FaultTrial(protocol, nodes, seed).play(fault)));
+            trials.put(
+                    ConfiguredProtocol.label(protocol),
+                    seed -> Optional.of(new FaultTrial(protocol, nodes, seed).play(fault)));
         }
         return new Experiment(title, trials);
     }

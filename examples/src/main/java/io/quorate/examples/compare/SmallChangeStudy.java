@@ -9,6 +9,7 @@ import io.quorate.examples.compare.ChangeTrial.Plan;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy.Donors;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
+import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,15 +34,24 @@ record SmallChangeStudy(List<ProtocolFactory> protocols) implements Study {
         Map<String, Trial> switches = new LinkedHashMap<>();
         for (ProtocolFactory from : protocols) {
             for (ProtocolFactory to : protocols) {
-                if (!from.name().equals(to.name())) {
+                if (!from.name().equals(to.name()) && fitOneCluster(from, to)) {
                     switches.put(
-                            from.name() + " -> " + to.name(), new Mechanism(from, to, Voters.STOP_SIGN).trial(plan(0)));
+                            ConfiguredProtocol.label(from) + " -> " + ConfiguredProtocol.label(to),
+                            new Mechanism(from, to, Voters.STOP_SIGN).trial(plan(0)));
                 }
             }
         }
         return switches.isEmpty()
                 ? List.of(replacement)
                 : List.of(replacement, new Experiment("Change the protocol", switches));
+    }
+
+    /** False if the two differ in a setting that both read, such as the policy. */
+    private static boolean fitOneCluster(ProtocolFactory from, ProtocolFactory to) {
+        Map<String, String> later = ConfiguredProtocol.from(to).variant().settings();
+        return ConfiguredProtocol.from(from).variant().settings().entrySet().stream()
+                .allMatch(
+                        one -> later.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
     }
 
     private static Plan plan(int replaced) {

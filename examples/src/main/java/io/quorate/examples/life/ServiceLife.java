@@ -1,13 +1,17 @@
 package io.quorate.examples.life;
 
-import io.quorate.Quorate;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.testkit.internal.variant.ConfiguredProtocol;
+import io.quorate.testkit.internal.variant.Variant;
 import io.quorate.testkit.sim.LifeSearch;
 import io.quorate.testkit.sim.LifeSearch.Reach;
 import io.quorate.testkit.sim.SimFailure;
 import java.io.PrintStream;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -27,15 +31,26 @@ public final class ServiceLife {
      * @param preset the name of a preset
      */
     public ServiceLife(String protocol, String preset) {
-        ProtocolFactory[] others = Stream.of("omnipaxos", "raft")
-                .filter(other -> !other.equals(protocol))
-                .map(other -> Quorate.with().protocol(other))
-                .toArray(ProtocolFactory[]::new);
-        search = LifeSearch.of(Quorate.with().protocol(protocol), others)
+        this(protocol, preset, Variant.DEFAULTS);
+    }
+
+    /** Prepares a search with settings, which also hold for the protocols to which a cluster changes. */
+    public ServiceLife(String protocol, String preset, Variant settings) {
+        List<ConfiguredProtocol> all = protocols(protocol).stream()
+                .map(name -> ConfiguredProtocol.of(name, settings))
+                .toList();
+        Map<String, String> used = new LinkedHashMap<>();
+        all.forEach(one -> used.putAll(one.variant().settings()));
+        String command = "./quorate sim --life " + preset + " --protocol " + protocol + new Variant(used).options();
+        search = LifeSearch.of(all.get(0), all.stream().skip(1).toArray(ProtocolFactory[]::new))
                 .sharing(LeaseUsers::new)
                 .preset(preset)
-                .repeatedBy((seed, items) -> "./quorate sim --life " + preset + " --protocol " + protocol + " --seed "
-                        + seed + " --faults " + items);
+                .repeatedBy((seed, items) -> command + " --seed " + seed + " --faults " + items);
+    }
+
+    /** Returns the first protocol of a life, and those to which it may change. */
+    public static List<String> protocols(String first) {
+        return Stream.of(first, "omnipaxos", "raft").distinct().toList();
     }
 
     /**
