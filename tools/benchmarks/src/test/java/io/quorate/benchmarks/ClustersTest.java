@@ -62,7 +62,7 @@ class ClustersTest {
     /** The trial itself checks that each replica has applied each command once. */
     @Test
     void aRemoteCandidateGetsItsCommandsThroughOneClient(@TempDir Path directory) throws Exception {
-        try (LocalCluster cluster = LocalCluster.start(new RemoteQuorate("raft"), 3, directory, false)) {
+        try (LocalCluster cluster = LocalCluster.start(new RemoteQuorate(new Quorates("raft")), 3, directory, false)) {
             assertThat(cluster.target()).isInstanceOf(Connection.class);
             long nanos = TimeUnit.MILLISECONDS.toNanos(100);
             Trial.Results results = new Trial(cluster, 64, nanos, nanos).run(List.of(Load.closed(256)), words -> {});
@@ -73,8 +73,8 @@ class ClustersTest {
 
     @Test
     void aFollowerCandidateGetsItsCommandsAndReadsAtAFollower(@TempDir Path directory) throws Exception {
-        try (LocalCluster cluster =
-                LocalCluster.start(QuorateVariant.atFollower("raft"), 3, directory, false, Duration.ofMillis(1))) {
+        try (LocalCluster cluster = LocalCluster.start(
+                QuorateVariant.atFollower(new Quorates("raft")), 3, directory, false, Duration.ofMillis(1))) {
             assertThat(((Node) cluster.target()).leads()).isFalse();
             long nanos = TimeUnit.MILLISECONDS.toNanos(100);
             List<Load> loads = List.of(Load.closed(16), Load.reads(16));

@@ -31,7 +31,7 @@ final class QuorateNode implements Node {
     QuorateNode(Quorates quorates, NodeSpec spec) {
         replica = quorates.start(
                 spec,
-                storage -> spec.durable() ? new CountedStorage(storage, syncs, logBytes) : storage,
+                storage -> quorates.isDurable(spec) ? new CountedStorage(storage, syncs, logBytes) : storage,
                 this::counted,
                 machine.machine());
     }
@@ -89,8 +89,10 @@ final class QuorateNode implements Node {
         counts.put(Counter.LOG_BYTES, logBytes.sum());
         counts.put(Counter.MESSAGES, frames.sum());
         counts.put(Counter.MESSAGE_BYTES, frameBytes.sum());
-        counts.put(Counter.SOCKET_WRITES, transport.get().flushes.sum());
-        counts.put(Counter.PEAK_QUEUE, transport.get().mostWaiting.get());
+        if (transport.get() != null) {
+            counts.put(Counter.SOCKET_WRITES, transport.get().flushes.sum());
+            counts.put(Counter.PEAK_QUEUE, transport.get().mostWaiting.get());
+        }
         if (replica instanceof LocalReplica<HashMachine> local) {
             BufferPeaks peaks = local.peaks();
             counts.put(Counter.PEAK_PENDING, peaks.pending());

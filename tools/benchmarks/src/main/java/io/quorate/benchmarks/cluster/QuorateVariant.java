@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cluster;
 
-import com.typesafe.config.ConfigFactory;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorate.api.Replica;
@@ -8,7 +7,6 @@ import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.micrometer.ReplicaMeters;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -21,28 +19,30 @@ import java.util.function.Function;
  */
 public record QuorateVariant(String name, Function<NodeSpec, Node> starter) implements Candidate {
     /** Returns the variant with TLS between the replicas. */
-    public static QuorateVariant encrypted(String protocol) {
+    public static QuorateVariant encrypted(Quorates plain) {
         return new QuorateVariant(
-                protocol + "-tls",
-                spec -> with(protocol, "transport-tcp.tls.directory", BenchCertificates.issue(spec))
+                plain.name() + "-tls",
+                spec -> plain.with(
+                                "transport-" + plain.transport() + ".tls.directory",
+                                BenchCertificates.issue(spec).toString())
                         .start(spec));
     }
 
     /** Returns the variant without direct writes: the log uses the cache of the operating system. */
-    public static QuorateVariant cached(String protocol) {
-        return new QuorateVariant(protocol + "-cached", with(protocol, "storage-file.direct-writes", false)::start);
+    public static QuorateVariant cached(Quorates plain) {
+        return new QuorateVariant(plain.name() + "-cached", plain.with("storage-file.direct-writes", false)::start);
     }
 
     /** Returns the variant that gets its commands and reads at a follower, which forwards them to the leader. */
-    public static QuorateVariant atFollower(String protocol) {
-        return new QuorateVariant(protocol + FOLLOWER, new Quorates(protocol)::start);
+    public static QuorateVariant atFollower(Quorates plain) {
+        return new QuorateVariant(plain.name() + FOLLOWER, plain::start);
     }
 
     /** Returns the variant that passes its metrics to Micrometer, where they are read every second. */
-    public static QuorateVariant monitored(String protocol) {
-        return new QuorateVariant(protocol + "-metrics", spec -> {
+    public static QuorateVariant monitored(Quorates plain) {
+        return new QuorateVariant(plain.name() + "-metrics", spec -> {
             PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-            QuorateNode node = new QuorateNode(new Quorates(protocol), spec);
+            QuorateNode node = new QuorateNode(plain, spec);
             new ReplicaMeters(node.replica()).bindTo(registry);
             scrape(node.replica(), registry);
             return node;
@@ -52,10 +52,6 @@ public record QuorateVariant(String name, Function<NodeSpec, Node> starter) impl
     @Override
     public Node start(NodeSpec spec) {
         return starter.apply(spec);
-    }
-
-    private static Quorates with(String protocol, String setting, Object value) {
-        return new Quorates(protocol, ConfigFactory.parseMap(Map.of("quorate." + setting, value.toString())));
     }
 
     private static void scrape(Replica<?> replica, PrometheusMeterRegistry registry) {

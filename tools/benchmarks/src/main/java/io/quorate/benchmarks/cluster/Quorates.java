@@ -2,6 +2,8 @@ package io.quorate.benchmarks.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValueFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
@@ -11,10 +13,7 @@ import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.Transport;
-import io.quorate.spi.plugin.WrappedPlugin;
-import io.quorate.storage.file.plugin.FileStoragePlugin;
-import io.quorate.storage.memory.plugin.MemoryStoragePlugin;
-import io.quorate.transport.tcp.plugin.TcpTransportPlugin;
+import io.quorate.testkit.internal.variant.Variant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,6 +42,49 @@ public record Quorates(String name, Config settings) implements Candidate {
         this(name, ConfigFactory.empty());
     }
 
+    /** Creates a candidate with the settings of a command line. */
+    public Quorates(String name, Variant variant) {
+        this(
+                name,
+                ConfigFactory.parseMap(variant.settings(), "the command line").atKey("quorate"));
+    }
+
+    /** Returns the name of the storage, unless a trial keeps all logs in memory. */
+    public String storage() {
+        return plugin("quorate.storage");
+    }
+
+    /** Returns the name of the transport. */
+    public String transport() {
+        return plugin("quorate.transport");
+    }
+
+    private String plugin(String key) {
+        return settings.withFallback(ConfigFactory.defaultReference())
+                .getString(key)
+                .toLowerCase(Locale.ROOT);
+    }
+
+    boolean isDurable(NodeSpec spec) {
+        return spec.durable() && !storage().equals("memory");
+    }
+
+    Quorates with(String key, Object value) {
+        return new Quorates(name, settings.withValue("quorate." + key, ConfigValueFactory.fromAnyRef(value)));
+    }
+
+    /** Sets a key that only some plugins have. */
+    private Quorates withIfKnown(String section, String key, String value) {
+        String path = ConfigUtil.joinPath(section, key);
+        return ConfigFactory.defaultReference().hasPathOrNull("quorate." + path) ? with(path, value) : this;
+    }
+
+    /** Throws a {@link io.quorate.api.ConfigurationException} if a node would refuse the settings. Starts nothing. */
+    public void check() {
+        Quorate.with()
+                .risks(config(new NodeSpec(1, List.of(1), Path.of("bench", "n1").toAbsolutePath(), true)));
+    }
+
     @Override
     public Node start(NodeSpec spec) {
         return new QuorateNode(this, spec);
@@ -63,12 +105,9 @@ public record Quorates(String name, Config settings) implements Candidate {
             UnaryOperator<LogStorage> storage,
             UnaryOperator<Transport> transport,
             StateMachine<S> machine) {
-        return Quorate.with(
-                        new WrappedPlugin<>(
-                                spec.durable() ? new FileStoragePlugin() : new MemoryStoragePlugin(),
-                                LogStorage.class,
-                                storage),
-                        new WrappedPlugin<>(new TcpTransportPlugin(), Transport.class, transport))
+        return Quorate.with()
+                .decorate(LogStorage.class, storage)
+                .decorate(Transport.class, transport)
                 .start(config(spec), machine);
     }
 
@@ -99,27 +138,27 @@ public record Quorates(String name, Config settings) implements Candidate {
     }
 
     /** Returns the complete configuration of a replica. */
-    private Config config(NodeSpec spec) {
+    Config config(NodeSpec spec) {
         String members = IntStream.rangeClosed(1, spec.nodes())
                 .mapToObj(number -> "n" + number + " = \"" + spec.address(number) + "\"")
                 .collect(Collectors.joining(", "));
-        String text = String.format(
-                Locale.ROOT,
-                """
+        String text = String.format(Locale.ROOT, """
             quorate {
-              cluster = bench, node = n%d, protocol = %s, transport = wrapped, storage = wrapped
+              cluster = bench, node = n%d, protocol = %s
               members { %s }
-              storage-file.directory = "%s"
               snapshots { %s }
-              transport-tcp.bind = "%s"
             }\
-            """,
-                spec.number(),
-                name,
-                members,
-                spec.directory().resolve("log"),
-                spec.durable() ? "" : SHORT_LOG,
-                spec.delay().isZero() ? "" : spec.bindAddress());
-        return ConfigFactory.parseString(text).withFallback(settings);
+            """, spec.number(), name, members, isDurable(spec) ? "" : SHORT_LOG);
+        Quorates stored = spec.durable() ? this : with("storage", "memory");
+        Quorates placed = stored.withIfKnown(
+                        "storage-" + stored.storage(),
+                        "directory",
+                        spec.directory().resolve("log").toString())
+                .withIfKnown(
+                        "transport-" + transport(),
+                        "directory",
+                        spec.directory().resolveSibling("").toString())
+                .withIfKnown("transport-" + transport(), "bind", spec.delay().isZero() ? "" : spec.bindAddress());
+        return ConfigFactory.parseString(text).withFallback(placed.settings);
     }
 }

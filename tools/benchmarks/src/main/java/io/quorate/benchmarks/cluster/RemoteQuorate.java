@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
-import com.typesafe.config.ConfigFactory;
+import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Completion;
@@ -8,33 +8,40 @@ import io.quorate.benchmarks.trial.Connection;
 import io.quorate.benchmarks.trial.Node;
 import io.quorate.benchmarks.trial.NodeSpec;
 import io.quorate.client.Clients;
+import io.quorate.internal.config.NodeDialer;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
- * Quorate with its default settings, and with a client that is no member.
+ * Quorate with a client that is no member.
  *
- * @param protocol the protocol's name
+ * @param plain the protocol and its settings
  */
-public record RemoteQuorate(String protocol) implements Candidate {
+public record RemoteQuorate(Quorates plain) implements Candidate {
     private static final Duration DEADLINE = Duration.ofSeconds(30);
 
     @Override
     public String name() {
-        return protocol + REMOTE;
+        return plain.name() + REMOTE;
     }
 
     @Override
     public Node start(NodeSpec spec) {
-        return new Quorates(protocol, ConfigFactory.parseString("quorate.clients.allow.anonymous = [Hashed, Applied]"))
+        return plain.with("clients.allow.anonymous", List.of("Hashed", "Applied"))
                 .start(spec);
     }
 
     /** A client stays with its only seed for as long as that node serves. */
     @Override
     public Optional<Connection> connect(NodeSpec leader) {
-        return Optional.of(new Remote(
-                Clients.to(leader.address(leader.number())).deadline(DEADLINE).connect(new HashMachine().machine())));
+        Clients clients = Clients.to(leader.address(leader.number())).deadline(DEADLINE);
+        if (!plain.transport().equals("tcp")) {
+            clients = clients.dialer(NodeDialer.of(Quorate.with(), plain.config(leader))
+                    .orElseThrow(
+                            () -> new IllegalStateException("the transport " + plain.transport() + " has no clients")));
+        }
+        return Optional.of(new Remote(clients.connect(new HashMachine().machine())));
     }
 
     private record Remote(Client<HashMachine> client) implements Connection {

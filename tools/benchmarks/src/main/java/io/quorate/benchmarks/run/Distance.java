@@ -20,7 +20,8 @@ final class Distance {
     /** Adds the share to the figures of a closed loop whose requests cross a link with a delay. */
     static Measurement withShare(Cell cell, String candidate, Measurement measurement) {
         Load load = measurement.load();
-        int toLeader = candidate.endsWith(Candidate.REMOTE) || candidate.endsWith(Candidate.FOLLOWER) ? 1 : 0;
+        String name = Candidates.nameIn(candidate);
+        int toLeader = name.endsWith(Candidate.REMOTE) || name.endsWith(Candidate.FOLLOWER) ? 1 : 0;
         int toMajority = cell.replicas() > 1 ? 1 : 0;
         double leastSeconds = (toLeader + toMajority) * 2L * cell.delay().toNanos() / 1e9;
         if (leastSeconds == 0 || load.kind() == Load.Kind.OPEN) {

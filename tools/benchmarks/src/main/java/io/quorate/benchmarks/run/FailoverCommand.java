@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -66,6 +67,9 @@ final class FailoverCommand implements Callable<Integer> {
             defaultValue = "benchmarks/target/bench-data")
     private Path directory;
 
+    @Mixin
+    private SetOption settings;
+
     @Spec
     private CommandSpec spec;
 
@@ -82,7 +86,7 @@ final class FailoverCommand implements Callable<Integer> {
         UsageException.check(warmup >= 0.1 && warmup <= 3600, "--warmup must be from 0.1 to 3600, not " + warmup);
         UsageException.check(limit > 0, "--limit must be 1 or more, not " + limit);
         PrintWriter out = spec.commandLine().getOut();
-        List<String> candidates = candidates(out);
+        List<String> candidates = settings.apply(candidates(out));
         faults.forEach(fault -> candidates.forEach(name -> pauses.put(new Row(fault, name), new ArrayList<>())));
         try (Claim claim = Claim.demand(directory)) {
             measure(claim.directory().toAbsolutePath().resolve("trial"));

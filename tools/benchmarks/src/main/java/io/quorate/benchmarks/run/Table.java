@@ -93,11 +93,12 @@ final class Table {
                 .toList();
     }
 
-    /** Compares the throughput of a variant such as {@code raft-tls} with that of its protocol, one sentence each. */
+    /** Compares the throughput of {@code raft-tls} or {@code raft storage=memory} with that of {@code raft}, one sentence each. */
     private static List<String> variants(Summary summary, Cell cell) {
         List<String> lines = new ArrayList<>();
         for (Summary.Key key : summary.keys(cell)) {
-            String plain = key.candidate().split("-", 2)[0];
+            String name = Candidates.nameIn(key.candidate());
+            String plain = name.equals(key.candidate()) ? name.split("-", 2)[0] : name;
             if (!plain.equals(key.candidate())) {
                 summary.ratio(cell, key, new Summary.Key(plain, key.load()), Measurement.OPS)
                         .ifPresent(ratio -> lines.add(key.candidate() + ", "
