@@ -32,7 +32,9 @@ class PackageOrderTest {
                 .layer("model")
                 .definedBy(KIT + ".model")
                 .layer("tools")
-                .definedBy(KIT + ".(arch|core|disk|election|history|mutant|toy)", KIT + ".internal.(platform|verdict)")
+                .definedBy(
+                        KIT + ".(arch|core|disk|election|history|mutant|toy)",
+                        KIT + ".internal.(platform|variant|verdict)")
                 .whereLayer("fake")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("contract")
