@@ -49,6 +49,16 @@ final class SocketChoiceTest {
         }
     }
 
+    @Test
+    void aShadedCopyDoesNotGiveTheVersion(@TempDir Path directory) throws IOException {
+        URL[] jars = {common(directory, "4.1.100.Final"), common(directory, "4.2.1.Final")};
+        Files.createFile(Files.createDirectories(directory.resolve("4.2.1.Final/io/netty/util"))
+                .resolve("NetUtil.class"));
+        try (URLClassLoader loader = new URLClassLoader(jars, null)) {
+            assertThat(NettyVersions.of(loader)).hasToString("netty-common 4.2.1.Final");
+        }
+    }
+
     private static URL common(Path directory, String version) throws IOException {
         Path root = directory.resolve(version);
         Path artifact = Files.createDirectories(root.resolve("META-INF/maven/io.netty/netty-common"));
