@@ -8,6 +8,7 @@ import io.quorate.coordination.Coordination;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
 
@@ -17,6 +18,9 @@ final class LockConnection {
             "\nIf the nodes have coordination as part N of an application, give --part N; otherwise leave it out";
 
     private static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    /** This dialer connects only administrators. A client has its own one for tcp. */
+    private static final String TCP_DIALER = "io.quorate.transport.tcp.TcpDialer";
 
     @Option(
             names = "--connect",
@@ -51,9 +55,13 @@ final class LockConnection {
     /** Returns a client that a node has admitted. The caller closes it. */
     Client<?> connect(CommandLine line) {
         UsageException.check(part == null || part > 0, "--part must be above 0, not " + part);
-        Clients clients =
-                configuration == null ? clients() : clients().dialer(AdminCommand.dialer(line, configuration));
-        return clients.connect(machine());
+        Clients clients = clients();
+        return Optional.ofNullable(configuration)
+                .map(file -> AdminCommand.dialer(line, file))
+                .filter(dialer -> !dialer.getClass().getName().equals(TCP_DIALER))
+                .map(clients::dialer)
+                .orElse(clients)
+                .connect(machine());
     }
 
     /** Returns the reason why {@link #connect} has failed, with advice. */
