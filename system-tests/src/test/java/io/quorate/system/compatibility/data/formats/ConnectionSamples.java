@@ -16,6 +16,7 @@ import io.quorate.spi.Release;
 import io.quorate.spi.wire.WireOutput;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -129,6 +130,8 @@ final class ConnectionSamples {
                 Sample.opaque("stream/welcome", send(Internals.call(type, "welcome", HELLO))),
                 Sample.opaque("stream/refusal", send(Internals.call(type, "refused", "no"))),
                 Sample.opaque("stream/keep-alive", send(List.of()))));
+        String mark = (String) Internals.call(Internals.call(type, "visit", true), "cluster");
+        samples.add(Sample.opaque("stream/client-mark", mark.getBytes(StandardCharsets.UTF_8)));
         for (Object purpose : Internals.type(GREETING + "$Purpose").getEnumConstants()) {
             samples.add(Sample.of(
                     "stream/greeting-" + purpose.toString().toLowerCase(Locale.ROOT),

@@ -1,0 +1,117 @@
+package io.quorate.system.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.typesafe.config.ConfigFactory;
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.Replica;
+import io.quorate.client.Clients;
+import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Child;
+import io.quorate.transport.grpc.GrpcDialer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All connections of a cluster pass through nginx. Without nginx, the test is skipped, or fails with {@code -Dnginx.required}. */
+@Tag("process")
+@Tag("search")
+final class GrpcProxyTest {
+    private static final Path NGINX = Path.of("/usr/sbin/nginx");
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+
+    /** The same as in docs/grpc.md. */
+    private static final String SERVER = """
+            server {
+              listen %s http2;
+              location /quorate.Transport/ {
+                grpc_pass %s;
+                grpc_set_header X-Forwarded-For $remote_addr;
+                client_max_body_size 0;
+              }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    private final List<String> proxied =
+            Stream.generate(FreePorts::address).limit(3).toList();
+    private final List<String> direct =
+            Stream.generate(FreePorts::address).limit(3).toList();
+    private final List<Replica<Bank>> replicas = new ArrayList<>();
+
+    @AfterEach
+    void closeReplicas() {
+        replicas.forEach(Replica::close);
+    }
+
+    @Test
+    void nodesAndClientsPassTheProxyButDoNotCountAsLocal() throws IOException {
+        assumeTrue(Files.isExecutable(NGINX) || Boolean.getBoolean("nginx.required"), "nginx is not installed");
+        IntStream.range(0, 3).forEach(this::start);
+        Clients clients =
+                Clients.to(proxied.get(0) + "/7").dialer(new GrpcDialer()).deadline(PATIENCE);
+        try (Child nginx = startProxy();
+                Client<Bank> client = clients.connect(Bank.MACHINE)) {
+            // Together, these commands exceed every buffer and window on their way.
+            Bank.Deposit large = new Bank.Deposit("x".repeat(60_000), 1);
+            for (int i = 1; i <= 100; i++) {
+                assertThat(client.propose(large).join().orThrow()).isEqualTo(i);
+            }
+            assertThatThrownBy(() -> new GrpcDialer().dial(proxied.get(0) + "/7", PATIENCE))
+                    .hasMessageContaining("refuses administration from other machines");
+            new GrpcDialer().dial(direct.get(0) + "/7", PATIENCE).close();
+
+            for (int i = 0; i < 3; i++) {
+                replicas.get(i).close();
+                assertThat(client.propose(large).join().orThrow()).isEqualTo(101 + i);
+                Replica<Bank> restarted = start(i);
+                await().atMost(PATIENCE).until(() -> restarted.status().canServe());
+            }
+            assertThat(nginx.output()).doesNotContain("too large");
+        }
+    }
+
+    private Replica<Bank> start(int index) {
+        String text = String.format(
+                Locale.ROOT, """
+                quorate {
+                  cluster = "bank/7", protocol = raft, node = n%d, members { n0 = "%s/7", n1 = "%s/7", n2 = "%s/7" }
+                  transport = grpc, transport-grpc.bind = "%s", storage-file.directory = "%s/n%1$d"
+                  clients { insecure = true, allow.anonymous = [Deposit] }
+                }
+                """, index, proxied.get(0), proxied.get(1), proxied.get(2), direct.get(index), directory);
+        Replica<Bank> replica = Quorate.start(ConfigFactory.parseString(text), Bank.MACHINE);
+        replicas.add(replica);
+        return replica;
+    }
+
+    private Child startProxy() throws IOException {
+        StringBuilder text = new StringBuilder(
+                "daemon off; master_process off; pid nginx.pid; error_log stderr; events {} http { access_log off;\n");
+        for (String kind : List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")) {
+            text.append(kind).append("_temp_path temp;\n");
+        }
+        for (int i = 0; i < 3; i++) {
+            text.append(String.format(Locale.ROOT, SERVER, proxied.get(i), direct.get(i)));
+        }
+        Files.writeString(directory.resolve("nginx.conf"), text.append("}"));
+        return Child.command(NGINX.toString(), "-p", directory.toString(), "-c", "nginx.conf")
+                .start(directory.resolve("nginx.log"));
+    }
+}
