@@ -36,7 +36,8 @@ final class ElectionWatch {
         } else if (leaderless == PATIENCE_TICKS && advice.isEmpty()) {
             advice = "; the voters hear each other, but have had no lasting leader for "
                     + PATIENCE_TICKS * Ticks.MILLIS / 1000 + " s. If their links are long, set " + setting(protocol)
-                    + " on all nodes to at least three round trips";
+                    + " on all nodes to at least three round trips"
+                    + (protocol.equals("omnipaxos") ? ". Another election has its timeout in its own section" : "");
             LOG.warn("{} cannot serve clients{}", self, advice);
         }
     }
