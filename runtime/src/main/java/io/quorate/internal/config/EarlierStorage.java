@@ -20,30 +20,39 @@ import java.util.function.Predicate;
 
 /** Keeps a node from starting empty while the setting {@code directory} of any storage leads to data. */
 final class EarlierStorage {
+    private static final String FILE = "storage-file";
+
     private EarlierStorage() {}
 
     /**
-     * Looks for data, before the chosen storage creates any file.
+     * Looks for data in the directories of the other storages.
      *
      * @param config the section {@code quorate}, merged with the defaults
      * @param chosen the section of the chosen storage
+     * @param hasFiles true if the chosen storage may have files. These can lie in the directory of {@code file}, for instance
+     *     after a failed first start, so only a log counts there
      * @return the reason to refuse that storage if it is new
      */
-    static Optional<String> find(Config config, String chosen) {
+    static Optional<String> find(Config config, String chosen, boolean hasFiles) {
         Optional<Path> own = directory(config, chosen);
         return config.root().keySet().stream()
                 .filter(section -> section.startsWith("storage-") && !section.equals(chosen))
                 .sorted()
                 .flatMap(section -> directory(config, section)
-                        .flatMap(other -> describe(section, other, name -> !isNeighbour(other.resolve(name), own)))
+                        .flatMap(other -> describe(
+                                section,
+                                other,
+                                hasFiles && section.equals(FILE)
+                                        ? ForeignData::provesLog
+                                        : name -> !isNeighbour(other.resolve(name), own)))
                         .stream())
                 .findFirst();
     }
 
     /** Returns a storage whose recovery fails if it is new, although there is earlier data. */
-    static LogStorage guard(LogStorage storage, Config config, String chosen) {
-        boolean checksItself = chosen.equals("storage-file") || storage instanceof TableStorage;
-        return find(config, chosen)
+    static LogStorage guard(LogStorage storage, Config config, String chosen, boolean hasFiles) {
+        boolean checksItself = chosen.equals(FILE) || storage instanceof TableStorage;
+        return find(config, chosen, hasFiles)
                 .or(() -> directory(config, chosen)
                         .filter(own -> !checksItself)
                         .flatMap(own -> describe(chosen, own, ForeignData::provesLog)))

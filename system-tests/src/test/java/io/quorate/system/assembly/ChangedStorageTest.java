@@ -80,6 +80,23 @@ final class ChangedStorageTest extends StorageCluster {
         assertRefused(storage("mvstore", "old"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"file, mvstore", "mvstore, file"})
+    void theFilesOfAFailedFirstStartAreNoEarlierData(String idle, String chosen) {
+        firstMembers = 1;
+        start(1, storage("memory", ""));
+        String settings = storage(idle, "both") + storage(chosen, "both");
+        assertThatThrownBy(() -> builder.start(config(1, settings), MACHINE)).hasMessageContaining("cannot listen");
+        writeAlone(settings);
+    }
+
+    @Test
+    void aStorageOfTheApplicationMayHavePreparedTheDirectoryOfFile() throws IOException {
+        Files.createFile(root.resolve("log.db"));
+        builder = builder.replace(LogStorage.class, MemoryLog::new);
+        writeAlone(storage("file", ""));
+    }
+
     @Test
     void theFoldersOfOtherNodesAreNoEarlierData() {
         writeAlone(storage("file", "neighbour"));
