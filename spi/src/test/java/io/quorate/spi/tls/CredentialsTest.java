@@ -120,6 +120,17 @@ final class CredentialsTest {
         assertThat(new Credentials(fresh).accepts(chain)).isFalse();
     }
 
+    /** A server of the application may have verified the chain with other authorities. */
+    @Test
+    void onlyAnAuthorityCanSignACertificateOfAChain(@TempDir Path directory) throws IOException {
+        PemFiles holder = issue(new CertifiedName("orders", CertifiedName.Role.CLIENT, "kiosk"));
+        holder.write(directory.resolve("holder"));
+        PemFiles signed = CertificateAuthority.read(directory.resolve("holder")).issue(N1, now, later);
+        assertThat(new Credentials(issue(N1))
+                        .accepts(signed.chain().get(0), holder.chain().get(0)))
+                .isFalse();
+    }
+
     @Test
     void anIntermediateAuthorityIsAcceptedAndItsEndCounts(@TempDir Path directory) throws IOException {
         Instant soon = now.plus(Duration.ofDays(5));
