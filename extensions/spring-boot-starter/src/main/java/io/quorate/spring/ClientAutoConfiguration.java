@@ -25,6 +25,9 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration
 public final class ClientAutoConfiguration {
+    /** This dialer connects only administrators, so an application has such a bean for another purpose. */
+    private static final String TCP_DIALER = "io.quorate.transport.tcp.TcpDialer";
+
     private static final String CLIENT = "quorateClient";
 
     ClientAutoConfiguration() {}
@@ -37,7 +40,7 @@ public final class ClientAutoConfiguration {
     private static Clients clients(Environment environment, ObjectProvider<Dialer> dialers) {
         Clients clients = ClientSettings.read(environment);
         Dialer dialer = dialers.getIfUnique();
-        return dialer == null ? clients : clients.dialer(dialer);
+        return dialer == null || dialer.getClass().getName().equals(TCP_DIALER) ? clients : clients.dialer(dialer);
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -10,11 +10,16 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.client.Clients;
 import io.quorate.coordination.Coordination;
 import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.tls.CertificateAuthority;
+import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spring.SchedulerLockTest.MachineWithPart;
 import io.quorate.spring.SchedulerLockTest.Report;
 import io.quorate.testkit.FreePorts;
+import io.quorate.transport.tcp.TcpDialer;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import net.javacrumbs.shedlock.core.LockProvider;
@@ -106,6 +111,18 @@ class ClientAutoConfigurationTest extends StarterCase {
                     .run(client -> await().untilAsserted(
                                     () -> assertThat(health(client)).contains("another transport")));
         }
+    }
+
+    @Test
+    void aClientIgnoresTheTcpDialerOfAnAdministrator(@TempDir Path certificates) throws IOException {
+        Instant now = Instant.now();
+        CertificateAuthority.create(now)
+                .issue(new CertifiedName("other", CertifiedName.Role.ADMIN, "anna"), now, now.plusSeconds(600))
+                .write(certificates.resolve("anna"));
+        Dialer administrator = new TcpDialer().certified(certificates.resolve("anna"));
+        member().run(member -> client().withBean(Dialer.class, () -> administrator)
+                .run(client ->
+                        await().untilAsserted(() -> assertThat(health(client)).contains("state=serving"))));
     }
 
     @Test
