@@ -17,8 +17,8 @@ public final class ForeignData {
     /** Tells an operator what to do about the log of another storage. */
     public static final String ADVICE = "No storage reads the data of another one, so choose the earlier storage again."
             + " To change the storage, replace one node after the other while the cluster runs: start the node with the"
-            + " new storage and only empty directories in its settings, and run quorate admin reconfigure --replace NODE"
-            + " (in Java, Configuration.withReplaced); see docs/storages.md";
+            + " new storage and only empty directories in its settings, and run quorate admin --connect HOST:PORT"
+            + " reconfigure --replace NODE (in Java, Configuration.withReplaced); see docs/storages.md";
 
     /** The file in which {@link TableStorage} names its tables, whose own files may have any name or be on a server. */
     static final String TABLES = "quorate-tables";
