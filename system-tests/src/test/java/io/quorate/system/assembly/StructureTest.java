@@ -36,6 +36,7 @@ class StructureTest {
             "extensions/leader-election-pulse",
             "extensions/metrics-micrometer",
             "extensions/storage-memory",
+            "extensions/transport-grpc",
             "tools/cli",
             "leader-election-ble",
             "protocol-omnipaxos",
