@@ -19,34 +19,27 @@ import java.util.Optional;
  * should solve. Called on the loop.
  */
 public record NodeDiagnostics(
-        Hello me, ReplicaStatus status, PeerReports peerReports, List<NodeView.Other> others, List<String> notes) {
+        Hello me,
+        ReplicaStatus status,
+        PeerReports peerReports,
+        boolean forgets,
+        List<NodeView.Other> others,
+        List<String> notes) {
+    /** Prepares one view; {@code forgets} is true if the storage of this node is new at each start. */
+    NodeDiagnostics(Hello me, ReplicaStatus status, PeerReports peerReports, boolean forgets) {
+        this(me, status, peerReports, forgets, new ArrayList<>(), new ArrayList<>());
+    }
+
     /**
      * Creates the view.
      *
-     * @param me the greeting that this node sends to others
-     * @param status the status of this node
-     * @param peerReports the newest reports of the other nodes
      * @param firstMembers the members that form the cluster
      * @param change the reason why a running change waits
      * @return the view
      */
-    public static NodeView look(
-            Hello me,
-            ReplicaStatus status,
-            PeerReports peerReports,
-            List<NodeView.FirstMember> firstMembers,
-            String change) {
-        NodeDiagnostics lookout = new NodeDiagnostics(me, status, peerReports, new ArrayList<>(), new ArrayList<>());
-        status.configuration().ifPresent(lookout::compare);
-        return new NodeView(
-                me.cluster(),
-                me.address(),
-                status,
-                lookout.others,
-                firstMembers,
-                change,
-                lookout.notes,
-                Optional.empty());
+    NodeView look(List<NodeView.FirstMember> firstMembers, String change) {
+        status.configuration().ifPresent(this::compare);
+        return new NodeView(me.cluster(), me.address(), status, others, firstMembers, change, notes, Optional.empty());
     }
 
     private void compare(Configuration configuration) {
@@ -77,14 +70,18 @@ public record NodeDiagnostics(
 
     /** Describes a waiting node with the name of a member. Only a new directory can replace that member. */
     private String namesake(Configuration configuration, Member node) {
-        return peerReports.waiting().isNew(node)
-                ? "a node named " + node.id() + " is waiting, but its directory is not that of member " + node.id()
-                        + ": bring that directory back. If it is lost, run "
-                        + command(configuration, node.id(), "reconfigure --replace " + node.id())
-                        + (status.leader().isEmpty()
-                                ? ". That needs a quorum; if none can return, " + AdminHint.RECOVER
-                                : "")
-                : "a removed process named " + node.id() + " still runs at " + node.address() + ": stop it";
+        if (!peerReports.waiting().isNew(node)) {
+            return "a removed process named " + node.id() + " still runs at " + node.address() + ": stop it";
+        }
+        String advice = forgets
+                ? " is waiting without the log of member " + node.id()
+                        + ": unless the autopilot replaces that member, run "
+                : " is waiting, but its directory is not that of member " + node.id()
+                        + ": bring that directory back. If it is lost, run ";
+        String lastResort = forgets ? ". " + AdminHint.START_ANEW : "; if none can return, " + AdminHint.RECOVER;
+        return "a node named " + node.id() + advice
+                + command(configuration, node.id(), "reconfigure --replace " + node.id())
+                + (status.leader().isEmpty() ? ". That needs a quorum" + lastResort : "");
     }
 
     private void compareAddress(Configuration configuration, Member member, String says) {

@@ -15,9 +15,12 @@ public final class AdminHint {
                     + " and add the other nodes again with empty ones; see docs/disaster.md";
 
     /** The same for a storage in memory. Each node that runs tells new ones of the old cluster, so that they form none. */
-    public static final String START_ANEW = "If a majority of the voters has restarted with a storage in memory, the"
-            + " cluster is lost: stop all nodes, and start them when none runs any more. They then form an empty"
-            + " cluster; docs/storages.md explains how to save the state first";
+    public static final String START_ANEW =
+            "Only if the cluster has served before, and now decides nothing because most voters"
+                    + " have lost their logs in memory: first save the state of a node that has not restarted, with "
+                    + at("HOST:PORT", "backup --local FILE")
+                    + ". Then stop all nodes, and start them when none runs any more. They form an empty cluster;"
+                    + " docs/storages.md explains how to restore the backup instead";
 
     private static final String ADMIN = "quorate admin ";
     private static final String CONNECT = "--connect ";
@@ -35,9 +38,9 @@ public final class AdminHint {
         return ADMIN + CONNECT + ForeignText.shellWord(address) + " " + command;
     }
 
-    /** Adds the option {@code --tls} to each command in a text, because only the operator's tool knows its value. */
-    public static String withTls(String text, String certificate) {
-        return text.replace(ADMIN + CONNECT, ADMIN + "--tls " + ForeignText.shellWord(certificate) + " " + CONNECT);
+    /** Adds options, each with a space after it, to the commands in a text. Only the operator's tool knows them. */
+    public static String withOptions(String text, String options) {
+        return text.replace(ADMIN + CONNECT, ADMIN + options + CONNECT);
     }
 
     /**

@@ -34,7 +34,7 @@ class NodeDiagnosticsTest {
     }
 
     private NodeView look(String address, ReplicaStatus status) {
-        return NodeDiagnostics.look(hello("n1", address), status, peerReports, List.of(), "");
+        return new NodeDiagnostics(hello("n1", address), status, peerReports, false).look(List.of(), "");
     }
 
     private static ReplicaStatus status(String leader, Health.State state, Member... waiting) {

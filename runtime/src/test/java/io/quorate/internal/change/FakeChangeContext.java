@@ -88,7 +88,8 @@ final class FakeChangeContext {
                 this::asked,
                 this::probe,
                 member -> older.contains(member.id()),
-                Set.of(NodeId.of("listed")));
+                Set.of(NodeId.of("listed")),
+                false);
     }
 
     private void asked(NodeId to, RuntimeMessage request) {

@@ -13,9 +13,12 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
+import io.quorate.cli.Main;
 import io.quorate.client.Clients;
 import io.quorate.spi.LogStorage;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -42,6 +45,31 @@ final class StorageInMemoryTest extends StorageCluster {
         await().atMost(PATIENCE)
                 .untilAsserted(
                         () -> assertThat(nodes.get(node).health().detail()).contains(advice));
+    }
+
+    private String admin(int node, String... words) {
+        StringWriter printed = new StringWriter();
+        Main.commandLine()
+                .setOut(new PrintWriter(printed, true))
+                .setErr(new PrintWriter(printed, true))
+                .execute(Stream.concat(Stream.of("admin", "--connect", addresses.get(node - 1)), Stream.of(words))
+                        .toArray(String[]::new));
+        return printed.toString();
+    }
+
+    private void saveTheStateAsAdvised(int survivor) throws IOException {
+        awaitWaitingNodes(survivor, 2);
+        for (String advice : List.of(admin(survivor, "status"), admin(survivor, "reconfigure", "--replace", "n1"))) {
+            assertThat(advice)
+                    .containsSubsequence("Only if", "backup --local", "stop all nodes")
+                    .doesNotContain("quorate recover", "directory back");
+        }
+        Path file = Files.writeString(
+                root.resolve("any.conf"), config(1, MEMORY).root().render());
+        assertThat(admin(survivor, "--config", file.toString(), "status")).contains("quorate admin --config ");
+        Path backup = root.resolve("backup");
+        assertThat(admin(survivor, "backup", "--local", backup.toString())).contains("contains cluster c");
+        assertThat(backup).isNotEmptyFile();
     }
 
     @ParameterizedTest
@@ -77,7 +105,7 @@ final class StorageInMemoryTest extends StorageCluster {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "omnipaxos"})
     @Tag("search")
-    void afterALostMajorityTheAdviceLeadsToANewClusterWhichClientsNotice(String chosen) {
+    void afterALostMajorityTheAdviceLeadsToANewClusterWhichClientsNotice(String chosen) throws IOException {
         startThree(chosen);
         try (Client<Sum> client = Clients.to(String.join(",", addresses)).connect(MACHINE)) {
             CompletableFuture<Long> applied = new CompletableFuture<>();
@@ -100,6 +128,7 @@ final class StorageInMemoryTest extends StorageCluster {
             start(2, MEMORY);
             List.of(1, 2, 3).forEach(node -> awaitAdvice(node, "stop all nodes, and start them when none runs"));
             assertThat(nodes.get(3).propose(new Add()).join()).isNotInstanceOf(Outcome.Decided.class);
+            saveTheStateAsAdvised(3);
             start(3, MEMORY);
             awaitAdvice(3, "stop all nodes");
 
@@ -146,6 +175,15 @@ final class StorageInMemoryTest extends StorageCluster {
         assertThat(Quorate.check(config(1, MEMORY)).toString()).contains("second cluster");
         assertThat(Quorate.check(config(1, MEMORY + ", join = \"" + addresses.get(1) + "\"")))
                 .isEmpty();
+    }
+
+    @Test
+    void theCheckFailsOverTheDataOfAnotherStorage() {
+        start(1, storage("file", "log"));
+        stop(1);
+        assertThat(Quorate.check(config(1, storage("file", "log") + MEMORY)).toString())
+                .contains("choose the earlier storage again")
+                .doesNotContain("remove the section");
     }
 
     @Test
