@@ -212,6 +212,28 @@ final class GrpcStreamsTest {
     }
 
     @Test
+    void onlyAVisitorTakesACertificateWithAnotherName() throws IOException {
+        Path before = issue(new CertifiedName("lost", Role.CLIENT, "audit"), Duration.ofDays(1));
+        Dialer audit = new GrpcDialer().certified(before).forClients();
+        Streams node = streams(Role.NODE, "n1");
+        start("n1", address, node);
+        assertRefused(audit, "not for quorate://shop/client/");
+        issue(Role.CLIENT, "audit");
+        assertThat(names(audit, address)).isEqualTo("- audit");
+
+        issue(new CertifiedName("bank", Role.NODE, "n1"), Duration.ofDays(1));
+        assertThat(node.credentials().orElseThrow().name().cluster()).isEqualTo("shop");
+    }
+
+    @Test
+    void aFailedConnectionIsReportedWithoutThePipelineOfNetty() throws IOException {
+        start("n1", address, new GrpcStreams(Optional.empty(), Optional.empty(), Optional.empty()));
+        assertThatThrownBy(() -> names(dialer(Role.ADMIN, "anna"), address))
+                .hasMessageContaining("TLS")
+                .hasMessageNotContaining("Pipeline");
+    }
+
+    @Test
     @Tag("search")
     void aVisitEndsWithItsCertificate() throws IOException {
         start("n1", address, streams(Role.NODE, "n1"));
