@@ -48,7 +48,8 @@ final class SetOption {
         return switch (key.split("[.-]", 2)[0]) {
             case "protocol" -> "choose the protocol with --protocol";
             case "leader" ->
-                "choose the election with --set leader-election=NAME, and a protocol that has none of its own";
+                "of the published protocols, only omnipaxos takes an election; use --protocol omnipaxos"
+                        + " and --set leader-election=NAME";
             case "reconfiguration" -> "choose the policy that reads it with --set reconfiguration=NAME";
             case "storage", "transport" ->
                 "disks and links are simulated; measure real ones with ./quorate bench --set";

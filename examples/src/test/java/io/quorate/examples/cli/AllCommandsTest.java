@@ -64,6 +64,7 @@ class AllCommandsTest {
         "sim --set leader-election=ble --set quorate.leader-election=pulse, names leader-election twice",
         "sim --set leader-election-ble.heartbeat-timeout=1ms, but must be",
         "sim --set leader-election-pulse.term=1s, --set leader-election=NAME",
+        "compare --protocol raft --set leader-election=pulse, only omnipaxos takes an election",
         "sim --protocol raft --set leader-election=pulse, has no effect on a simulation of raft",
         "sim --set protocol-raft.election-timeout=1s, choose the protocol with --protocol",
         "sim --set protocol=raft, choose the protocol with --protocol",
