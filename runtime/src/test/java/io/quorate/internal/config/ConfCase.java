@@ -19,29 +19,30 @@ import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A valid configuration file, and its problems after a change. */
-abstract class ConfCase {
+public abstract class ConfCase {
     /** The first free line of {@link #withLines}. */
     static final int NEXT = 8;
 
     @TempDir
     Path directory;
 
-    final List<Plugin> plugins =
+    public final List<Plugin> plugins =
             new ArrayList<>(List.of(FakePlugin.memory(), FakePlugin.none(), FakePlugin.solo(), FakePlugin.needy()));
 
     /** A state that adds numbers. */
-    static final class Sum {
-        static final StateMachine<Sum> MACHINE = StateMachine.of(Sum::new).command(1, Add.class);
+    public static final class Sum {
+        public static final StateMachine<Sum> MACHINE =
+                StateMachine.of(Sum::new).command(1, Add.class);
 
         private long sum;
 
-        long sum() {
+        public long sum() {
             return sum;
         }
     }
 
     /** Adds a number, and fails for 13. */
-    record Add(long amount) implements Command<Sum, Long> {
+    public record Add(long amount) implements Command<Sum, Long> {
         @Override
         public Long apply(Sum state, Context context) {
             if (amount == 13) {
@@ -52,7 +53,7 @@ abstract class ConfCase {
     }
 
     /** Returns the valid file with additional lines at its end. Later lines override earlier ones. */
-    static String withLines(String... lines) {
+    protected static String withLines(String... lines) {
         return """
                 quorate {
                   cluster = orders
@@ -64,7 +65,7 @@ abstract class ConfCase {
                 """ + String.join("\n", lines) + "\n}\n";
     }
 
-    Path file(String text) {
+    protected Path file(String text) {
         try {
             return Files.writeString(directory.resolve("n1.conf"), text);
         } catch (IOException e) {
@@ -72,11 +73,11 @@ abstract class ConfCase {
         }
     }
 
-    ReplicaBuilder builder() {
+    protected ReplicaBuilder builder() {
         return Quorate.with(plugins.toArray(Plugin[]::new));
     }
 
-    Replica<Sum> start(String text) {
+    protected Replica<Sum> start(String text) {
         return builder().start(file(text), Sum.MACHINE);
     }
 
@@ -92,7 +93,7 @@ abstract class ConfCase {
         return e;
     }
 
-    String plain(Object text) {
+    protected String plain(Object text) {
         return text.toString().replace(directory + "/", "");
     }
 

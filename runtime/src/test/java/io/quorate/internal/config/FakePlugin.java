@@ -16,7 +16,7 @@ import java.time.Duration;
 import java.util.function.Function;
 
 /** A plugin for tests. */
-final class FakePlugin extends Plugin {
+public final class FakePlugin extends Plugin {
     private final Function<Config, Module> module;
 
     FakePlugin(Role role, String name, int version, Function<Config, Module> module) {
@@ -28,11 +28,11 @@ final class FakePlugin extends Plugin {
         return new FakePlugin(role, name, SPI_VERSION, module);
     }
 
-    static Plugin memory() {
+    public static Plugin memory() {
         return memory(new FakeStorage());
     }
 
-    static Plugin memory(LogStorage storage) {
+    public static Plugin memory(LogStorage storage) {
         return of(Role.STORAGE, "memory", settings -> {
             check("segment-bytes", settings.getBytes("segment-bytes") >= 4096, "segments have 4096 bytes or more");
             if (settings.hasPath("directory")) {
@@ -42,11 +42,11 @@ final class FakePlugin extends Plugin {
         });
     }
 
-    static Plugin none() {
+    public static Plugin none() {
         return none(new NoTransport());
     }
 
-    static Plugin none(Transport transport) {
+    public static Plugin none(Transport transport) {
         return of(Role.TRANSPORT, "none", settings -> {
             Duration keepAlive = settings.getDuration("keep-alive");
             check("keep-alive", !keepAlive.isNegative(), "keep-alive is negative");
@@ -78,7 +78,7 @@ final class FakePlugin extends Plugin {
     }
 
     /** Creates an election that never elects a leader. */
-    static Plugin election(String name) {
+    public static Plugin election(String name) {
         return of(
                 Role.LEADER_ELECTION,
                 name,

@@ -12,11 +12,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Delivers no messages. */
-class NoTransport implements Transport {
-    Optional<Hello> self = Optional.empty();
-    Optional<Receiver> receiver = Optional.empty();
-    Optional<IOException> trouble = Optional.empty();
-    boolean closed;
+public class NoTransport implements Transport {
+    public Optional<Hello> self = Optional.empty();
+    public Optional<Receiver> receiver = Optional.empty();
+    public Optional<IOException> trouble = Optional.empty();
+    public boolean closed;
 
     @Override
     public void start(Hello self, Receiver receiver) throws IOException {

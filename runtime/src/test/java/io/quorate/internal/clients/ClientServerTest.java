@@ -1,4 +1,4 @@
-package io.quorate.internal.config;
+package io.quorate.internal.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,9 @@ import io.quorate.api.Query;
 import io.quorate.api.Replica;
 import io.quorate.api.Since;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
+import io.quorate.internal.config.NoTransport;
 import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Cause;

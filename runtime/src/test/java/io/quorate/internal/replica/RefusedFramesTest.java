@@ -1,4 +1,4 @@
-package io.quorate.internal.config;
+package io.quorate.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,10 @@ import ch.qos.logback.core.read.ListAppender;
 import io.quorate.api.Metric;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
+import io.quorate.internal.config.NoTransport;
 import io.quorate.internal.data.InitialCluster;
-import io.quorate.internal.replica.LocalReplica;
 import io.quorate.internal.wire.Frame;
 import io.quorate.internal.wire.RuntimeCodec;
 import io.quorate.internal.wire.RuntimeMessage;

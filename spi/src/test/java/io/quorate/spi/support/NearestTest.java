@@ -1,8 +1,7 @@
-package io.quorate.internal.text;
+package io.quorate.spi.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.spi.support.Nearest;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

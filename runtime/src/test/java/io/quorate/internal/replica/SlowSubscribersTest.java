@@ -1,4 +1,4 @@
-package io.quorate.internal.config;
+package io.quorate.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +8,8 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.api.Subscriber;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.LogWrite;

@@ -1,9 +1,11 @@
-package io.quorate.internal.config;
+package io.quorate.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.LogWrite;
 import java.io.IOException;

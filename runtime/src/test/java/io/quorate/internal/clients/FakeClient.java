@@ -1,4 +1,4 @@
-package io.quorate.internal.config;
+package io.quorate.internal.clients;
 
 import io.quorate.internal.messages.AnswerJoiner;
 import io.quorate.internal.messages.RemoteAnswer;

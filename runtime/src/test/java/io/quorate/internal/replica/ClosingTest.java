@@ -1,4 +1,4 @@
-package io.quorate.internal.config;
+package io.quorate.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +9,8 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.SnapshotFormat;
 import io.quorate.api.StateMachine;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
 import io.quorate.internal.log.FakeStorage;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,9 +1,12 @@
-package io.quorate.internal.config;
+package io.quorate.internal.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.StartException;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
+import io.quorate.internal.config.NoTransport;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;

@@ -1,4 +1,4 @@
-package io.quorate.internal.config;
+package io.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -8,6 +8,9 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.api.StartException;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
+import io.quorate.internal.config.NoTransport;
 import io.quorate.internal.log.FakeSnapshots;
 import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;

@@ -1,4 +1,4 @@
-package io.quorate.internal.policy;
+package io.quorate.spi.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,7 +8,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.spi.ReconfigurationPolicy.Capabilities;
 import io.quorate.spi.ReconfigurationPolicy.Plan;
-import io.quorate.spi.support.BuiltInPolicy;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,13 @@
-package io.quorate.internal.config;
+package io.quorate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.MonitoringServer;
 import io.quorate.api.Metric;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
+import io.quorate.internal.config.ConfCase;
+import io.quorate.internal.config.FakePlugin;
+import io.quorate.internal.config.NoTransport;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.spi.LogWrite;
