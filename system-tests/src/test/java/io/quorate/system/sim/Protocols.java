@@ -6,7 +6,7 @@ import io.quorate.spi.ProtocolFactory;
 import java.util.function.Supplier;
 
 /** Both protocols. Each step of their cores is compared with a model. */
-enum Protocols {
+public enum Protocols {
     OMNIPAXOS(new MakingOmniPaxos()),
     RAFT(new MakingRaft());
 
@@ -16,7 +16,7 @@ enum Protocols {
         this.making = making;
     }
 
-    ProtocolFactory factory() {
+    public ProtocolFactory factory() {
         return making.get();
     }
 }

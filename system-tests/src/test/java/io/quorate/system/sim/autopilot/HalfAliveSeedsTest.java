@@ -1,0 +1,39 @@
+package io.quorate.system.sim.autopilot;
+
+import static io.quorate.testkit.sim.SimInternals.runSeeds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.spi.ProtocolFactory;
+import io.quorate.system.sim.Level;
+import io.quorate.testkit.sim.SimSetup;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Judges the autopilot among {@link HalfAliveNodes}. Repeat one seed with {@code ./quorate test HalfAliveSeedsTest
+ * -Dsimulator.seeds=1 -Dquorate.seed=17}.
+ */
+@Tag("slow")
+class HalfAliveSeedsTest {
+    private static final int SEEDS = Level.seeds(3, 20, 300);
+    private static final long FROM = Long.getLong("quorate.seed", 1);
+    private static final int MOST_STORIES = 20;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void theAutopilotReachesTheBestToleranceAndTheMetricIsTrue(String protocol) {
+        ProtocolFactory factory = Quorate.with().protocol(protocol);
+        List<String> results =
+                runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, setup -> new HalfAliveRun(setup).run());
+        assertThat(results).hasSize(SEEDS);
+        List<String> findings = results.stream().filter(text -> !text.isEmpty()).toList();
+        assertThat(findings.size())
+                .as(() -> "failed seeds of " + protocol + "\n"
+                        + findings.stream().limit(MOST_STORIES).collect(Collectors.joining("\n")) + "\n")
+                .isZero();
+    }
+}
