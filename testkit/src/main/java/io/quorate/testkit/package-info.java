@@ -8,17 +8,15 @@
  *   <tr><td>find commands and reads that would let replicas differ<td>{@link io.quorate.testkit.StateMachineCheck}
  *   <tr><td>take the releases of an application through faults, upgrades and restores
  *       <td>{@link io.quorate.testkit.sim.LifeSearch}
- *   <tr><td>check that the answers to clients are linearizable<td>{@link io.quorate.testkit.history}
- *   <tr><td>test a plugin of any kind<td>its contract test in {@link io.quorate.testkit.contract}
- *   <tr><td>check the dependencies and settings of a plugin<td>{@link io.quorate.testkit.arch}
+ *   <tr><td>test a plugin of any kind<td>its contract, and the scenarios, in {@link io.quorate.testkit.contract}
  *   <tr><td>crash the disk of a storage<td>{@link io.quorate.testkit.disk}
- *   <tr><td>control each step of a protocol or an election
- *       <td>{@link io.quorate.testkit.core}, {@link io.quorate.testkit.election}
- *   <tr><td>compare a protocol with a model of its rules<td>{@link io.quorate.testkit.model}
+ *   <tr><td>control each step of a protocol<td>{@link io.quorate.testkit.core.CoreCluster}
  *   <tr><td>search whole clusters for defects, with random faults<td>{@link io.quorate.testkit.Simulator}
- *   <tr><td>write a scenario for a simulated cluster<td>{@link io.quorate.testkit.sim.SimCluster}
  *   <tr><td>see that a test catches a deliberate mistake<td>{@link io.quorate.testkit.mutant.Mutant}
  * </table>
+ *
+ * <p>These types, and those in their signatures, are for users. All other public types serve Quorate's own tests. They are
+ * kept, so that programs which use them go on working, but they are not extended.
  *
  * <p>The packages below {@code internal} are parts of the simulator, and may change in any release.
  * {@code internal.engine} has its virtual time and threads, and {@code internal.oracle} its checks of consensus and time.
