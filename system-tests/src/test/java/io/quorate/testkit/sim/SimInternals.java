@@ -270,10 +270,6 @@ public final class SimInternals {
             machine.hang(lanes -> List.of(lanes.writer()), micros);
         }
 
-        public void hangDisk(long micros) {
-            machine.hang(SimLanes::disk, micros);
-        }
-
         public void hangSnapshots(long micros) {
             machine.hang(lanes -> List.of(lanes.snapshots()), micros);
         }
@@ -421,6 +417,20 @@ public final class SimInternals {
 
         public void stop(List<Node> nodes) {
             machines.stop(unwrap(nodes));
+        }
+
+        /** Gives a machine the {@link Ailment} with a name. */
+        public void impair(Node node, String ailment) {
+            machines.impair(node.machine, Ailment.valueOf(ailment));
+        }
+
+        public void restartInALoop(Node node, long upMillis, long downMillis) {
+            machines.restartInALoop(node.machine, upMillis, downMillis);
+        }
+
+        /** Ends the ailment of a machine, if it has one, and leaves that machine down. */
+        public void cure(Node node) {
+            machines.cure(node.machine);
         }
 
         public String statuses() {

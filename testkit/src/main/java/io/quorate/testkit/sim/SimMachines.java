@@ -173,7 +173,7 @@ final class SimMachines {
             case CLOSED_PORT -> cluster.world.network.closePort(machine.place);
             case HUNG_STATE_MACHINE -> keepHanging(machine, ailment, lanes -> List.of(lanes.applier()));
             case HUNG_DISK -> keepHanging(machine, ailment, SimLanes::disk);
-            case RESTART_LOOP -> restartInALoop(machine);
+            case RESTART_LOOP -> restartInALoop(machine, LOOP_UP_MILLIS, LOOP_DOWN_MILLIS);
         }
         cluster.world.claims.disturbed();
     }
@@ -186,20 +186,24 @@ final class SimMachines {
         }
     }
 
-    private void restartInALoop(SimNode machine) {
-        if (impaired.get(machine) == Ailment.RESTART_LOOP) {
-            machine.crash();
-            long start = cluster.nowMillis() + LOOP_DOWN_MILLIS;
-            cluster.at(start, () -> {
-                if (!stopped.contains(machine)) {
-                    machine.start();
-                }
-            });
-            cluster.at(start + LOOP_UP_MILLIS, () -> restartInALoop(machine));
-        }
+    /** Gives a machine the ailment {@link Ailment#RESTART_LOOP}, with any times. */
+    void restartInALoop(SimNode machine, long upMillis, long downMillis) {
+        impaired.put(machine, Ailment.RESTART_LOOP);
+        machine.crash();
+        long start = cluster.nowMillis() + downMillis;
+        cluster.at(start, () -> {
+            if (!stopped.contains(machine)) {
+                machine.start();
+            }
+        });
+        cluster.at(start + upMillis, () -> {
+            if (impaired.get(machine) == Ailment.RESTART_LOOP) {
+                restartInALoop(machine, upMillis, downMillis);
+            }
+        });
     }
 
-    private void cure(SimNode machine) {
+    void cure(SimNode machine) {
         if (impaired.remove(machine) != null) {
             machine.crash();
             cluster.world.network.openPort(machine.place);

@@ -25,8 +25,6 @@ import java.util.stream.Stream;
 
 /** A random fleet with faults that never end. It knows which nodes are usable, without asking the product. */
 final class HalfAliveNodes {
-    private static final long FOR_EVER_MICROS = 3_600_000_000L;
-
     /** What can happen to a node. After the last three, a usable node runs again. */
     enum Trouble {
         DEAD,
@@ -63,7 +61,6 @@ final class HalfAliveNodes {
     private final Set<Member> wiped = new LinkedHashSet<>();
 
     private final List<Node> successors = new ArrayList<>();
-    private boolean areLoopsFrozen;
 
     HalfAliveNodes(SimSetup setup) {
         random = Randomness.of(setup.seed(), "half alive");
@@ -112,7 +109,8 @@ final class HalfAliveNodes {
 
     /** True if only the state machine of a member has a fault. */
     boolean stillVotes(Member member) {
-        return fleet.machines.present(List.of(member)).stream()
+        return fleet.machines.all().stream()
+                .filter(machine -> machine.running() && machine.member().equals(member))
                 .map(troubled::get)
                 .anyMatch(trouble -> trouble == Trouble.DEGRADED || trouble == Trouble.HUNG_STATE_MACHINE);
     }
@@ -143,8 +141,7 @@ final class HalfAliveNodes {
     }
 
     private Node start(NodeId name, NodeId place) {
-        List<NodeId> before = places();
-        Node machine = hasJoin
+        return hasJoin
                 ? fleet.start(name.text(), place)
                 : fleet.machines.start(
                         name,
@@ -152,14 +149,6 @@ final class HalfAliveNodes {
                         usable(fleet.latest().members()).stream()
                                 .filter(known -> !known.id().equals(name))
                                 .toList());
-        if (!before.contains(place)) {
-            troubled.forEach((other, trouble) -> block(other.place(), trouble, place));
-        }
-        return machine;
-    }
-
-    private List<NodeId> places() {
-        return fleet.machines.all().stream().map(machine -> machine.place()).toList();
     }
 
     /** True if all configurations that may be in force keep a quorum of usable voters without some machines. */
@@ -183,10 +172,7 @@ final class HalfAliveNodes {
         victims.forEach(one -> lost.put(one.member(), cluster.nowMillis()));
         world(cluster).disturbed();
         switch (trouble) {
-            case MOVED -> {
-                NodeId place = fleet.machines.move(victim).place();
-                troubled.forEach((other, its) -> block(other.place(), its, place));
-            }
+            case MOVED -> fleet.machines.move(victim);
             case WIPED, WIPED_AND_SWAPPED -> wipe(victims);
             default -> disable(victim, trouble);
         }
@@ -196,43 +182,20 @@ final class HalfAliveNodes {
         troubled.put(victim, trouble);
         switch (trouble) {
             case DEAD -> victim.crash();
-            case DEAF, MUTE -> places().forEach(other -> block(victim.place(), trouble, other));
-            case CLOSED_PORT -> world(cluster).closePort(victim.place());
             case DEGRADED -> victim.breakLedger();
-            case HUNG_STATE_MACHINE -> victim.hangApplier(FOR_EVER_MICROS);
-            case HUNG_DISK -> victim.hangDisk(FOR_EVER_MICROS);
-            case RESTART_LOOP -> loop(victim, random.between(100, 1_000), random.between(2_500, 4_000));
-            default -> throw new IllegalArgumentException(trouble + " leaves a usable node");
+            case RESTART_LOOP ->
+                fleet.machines.restartInALoop(victim, random.between(100, 1_000), random.between(2_500, 4_000));
+            default -> fleet.machines.impair(victim, trouble.name());
         }
-    }
-
-    private void block(NodeId place, Trouble trouble, NodeId other) {
-        if (trouble == Trouble.DEAF && !place.equals(other)) {
-            world(cluster).block(other, place);
-        } else if (trouble == Trouble.MUTE && !place.equals(other)) {
-            world(cluster).block(place, other);
-        }
-    }
-
-    private void loop(Node victim, long upMillis, long downMillis) {
-        victim.crash();
-        cluster.at(cluster.nowMillis() + downMillis, () -> {
-            if (!areLoopsFrozen) {
-                victim.start();
-                cluster.at(cluster.nowMillis() + upMillis, () -> loop(victim, upMillis, downMillis));
-            }
-        });
     }
 
     /** Keeps the nodes down that restart in a loop, and returns true if there are any. */
     boolean freezeLoops() {
-        areLoopsFrozen = true;
-        troubled.forEach((machine, trouble) -> {
-            if (trouble == Trouble.RESTART_LOOP) {
-                machine.crash();
-            }
-        });
-        return troubled.containsValue(Trouble.RESTART_LOOP);
+        List<Node> looping = troubled.keySet().stream()
+                .filter(machine -> troubled.get(machine) == Trouble.RESTART_LOOP)
+                .toList();
+        fleet.machines.stop(looping);
+        return !looping.isEmpty();
     }
 
     /** Two nodes exchange their addresses. A single one keeps its name, its address, or both. */

@@ -11,6 +11,7 @@ import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimInternals.Machines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +23,13 @@ import java.util.function.Consumer;
 final class ShopTrouble {
     private static final int MOST_CHANGES = 2;
     private static final int DISPUTES = 3;
-    private static final long FOR_EVER_MICROS = 3_600_000_000L;
 
     private record Kind(String name, Consumer<String> fault) {}
 
     private final Randomness random;
     private final ShopCluster cluster;
     private final SimCluster sim;
+    private final Machines machines;
     private final ShopReleases releases;
     private final Consumer<String> started;
 
@@ -44,7 +45,6 @@ final class ShopTrouble {
     private Optional<String> victim = Optional.empty();
 
     private final List<String> story = new ArrayList<>();
-    private boolean victimHangs;
     private boolean killsAtFailure;
     private boolean isRolling;
     private boolean standsStill;
@@ -56,6 +56,7 @@ final class ShopTrouble {
     ShopTrouble(ShopCluster cluster, ShopReleases releases, Consumer<String> started) {
         this.cluster = cluster;
         this.sim = cluster.sim;
+        this.machines = new Machines(sim);
         this.releases = releases;
         this.started = started;
         random = Randomness.of(world(sim).setup().seed(), "shop trouble");
@@ -338,10 +339,9 @@ final class ShopTrouble {
         sim.names().forEach(this::start);
         if (random.chance(0.5) && !keptDown.contains(node)) {
             victim = Optional.of(node);
-            victimHangs = random.chance(0.3);
-            if (victimHangs) {
+            if (random.chance(0.3)) {
                 note(node + " hangs for good");
-                hang(node, FOR_EVER_MICROS);
+                machines.impair(node(sim, node), "HUNG_STATE_MACHINE");
             } else if (random.chance(0.5)) {
                 note(node + " stays cut off");
                 sim.isolate(node);
@@ -356,9 +356,7 @@ final class ShopTrouble {
     void end() {
         sim.heal();
         victim.ifPresent(node -> {
-            if (victimHangs) {
-                sim.crash(node);
-            }
+            machines.cure(node(sim, node));
             keptDown.remove(node);
             start(node);
         });
