@@ -100,6 +100,7 @@ public final class Shop {
         }
     }
 
+    /** Reports all effects. */
     public record Lines() implements Report<Shop, List<String>> {
         @Override
         public List<String> ask(Shop shop) {
