@@ -1,4 +1,4 @@
-# Alerts for Prometheus. Each one finds one kind of trouble; docs/metrics.md says what to do. A test injects the faults.
+# Alerts for Prometheus. Each one finds one kind of trouble; docs/troubleshooting.md says what to do. A test injects the faults.
 groups:
   - name: quorate
     rules:

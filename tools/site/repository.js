@@ -17,7 +17,8 @@ export function read(file) {
 /** Returns the Markdown files that become pages. */
 export function pages() {
     const docs = readdirSync(path.join(ROOT, 'docs'), { recursive: true }).map((file) => `docs/${file}`);
-    return [HOME, 'ARCHITECTURE.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...docs.filter((file) => file.endsWith('.md'))];
+    const others = trackedFiles().filter((file) => !file.startsWith('docs/'));
+    return [...others, ...docs].filter((file) => file.endsWith('.md'));
 }
 
 /** Returns the address of a page on the site. */

@@ -60,7 +60,7 @@ test('the search finds a section', () => visit('/', async (page) => {
     await started(page);
     await page.getByRole('button', { name: 'Search' }).click();
     await page.locator('#localsearch-input').fill('outcomes');
-    await page.locator('.VPLocalSearchBox a[href="/docs/getting-started.html#outcomes"]').click();
+    await page.locator('.VPLocalSearchBox a[href="/docs/requests.html#outcomes"]').click();
     await page.locator('h2#outcomes').waitFor();
 }));
 

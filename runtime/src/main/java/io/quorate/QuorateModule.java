@@ -37,6 +37,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *   <li>A binding such as {@code UnaryOperator<LogStorage>} decorates the part.
  * </ul>
  *
+ * <p>The injector creates a class that is bound as a part, so that class can inject the {@link NodeId} and the objects of the
+ * application. If this module has a qualifier, the parameter for the {@code NodeId} needs it, too. For a protocol that needs
+ * the chosen election, pass a builder with {@link QuorateBuilder#replace(Class, Class)} to {@link #using} instead.
+ *
  * @param <S> the type of the state
  * @since 0.2.0
  */

@@ -60,7 +60,8 @@ public interface Context {
      * if the clocks are right. It never goes back and may leap forward.
      *
      * <p>The {@linkplain StateMachine#migration migration} of version 1 runs before the cluster has a time, and always gets
-     * 1970-01-01. Let it start work that needs the date with {@link #after}.
+     * 1970-01-01. Let it start work that needs the date with {@link #after}. A later migration sees the present date,
+     * unless it runs before {@link StateMachine#convertingFrom} converts a snapshot.
      *
      * @return the time, in milliseconds since 1970
      */

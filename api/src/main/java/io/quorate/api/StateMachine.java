@@ -376,6 +376,7 @@ public final class StateMachine<S> {
      * Begins the next version of the application. The commands, values and parts that are added after this call need it. The
      * cluster switches to it at one index of the log, as soon as every member has it, and never goes back. Before that,
      * each replica refuses the newer commands as {@link Outcome.Dropped}, and names the node that must be upgraded.
+     * This outcome is retryable, unless a remote client gets it from a node whose release does not know the command.
      *
      * @param next the number of the version, above the one before; an application begins with version 1
      * @return a description with this version
@@ -413,8 +414,9 @@ public final class StateMachine<S> {
      * fails with a {@link CommandFailedException}, and the next command follows. This covers the commands of timers and parts;
      * on a part itself, it has no effect. An application that is in use adds this line after a new {@link #version(int)}.
      *
-     * <p>To undo the command, each replica returns to its last commit or snapshot, and applies the later commands again.
-     * Then the replicas agree on the failure. All clients wait for that, so return expected rejections as results.
+     * <p>The leader tries each command first, and the log records whether it has worked. To undo a command, the leader
+     * returns to its last commit or snapshot, and applies the later commands again. All clients wait for that, so
+     * return expected rejections as results.
      *
      * @return a description whose commands fail alone
      * @since 0.3.0

@@ -25,12 +25,10 @@ import org.slf4j.LoggerFactory;
 final class CheckpointStore implements Store<Table> {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 
-    // @start region=keys
     // The position has the empty key. All other keys are UTF-8, so they lie between FIRST and END.
     private static final byte[] POSITION = {};
     private static final byte[] FIRST = {0};
     private static final byte[] END = {(byte) 0xff};
-    // @end region=keys
 
     private final WriteBatchWithIndex transaction = new WriteBatchWithIndex(true);
     private final Options options;
@@ -51,7 +49,6 @@ final class CheckpointStore implements Store<Table> {
         scratch = directory.resolve("checkpoints");
     }
 
-    // @start region=open
     static CheckpointStore open(Path directory) throws IOException {
         RocksDB.loadLibrary();
         Directories.createDurably(directory);
@@ -69,7 +66,6 @@ final class CheckpointStore implements Store<Table> {
             throw e;
         }
     }
-    // @end region=open
 
     @Override
     public Table state() {
@@ -109,7 +105,6 @@ final class CheckpointStore implements Store<Table> {
         return true;
     }
 
-    // @start region=snapshots
     @Override
     public Frozen freeze() throws IOException {
         Path directory = scratch.resolve(UUID.randomUUID().toString());
@@ -148,9 +143,7 @@ final class CheckpointStore implements Store<Table> {
             throw new IOException(e);
         }
     }
-    // @end region=snapshots
 
-    // @start region=inspect
     @Override
     public Frozen inspect() {
         RocksIterator keys = db.newIterator(); // An iterator does not see later commits.
@@ -177,7 +170,6 @@ final class CheckpointStore implements Store<Table> {
             }
         };
     }
-    // @end region=inspect
 
     @Override
     public void close() {

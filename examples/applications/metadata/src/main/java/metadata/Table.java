@@ -22,7 +22,6 @@ final class Table {
         this.transaction = transaction;
     }
 
-    // @start region=table
     Optional<ByteBuffer> get(String key) {
         try (var options = new ReadOptions()) {
             byte[] value = transaction.getFromBatchAndDB(db, options, key.getBytes(UTF_8));
@@ -39,7 +38,6 @@ final class Table {
             throw remember(e);
         }
     }
-    // @end region=table
 
     void delete(String key) {
         try {

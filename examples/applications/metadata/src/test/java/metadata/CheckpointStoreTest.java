@@ -7,7 +7,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Optional;
 
-// @start region=contract
 class CheckpointStoreTest extends StoreContract<Table> {
     @Override
     protected Store<Table> open(Path directory) throws IOException {
@@ -29,4 +28,3 @@ class CheckpointStoreTest extends StoreContract<Table> {
         return table.get("/" + key).map(ByteBuffer::array);
     }
 }
-// @end region=contract

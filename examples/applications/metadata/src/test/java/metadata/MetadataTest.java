@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 class MetadataTest {
     @Test
     void aNewFieldWaitsForTheLastNode() {
-        // @start region=upgrade
         var cluster = TestCluster.of(3, FirstRelease.MACHINE);
         Put put = Put.of(Requests.putIfAbsent("/a", "alice"));
         cluster.restart("n1", Metadata.MACHINE);
@@ -35,7 +34,6 @@ class MetadataTest {
         cluster.advance(Duration.ofSeconds(5));
         assertTrue(upgraded.propose(put).join().orThrow());
         assertFalse(upgraded.propose(put).join().orThrow());
-        // @end region=upgrade
 
         Put unmarked = new Put(put.request(), false);
         assertTrue(upgraded.propose(unmarked).join().orThrow(), "the effect of the first release");

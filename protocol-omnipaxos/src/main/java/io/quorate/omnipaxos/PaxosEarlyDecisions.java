@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /**
  * Lets a follower decide entries itself, if it and the leader are an accept quorum. The leader tells it which entries it has accepted
  * durably ({@link Held}), and the follower counts its own. Accepted and Decide go on as before, so a lost message only costs time.
- * This is not in the paper; {@code docs/omnipaxos.md} has the argument.
+ * This is not in the paper; {@code docs/internals/omnipaxos.md} has the argument.
  */
 final class PaxosEarlyDecisions {
     private final Voters voters;

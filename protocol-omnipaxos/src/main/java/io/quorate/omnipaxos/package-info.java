@@ -20,7 +20,9 @@
  * <p>{@link io.quorate.omnipaxos.OmniPaxos} passes each message to one of two roles.
  * {@link io.quorate.omnipaxos.PaxosLeader} uses {@link io.quorate.omnipaxos.Preparation} until a prepare quorum has
  * promised. {@link io.quorate.omnipaxos.PaxosFollower} promises ballots and accepts entries. Both write to
- * {@link io.quorate.omnipaxos.Acceptor}, which holds the state that survives a crash.
+ * {@link io.quorate.omnipaxos.Acceptor}, which holds the state that survives a crash. The leader keeps what it knows of
+ * each follower in a {@code Peer}, and its linearizable reads in {@code PendingReads}. {@code PaxosEarlyDecisions} and
+ * {@code PaxosEarlyReads} complete the commands and reads of a follower in one round trip.
  *
  * <h2>Snapshots</h2>
  *

@@ -19,8 +19,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The safety rules of OmniPaxos as a program. Read it beside the paper, or beside {@code docs/omnipaxos.md}, to which
- * each {@link Rule} refers.
+ * The safety rules of OmniPaxos as a program. Read it beside the paper, or beside {@code docs/internals/omnipaxos.md},
+ * to which each {@link Rule} refers.
  *
  * <p>A state consists of the disks of all nodes and of everything that was ever sent. Each action returns the next
  * state, or throws a {@link BrokenRule}. Three things need no action:
@@ -69,7 +69,7 @@ record PaxosModel(Rules rules, SortedMap<NodeId, Node> nodes, SortedMap<Ballot, 
 
         Rule(String anchor) {
             this.anchor = anchor;
-            broken = new BrokenRule(this + ", see docs/omnipaxos.md#" + anchor);
+            broken = new BrokenRule(this + ", see docs/internals/omnipaxos.md#" + anchor);
         }
 
         String anchor() {

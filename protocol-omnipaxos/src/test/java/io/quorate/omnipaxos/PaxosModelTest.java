@@ -163,7 +163,7 @@ class PaxosModelTest {
 
     @Test
     void eachRuleIsExplained() throws IOException {
-        String text = Files.readString(Path.of("../docs/omnipaxos.md"));
+        String text = Files.readString(Path.of("../docs/internals/omnipaxos.md"));
         assertThat(Rule.values()).allMatch(rule -> text.contains("<a id=\"" + rule.anchor() + "\">"));
     }
 }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 /**
  * Lets a follower decide entries itself, if it and the leader are a quorum. The leader tells it which entries are on the leader's disk
  * ({@link Held}), and the follower counts its own. Acknowledgements and decisions go on as before, so a lost message only costs time.
- * This is not in the paper; {@code docs/raft.md} has the argument.
+ * This is not in the paper; {@code docs/internals/raft.md} has the argument.
  */
 final class RaftEarlyDecisions {
     private final Server server;

@@ -20,6 +20,9 @@
  *   <li>{@code RaftLeader}: deciding entries.
  *   <li>{@code Progress}: sending the log to one peer.
  *   <li>{@code ReadRounds}: linearizable reads.
+ *   <li>{@code RaftEarlyDecisions}, {@code RaftEarlyReads}: commands and reads of a follower in one round trip.
+ *   <li>{@code LeadershipTransfer}: letting another voter lead.
+ *   <li>{@code Membership}, {@code Steps}: the quorum of a configuration, and the steps from one to another.
  *   <li>{@code Server}: installing a snapshot.
  * </ul>
  *

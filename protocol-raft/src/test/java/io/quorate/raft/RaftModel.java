@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The safety rules of Raft as a program. Read it beside the paper, or beside {@code docs/raft.md}, to which each
- * {@link Rule} refers.
+ * The safety rules of Raft as a program. Read it beside the paper, or beside {@code docs/internals/raft.md}, to which
+ * each {@link Rule} refers.
  *
  * <p>A state consists of the disks of all nodes and of everything that was ever sent. Each action returns the next
  * state, or throws a {@link BrokenRule}. A lost or late message is one that no node uses, or uses later. After a crash, a
@@ -73,7 +73,7 @@ record RaftModel(
 
         Rule(String anchor) {
             this.anchor = anchor;
-            broken = new BrokenRule(this + ", see docs/raft.md#" + anchor);
+            broken = new BrokenRule(this + ", see docs/internals/raft.md#" + anchor);
         }
 
         String anchor() {

@@ -72,7 +72,7 @@ class RaftModelTest {
                 .isEmpty();
     }
 
-    /** The rule after these needs five nodes: see {@code docs/raft.md}. */
+    /** The rule after these needs five nodes: see {@code docs/internals/raft.md}. */
     @ParameterizedTest
     @EnumSource(to = "ONE_CHANGE", mode = EnumSource.Mode.INCLUDE)
     @Tag("mutant")
@@ -199,7 +199,7 @@ class RaftModelTest {
 
     @Test
     void eachRuleIsExplained() throws IOException {
-        String titles = Files.readString(Path.of("../docs/raft.md"))
+        String titles = Files.readString(Path.of("../docs/internals/raft.md"))
                 .toLowerCase(Locale.ROOT)
                 .replace(' ', '-');
         assertThat(Rule.values()).allMatch(rule -> titles.contains("\n###-" + rule.anchor() + "\n"));

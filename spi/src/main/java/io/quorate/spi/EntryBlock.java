@@ -20,6 +20,9 @@ import java.util.Optional;
  *
  * <p>The highest bit of the kind marks an entry of the runtime: a command of a client session, a time stamp, a due timer
  * and others. Its payload begins with their type. This is not a separate kind, so that cores see uniform runs of commands.
+ *
+ * <p>The buffers are not pooled, because the writer, the log cache, the transport and the application's codec would all
+ * have to return them.
  */
 public final class EntryBlock {
     /** The bytes of an entry before its origin, including the length field. */

@@ -38,6 +38,9 @@ import java.util.Optional;
  *
  * <p>{@code Coordination.of} accepts the replicas and clients. Its leases are renewed and run out during {@link #advance}.
  * A task of {@code lead} has a thread that takes turns with the test, and may use replicas and clients.
+ * It must not call the methods of this class that change the cluster. After {@link #advance}, the task has run until it
+ * waits or has ended. The test stays deterministic if tasks wait only for the cluster, for an interrupt, or for the
+ * test, for instance on a latch. A sleep uses real time, and threads that a task starts must not use the cluster.
  *
  * <p>Otherwise, use a cluster and its replicas on one thread only. {@code CompletableFuture.allOf} and {@code anyOf} return futures
  * that do not know the cluster: wait for each future instead.

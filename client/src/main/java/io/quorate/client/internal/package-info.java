@@ -20,8 +20,9 @@
  *
  * <p>Only a node can tell that older directories were put back: it compares the index and the {@code Era} that the
  * client has seen with its own log. A node knows the eras only since the snapshot from which it has started, and it
- * lacks the mark of the era that contains this snapshot. This causes the two cases in which a client misses the loss
- * (docs/clients.md).
+ * lacks the mark of the era that contains this snapshot. So a client can miss the loss, for instance if it stays away
+ * while its node passes that index, takes a snapshot and restarts. Operators therefore restart all clients after they
+ * have put back older directories (docs/disaster.md).
  *
  * <p>Code of the application never runs under the lock. Callers encode before they take it, and callbacks decode.
  */

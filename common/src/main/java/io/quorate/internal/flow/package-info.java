@@ -1,6 +1,6 @@
 /**
- * Flow control, which gives the properties of docs/overload.md. Nothing can overtake an entry of the log, so the log stays short, and
- * requests wait where they can still be refused.
+ * Flow control, which gives the properties under "Overload" in docs/reference/limits.md. Nothing can overtake an
+ * entry of the log, so the log stays short, and requests wait where they can still be refused.
  *
  * <pre>
  * local callers ---------------------------&gt; Backlog --+

@@ -36,14 +36,12 @@ public final class JobWorker {
     }
 
     private static void takeJob(Client<JobService> jobs) throws InterruptedException {
-        // @start region=claim
         jobs.watch(new FreeJob()).join(); // Wakes all idle workers. The claim decides between them.
         var outcome = jobs.propose(new Claim(LOAN_SECONDS)).join();
         if (outcome instanceof Outcome.Decided<Optional<Job>> claim
                 && claim.result().isPresent()) {
             run(jobs, claim.result().get());
         }
-        // @end region=claim
     }
 
     private static void run(Client<JobService> jobs, Job job) throws InterruptedException {

@@ -17,7 +17,6 @@ public record FloorPolicy(int fewest, ReconfigurationPolicy rest) implements Rec
         Objects.requireNonNull(rest, "rest");
     }
 
-    // @start region=plan
     @Override
     public Plan plan(Configuration current, Configuration next, Capabilities capabilities) {
         int before = current.voters().size();
@@ -27,7 +26,6 @@ public record FloorPolicy(int fewest, ReconfigurationPolicy rest) implements Rec
                         + " would remain; name at least " + fewest)
                 : rest.plan(current, next, capabilities);
     }
-    // @end region=plan
 
     @Override
     public long lag() {

@@ -13,10 +13,8 @@ final class Mailer {
 
     /** Waits for a mail, and sends it. If this method throws or its process dies, the mail can be sent again. */
     static void sendNext(Client<Sql> client, Consumer<Mail> mailServer) {
-        // @start region=send
         Mail mail = client.watch(new NextMail()).join();
         mailServer.accept(mail);
         client.propose(new Sent(mail.id())).join().orThrow(); // Deletes the row.
-        // @end region=send
     }
 }

@@ -22,7 +22,6 @@ public final class CounterNode {
     public static void main(String... args) throws IOException, InterruptedException {
         System.getProperties().putIfAbsent("logback.configurationFile", "io/quorate/examples/shards/logback.xml");
         Path file = Path.of(args[0]);
-        // @start region=node
         Config config = Quorate.read(file);
         try (var node = new ShardNode<>(config, config.getInt("shards.groups"), Counters.MACHINE)) {
             if (List.of(args).contains("--form")) {
@@ -43,7 +42,6 @@ public final class CounterNode {
                 }
             }
         }
-        // @end region=node
     }
 
     private static Map<String, String> nodes(Path file) {

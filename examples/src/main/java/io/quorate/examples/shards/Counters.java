@@ -9,7 +9,6 @@ import java.util.TreeMap;
 
 /** The state of one group: a counter for each of its keys. The state machine does not know of other groups. */
 public final class Counters {
-    // @start region=machine
     public static final StateMachine<Counters> MACHINE =
             StateMachine.of(Counters::new).command(1, Add.class).query(2, Count.class);
 
@@ -30,5 +29,4 @@ public final class Counters {
             return state.counts.getOrDefault(key, 0L);
         }
     }
-    // @end region=machine
 }

@@ -17,7 +17,6 @@ public final class Placement {
 
     private Placement() {}
 
-    // @start region=hashes
     /** Returns the group of a key, from 0 to {@code groups - 1}. */
     public static int group(String key, int groups) {
         return hash(key, groups);
@@ -41,5 +40,4 @@ public final class Placement {
     private static int hash(String text, int bound) {
         return Math.floorMod(UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getLeastSignificantBits(), bound);
     }
-    // @end region=hashes
 }

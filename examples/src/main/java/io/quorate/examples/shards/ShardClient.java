@@ -15,7 +15,6 @@ import java.util.List;
  * @param <S> the type of the state
  */
 public final class ShardClient<S> implements AutoCloseable {
-    // @start region=routing
     private final List<Client<S>> clients = new ArrayList<>();
     private volatile boolean confirmed;
 
@@ -46,7 +45,6 @@ public final class ShardClient<S> implements AutoCloseable {
         }
         return client;
     }
-    // @end region=routing
 
     @Override
     public void close() {

@@ -37,13 +37,11 @@ import org.slf4j.LoggerFactory;
 public final class ShardNode<S> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ShardNode.class);
 
-    // @start region=limits
     private static final Config LIMITS = ConfigFactory.parseString("""
             quorate.limits { pending-bytes = 4MiB, inbox-bytes = 4MiB, tail-bytes = 2MiB }
             quorate.transport-tcp { max-frame-bytes = 3MiB, queue-bytes = 4MiB }
             quorate.snapshots.transfer-window = 2MiB
             """);
-    // @end region=limits
 
     private final Map<Integer, Replica<S>> replicas = new ConcurrentHashMap<>();
     private final Map<Integer, String> failedStarts = new ConcurrentHashMap<>();
@@ -128,7 +126,6 @@ public final class ShardNode<S> implements AutoCloseable {
         return replica.status().configuration().isPresent();
     }
 
-    // @start region=rules
     /** 1. An owner joins its group. Any other replica on the disk also starts, because it may still have a vote. */
     private void startMissing() {
         for (int group = 0; group < groups; group++) {
@@ -170,7 +167,6 @@ public final class ShardNode<S> implements AutoCloseable {
                 && status.role() == Role.LEARNER
                 && status.configuration().orElseThrow().voters().size() >= Placement.VOTERS;
     }
-    // @end region=rules
 
     /** Starts a replica. If its data is damaged, the other groups go on. */
     private void start(int group) {
@@ -190,7 +186,6 @@ public final class ShardNode<S> implements AutoCloseable {
         }
     }
 
-    // @start region=settings
     /** Without {@code members}, a replica only looks for its group, and never forms one. */
     private Config settings(int group) {
         String suffix = "/" + group;
@@ -206,9 +201,7 @@ public final class ShardNode<S> implements AutoCloseable {
         Config small = settings.withFallback(LIMITS);
         return Quorate.check(small).isEmpty() ? small : settings; // Large commands need the default limits.
     }
-    // @end region=settings
 
-    // @start region=ready
     /** True if all groups of this node serve, except those that move. A rolling restart must wait for that. */
     public boolean isReady() {
         return placed
@@ -217,7 +210,6 @@ public final class ShardNode<S> implements AutoCloseable {
                         .allMatch(one -> moving.contains(one.getKey())
                                 || one.getValue().status().canServe());
     }
-    // @end region=ready
 
     /** False if there are {@link #faults}. Use it for an alert: a restart would also stop the healthy groups. */
     public boolean isAlive() {

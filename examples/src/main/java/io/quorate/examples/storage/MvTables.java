@@ -29,7 +29,6 @@ public final class MvTables implements Tables {
         entries = store.openMap("entries");
     }
 
-    // @start region=tables
     @Override
     public byte[] cell(String name) {
         return cells.get(name);
@@ -67,5 +66,4 @@ public final class MvTables implements Tables {
     public void close() {
         store.closeImmediately(); // close() would commit the first part of a failed write.
     }
-    // @end region=tables
 }

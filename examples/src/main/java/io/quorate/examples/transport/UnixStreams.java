@@ -57,7 +57,6 @@ public final class UnixStreams implements Streams {
         };
     }
 
-    // @start region=connect
     @Override
     public ByteChannel connect(String address) throws IOException {
         if (Files.notExists(file(address))) {
@@ -65,7 +64,6 @@ public final class UnixStreams implements Streams {
         }
         return SocketChannel.open(UnixDomainSocketAddress.of(file(address)));
     }
-    // @end region=connect
 
     @Override
     public boolean isLocal(ByteChannel accepted) {

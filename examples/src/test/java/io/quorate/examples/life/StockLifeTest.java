@@ -14,10 +14,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class StockLifeTest {
-    // @start region=releases
     static final StateMachine<Stock> FIRST = StateMachine.of(Stock::new).command(1, Add.class);
     static final StateMachine<Stock> SECOND = FIRST.version(2).command(2, Halve.class);
-    // @end region=releases
 
     static final class Stock {
         long count;

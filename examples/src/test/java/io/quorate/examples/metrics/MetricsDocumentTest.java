@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares {@code docs/metrics.md} with the metrics in the code. The page has its own order, by subject. */
+/** Compares {@code docs/reference/metrics.md} with the metrics in the code. The page has its own order. */
 class MetricsDocumentTest {
     private static String row(Metric metric) {
         String label = metric.label().isEmpty() ? "" : "{" + metric.label() + "}";
@@ -27,7 +27,7 @@ class MetricsDocumentTest {
     @Test
     void theDocumentListsAllMetricsWithTheirMeaning() throws IOException {
         List<String> rows;
-        try (Stream<String> lines = Files.lines(Path.of("../docs/metrics.md"))) {
+        try (Stream<String> lines = Files.lines(Path.of("../docs/reference/metrics.md"))) {
             rows = lines.filter(line -> line.startsWith("| `quorate_")).toList();
         }
         assertThat(rows).hasSameSizeAs(Metric.values());

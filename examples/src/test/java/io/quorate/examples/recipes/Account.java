@@ -10,7 +10,6 @@ final class Account {
 
     /** The release that is in use. In a real project, the next release replaces this code. */
     static final class First {
-        // @start region=first
         record Withdraw(int cents) implements Command<Account, Long> {
             @Override
             public Long apply(Account account, Context context) {
@@ -21,7 +20,6 @@ final class Account {
 
         static final StateMachine<Account> MACHINE =
                 StateMachine.of(Account::new).command(1, Withdraw.class);
-        // @end region=first
 
         private First() {}
     }

@@ -91,6 +91,7 @@ final class Outbox {
             client.propose(new Sent(mail.id())).join(); // If this command is lost, the claim expires.
         }
     }
+    // @end region=worker
 
     /** Stands for the other system, which ignores an id that it has seen before. */
     static final class Receiver implements Consumer<Mail> {
@@ -104,5 +105,4 @@ final class Outbox {
             }
         }
     }
-    // @end region=worker
 }

@@ -18,7 +18,6 @@ final class Sales {
         }
     }
 
-    // @start region=report
     record Line(String product, long cents) {}
 
     record Summary(long totalCents, List<Line> best) {}
@@ -45,7 +44,6 @@ final class Sales {
             .query(10, BestSellers.class)
             .value(20, Summary.class)
             .value(21, Line.class);
-    // @end region=report
 
     private Sales() {}
 }

@@ -28,7 +28,6 @@ final class Fees {
         }
     }
 
-    // @start region=schedule
     record Schedule() implements Command<Sql, Void> {
         @Override
         public Void apply(Sql db, Context context) {
@@ -46,7 +45,6 @@ final class Fees {
             .command(1, Schedule.class)
             .command(2, Charge.class)
             .command(3, Deposit.class);
-    // @end region=schedule
 
     private Fees() {}
 

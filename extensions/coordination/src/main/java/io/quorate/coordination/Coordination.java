@@ -200,7 +200,8 @@ public final class Coordination implements AutoCloseable {
      * Returns a map with versions.
      *
      * @param name the name of the map; equal on all nodes
-     * @param codec encodes the values, for instance {@link Codec#text}; equal on all nodes
+     * @param codec encodes the values, for instance {@link Codec#text}; equal on all nodes. Its {@code decode}
+     *     must not block, because this node renews no lease while it runs
      * @param <V> the type of the values
      * @return the map, which needs no closing
      */

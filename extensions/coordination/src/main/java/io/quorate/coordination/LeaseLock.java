@@ -129,7 +129,8 @@ public final class LeaseLock {
      * @param lease as for {@link #acquire}
      * @return the lease, once this node holds the lock. To give up the place, cancel this future, or let it time out with
      *     {@link CompletableFuture#orTimeout}. It fails with an {@link IllegalStateException} as {@link #acquire} does.
-     *     It completes on a callback thread. A callback may block: it occupies that thread, and delays no other lease
+     *     It completes on a callback thread. A callback may block: it occupies that thread, and delays no other lease.
+     *     After {@code orTimeout}, it can run on a timer thread of the JDK, so use an {@code Async} method if it blocks
      */
     public CompletableFuture<Lease> request(Duration lease) {
         return coordination.compete(name, lease).granted();

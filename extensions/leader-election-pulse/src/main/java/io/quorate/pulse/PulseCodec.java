@@ -4,13 +4,11 @@ import io.quorate.spi.wire.MessageCodec;
 
 /** The encoding of a {@link Pulse}. */
 final class PulseCodec {
-    // @start region=codec
     static final MessageCodec CODEC = MessageCodec.of(
             Pulse.class,
             (it, out) ->
                     out.flag(it.answer()).ballot(it.own()).ballot(it.leader()).flag(it.content()),
             in -> new Pulse(in.flag(), in.ballot(), in.ballot(), in.flag()));
-    // @end region=codec
 
     private PulseCodec() {}
 }

@@ -60,7 +60,6 @@ public final class PulseElection implements LeaderElection {
         return new Pulse(answer, ballots.own(), ballots.leader(), content);
     }
 
-    // @start region=inputs
     @Override
     public void receive(NodeId from, Message message) {
         Pulse pulse = (Pulse) message;
@@ -85,7 +84,6 @@ public final class PulseElection implements LeaderElection {
             outbox.sendToAll(pulse(false));
         }
     }
-    // @end region=inputs
 
     private void evaluate() {
         answers.values().forEach(answer -> ballots.hear(answer.own(), answer.leader()));

@@ -3,7 +3,6 @@ package io.quorate.pulse;
 import io.quorate.spi.ElectionFactory;
 import io.quorate.testkit.contract.LeaderElectionContract;
 
-// @start region=test
 class PulseElectionTest extends LeaderElectionContract {
     private static final int TERM = 60;
 
@@ -17,4 +16,3 @@ class PulseElectionTest extends LeaderElectionContract {
         return 6 * TERM;
     }
 }
-// @end region=test

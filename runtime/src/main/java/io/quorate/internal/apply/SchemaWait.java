@@ -9,6 +9,10 @@ import java.util.concurrent.Executor;
 /**
  * Lets reads wait while a switch with a migration is about to come, so that a new cluster shows its newest schema from the
  * first read on. It passes their tasks to the applier's lane. Owned by the loop.
+ *
+ * <p>A migration is about to come if each member reports its version, or reports nothing. That is also true in a
+ * rolling upgrade, while the last member with the old release is stopped. The wait is therefore limited, and counts
+ * from the first read or watch that waits. It begins again only after a switch or a restart of this node.
  */
 public final class SchemaWait implements Executor {
     /** The most that reads wait for one switch. The members report their versions twice a second. */

@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Compares the types of this release with those of the other members, and stores the types of all. Owned by the loop. */
+/**
+ * Compares the types of this release with those of the other members, and stores the types of all. If two nodes start
+ * together with conflicting releases, only the release that has a quorum of its own goes on. Owned by the loop.
+ */
 public final class TypeAgreement {
     private static final GuardedLogger LOG = new GuardedLogger(TypeAgreement.class);
     /** Any program can invent node names. */

@@ -7,6 +7,8 @@ import org.slf4j.LoggerFactory;
  * Logs through SLF4J, but protects the caller from the application's logging backend, which may block or throw. Use it on
  * the threads of a replica. A separate thread writes each line, under the name of the calling thread. The caller waits
  * for it, but for 250 ms at most, and not at all while the backend is behind. Thread-safe.
+ * Lines reach the backend as text, without the MDC and the source line of their caller. If too many lines wait, further
+ * ones are dropped and counted.
  *
  * <p>The formats are those of SLF4J: each {@code {}} stands for an argument, and an exception may follow as the last one.
  *

@@ -12,6 +12,9 @@ import java.util.Optional;
 /**
  * Inspects the directory of a storage without opening it as a replica. {@link java.util.ServiceLoader} finds it. An
  * author of a storage can provide one, and the command line prints its report.
+ *
+ * <p>{@code quorate log --config} uses an inspector only if it lies in or below the package of the storage or of its
+ * plugin, and if the plugin has the setting {@code directory}.
  */
 public interface StorageInspector {
     /**

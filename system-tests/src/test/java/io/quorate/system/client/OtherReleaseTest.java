@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each edit that docs/types.md allows, between a remote client and its nodes, in both directions. */
+/** Each edit that docs/reference/types.md allows, between a remote client and its nodes, in both directions. */
 @Tag("slow")
 class OtherReleaseTest {
     /** An edit. If it {@code fillsComponent}, earlier nodes refuse the requests of the later release. */

@@ -1,5 +1,6 @@
 package io.quorate.system.docs;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
@@ -24,6 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
@@ -54,6 +57,8 @@ class DocsTest {
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
     private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+    private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
+    private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/.-]+\\.md");
     /** The place where a long text continues on the next line. */
     private static final Pattern SPLIT_TEXT = Pattern.compile("\"\\s*\\+\\s*\"");
 
@@ -74,6 +79,10 @@ class DocsTest {
                     .sorted()
                     .forEach(documents::add);
         }
+        Repository.MODULES.stream()
+                .map(module -> module.resolve("README.md"))
+                .filter(Files::exists)
+                .forEach(documents::add);
         assertThat(documents).contains(ROOT.resolve("README.md"));
         return documents;
     }
@@ -155,18 +164,39 @@ class DocsTest {
     @Test
     void theIndexAndEachPageLinkToEachOther() throws IOException {
         Path index = ROOT.resolve("docs/README.md");
-        List<String> listed = find(LINK, read(index), 1);
+        List<Path> listed = linkedFiles(index, read(index));
         assertThat(documents())
-                .filteredOn(page -> page.startsWith(index.getParent()) && !page.equals(index))
+                .filteredOn(page -> !page.getParent().equals(ROOT) && !page.equals(index))
                 .isNotEmpty()
                 .allSatisfy(page -> {
-                    assertThat(listed)
-                            .as("the links of docs/README.md")
-                            .contains(page.getFileName().toString());
-                    assertThat(read(page).lines().limit(3))
-                            .as("the head of %s", page)
-                            .anyMatch(line -> line.startsWith("[All documents](README.md)"));
+                    assertThat(listed).as("the links of docs/README.md").contains(page);
+                    String head = read(page).lines().limit(3).collect(joining("\n"));
+                    assertThat(linkedFiles(page, head))
+                            .as("the links in the head of %s", page)
+                            .contains(index);
                 });
+    }
+
+    private static List<Path> linkedFiles(Path page, String text) {
+        return find(LINK, text, 1).stream()
+                .map(link -> page.resolveSibling(link).normalize())
+                .toList();
+    }
+
+    @Test
+    void pagesThatTheSourcesNameExist() throws IOException {
+        for (Path file : files(".*/src/main/.*\\.(java|conf)|.*/examples/(conf|kubernetes)/.*\\.(conf|ya?ml)")) {
+            for (String page : find(PAGE, read(file), 0)) {
+                assertThat(ROOT.resolve(page)).as("named in %s", file).exists();
+            }
+        }
+    }
+
+    /** The nodes of a release go on printing these paths. */
+    @ParameterizedTest
+    @ValueSource(strings = {"clients", "databases", "disaster", "extending", "porting", "storages", "tls"})
+    void pagesThatReleasedMessagesNameKeepTheirPaths(String page) {
+        assertThat(ROOT.resolve("docs/" + page + ".md")).exists();
     }
 
     @Test
@@ -225,9 +255,12 @@ class DocsTest {
     @Test
     void typesAndTheirMembersExist() throws IOException {
         Map<String, List<String>> sources = sources();
+        List<String> alerts = alerts();
         int types = 0;
         for (Map.Entry<Path, List<String>> document : inlineCode().entrySet()) {
-            Matcher type = TYPE.matcher(String.join("\n", document.getValue()));
+            Matcher type = TYPE.matcher(document.getValue().stream()
+                    .filter(code -> !alerts.contains(code))
+                    .collect(joining("\n")));
             while (type.find()) {
                 types++;
                 Pattern member = Pattern.compile("\\b" + Objects.requireNonNullElse(type.group(2), "") + "\\b");
@@ -259,15 +292,31 @@ class DocsTest {
         for (Path file : Repository.javaFiles("src/main")) {
             sources.append(SPLIT_TEXT.matcher(read(file)).replaceAll(""));
         }
-        String[] tables = read(ROOT.resolve("docs/operations.md")).split("\n## (Health|Messages)\n");
-        assertThat(find(FIRST_CELL, tables[1], 1))
+        assertThat(symptoms("Health"))
                 .containsExactlyInAnyOrderElementsOf(Stream.of(State.values())
                         .map(state -> state.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                         .toList());
-        assertThat(find(FIRST_CELL, tables[2], 1))
+        assertThat(symptoms("Messages"))
                 .isNotEmpty()
                 .allSatisfy(message ->
                         assertThat(sources.indexOf(message)).as(message).isNotNegative());
+    }
+
+    @Test
+    void everyAlertHasARemedy() {
+        assertThat(symptoms("Alerts")).isNotEmpty().hasSameElementsAs(alerts());
+    }
+
+    private static List<String> alerts() {
+        return find(ALERT, read(ROOT.resolve("examples/conf/alerts.yml")), 1);
+    }
+
+    /** Returns the first cells of the tables in one section of the page on troubleshooting. */
+    private static List<String> symptoms(String heading) {
+        return Stream.of(read(ROOT.resolve("docs/troubleshooting.md")).split("\n## "))
+                .filter(section -> section.startsWith(heading + "\n"))
+                .flatMap(section -> find(FIRST_CELL, section, 1).stream())
+                .toList();
     }
 
     @Test

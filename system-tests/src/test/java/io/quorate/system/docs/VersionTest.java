@@ -1,5 +1,6 @@
 package io.quorate.system.docs;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,14 +77,12 @@ class VersionTest {
                 .toList();
         List<String> changelog =
                 Repository.read(ROOT.resolve("CHANGELOG.md")).lines().toList();
-        List<String> upgrades =
-                Repository.read(ROOT.resolve("docs/upgrades.md")).lines().toList();
         for (int i = 0; i < releases.size(); i++) {
             assertThat(changelog).as("CHANGELOG.md").containsOnlyOnce("## " + releases.get(i));
             if (i > 0) {
-                assertThat(upgrades)
-                        .as("docs/upgrades.md")
-                        .containsOnlyOnce("## From " + releases.get(i - 1) + " to " + releases.get(i));
+                assertThat(ROOT.resolve("docs/releases/" + releases.get(i) + ".md"))
+                        .content(UTF_8)
+                        .containsSubsequence("\n## Before\n", "\n## What changes\n", "\n## What ends the way back\n");
             }
         }
     }

@@ -19,8 +19,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Tests the disk faults of {@code docs/faults.md} with real processes. A library in front of libc makes the disk of one
- * process fail. The test is skipped without a C compiler, which {@code .ci/run} installs.
+ * Tests the disk faults of {@code docs/troubleshooting.md} with real processes. A library in front of libc makes
+ * the disk of one process fail. The test is skipped without a C compiler, which {@code .ci/run} installs.
  */
 @Timeout(180)
 @Tag("process")

@@ -149,7 +149,7 @@ record HealthyMajority(Life life) {
     }
 
     /**
-     * Lets the members compare their states, with all sessions, timers and parts. As docs/administration.md says, one that
+     * Lets the members compare their states, with all sessions, timers and parts. As docs/operations.md says, one that
      * lags or takes a snapshot gives no answer, so the operator tries again.
      */
     void haveEqualStates() {

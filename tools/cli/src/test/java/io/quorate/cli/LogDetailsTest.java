@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Find a command" in docs/administration.md, beside a running node. */
+/** Follows "Find a command" in docs/reference/administration.md, beside a running node. */
 @Tag("slow")
 class LogDetailsTest {
     static final class Shelf {}

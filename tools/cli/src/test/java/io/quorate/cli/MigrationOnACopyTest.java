@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows "Try a migration on a copy" in docs/failures-and-migrations.md. */
+/** Follows "Try a migration on a copy" in docs/versions.md. */
 @Tag("slow")
 class MigrationOnACopyTest {
     static final class Shelf {

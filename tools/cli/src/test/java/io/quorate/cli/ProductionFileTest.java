@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Checks the file with which docs/configuration.md begins. */
+/** Checks the file with which docs/reference/configuration.md begins. */
 class ProductionFileTest {
     @TempDir
     private Path directory;

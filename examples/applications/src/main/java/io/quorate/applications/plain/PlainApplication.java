@@ -14,11 +14,18 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
-/** The same counter without the starter. */
+/**
+ * The same counter without the starter. Its way of reading the settings has limits:
+ *
+ * <ul>
+ *   <li>An environment variable cannot set a name with a dash. Write a placeholder in the file instead.
+ *   <li>The rights of a client must be one text with commas, and no list.
+ *   <li>Each variable that begins with {@code QUORATE_} must be a setting, except for those of Kubernetes.
+ * </ul>
+ */
 @SpringBootApplication
 @Import(CounterController.class)
 public class PlainApplication {
-    // @start region=bean
     /** Starts the replica of this node with the section {@code quorate} of application.yaml. Spring closes it. */
     @Bean
     Replica<Counter> replica(Environment environment) {
@@ -27,7 +34,6 @@ public class PlainApplication {
                 .get();
         return Quorate.start(ConfigFactory.parseMap(Map.of("quorate", settings), "application.yaml"), Counter.MACHINE);
     }
-    // @end region=bean
 
     public static void main(String[] args) {
         SpringApplication.run(PlainApplication.class, args);

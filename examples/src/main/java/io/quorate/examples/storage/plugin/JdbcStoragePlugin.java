@@ -17,7 +17,6 @@ import javax.sql.DataSource;
 
 /** The storage {@code jdbc}, which keeps the log in the database of the application. */
 public final class JdbcStoragePlugin extends Plugin {
-    // @start region=plugin
     /** Creates the plugin. */
     public JdbcStoragePlugin() {
         super(Role.STORAGE, "jdbc", SPI_VERSION, Storage.class);
@@ -42,5 +41,4 @@ public final class JdbcStoragePlugin extends Plugin {
             return new TableStorage(snapshots, unused -> new JdbcTables(database, name));
         }
     }
-    // @end region=plugin
 }

@@ -14,12 +14,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Keeps docs/kv.md equal to the code. */
+/** Keeps examples/README.md equal to the code. */
 class KvDocumentTest {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| `([A-Z]+)[^|]*\\| (queued|refused|immediate) \\|");
 
     private static String page() throws IOException {
-        return Files.readString(Path.of(System.getProperty("tests.root"), "docs", "kv.md"));
+        return Files.readString(Path.of(System.getProperty("tests.root"), "examples", "README.md"));
     }
 
     @Test

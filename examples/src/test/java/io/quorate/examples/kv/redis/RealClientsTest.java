@@ -35,7 +35,7 @@ class RealClientsTest {
         assertThat(replica.seen()).hasSize(1);
     }
 
-    /** The source of the table of clients in docs/kv.md. */
+    /** The source of the table of clients in examples/README.md. */
     @ParameterizedTest
     @CsvSource({"REDIS_CLI, 1", "REDIS_PY, 2", "JEDIS, 1", "LETTUCE, 2", "IOREDIS, 2", "NODE_REDIS, 1"})
     void someClientsSendAWriteAgainAfterALostConnection(RealClient client, int applied) throws Exception {

@@ -16,6 +16,11 @@ import org.sqlite.core.Codes;
  * json(...)}, that value carries a mark, its subtype, which the table does not store. Functions such as {@code json_array}
  * treat marked text differently. An index over them must be built again after such a statement, as an import would.
  *
+ * <p>An index with a stored generated column over such a function is also built again at the first update after a start
+ * or a change of its table, and at each update while a stored value differs from what its expression gives.
+ * An index with a {@code nullable} key is built again after each statement that removes a key, while rows with
+ * {@code NULL} exist.
+ *
  * @param columnsOfTable those that an {@code INSERT} without a list fills, each as a {@link Token#word}
  * @param inputs includes each column whose mark can change a key
  * @param marksItself whether a default or a generated column of the table can provide such a mark

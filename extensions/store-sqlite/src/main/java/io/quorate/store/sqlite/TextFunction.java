@@ -12,6 +12,9 @@ import java.util.stream.IntStream;
 /**
  * Replaces a text function of the driver, with the same results. The originals leave their buffers for large or negative
  * numbers and for malformed UTF-8, or depend on the locale of the process. Like them, these read text up to its first NUL.
+ *
+ * <p>A result that is no valid UTF-8 is refused if commands fail alone, or if the driver is a named module that does
+ * not open {@code org.sqlite} and {@code org.sqlite.core}.
  */
 final class TextFunction extends ByteFunction {
     static final Set<String> NAMES =

@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Follows "Replicas whose states differ" in docs/operations.md, with a state in a database. */
+/** Follows "States that differ" in docs/troubleshooting.md, with a state in a database. */
 class DifferentStatesTest {
     private static final StateMachine<Shop> RIGHT = with(Release.FIXED);
 

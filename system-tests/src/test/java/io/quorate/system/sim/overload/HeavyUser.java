@@ -24,9 +24,11 @@ import java.util.TreeMap;
 
 /**
  * One run in which a heavy user, or a {@link Crowd}, asks for more than the cluster can do. A light client beside it sends five
- * commands and one query in a second, and may hold a lease. The demands are the properties of docs/overload.md.
+ * commands and one query in a second, and may hold a lease. The demands are the properties under "Overload" in
+ * docs/reference/limits.md.
  *
- * <p>"More is never less" has no check of its own: every number of callers and of open requests must reach 0.85 of the capacity.
+ * <p>That more callers never lower the rate much has no check of its own: every number of callers and of open requests
+ * must reach 0.85 of the capacity.
  */
 final class HeavyUser {
     private static final int MILLIS = 15_000;
