@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 @Tag("process")
 @Tag("search")
+@Isolated("on a crowded machine, the throttled leader would lose an election before it can transfer")
 class ThrottledLeaderTest {
     private static final int ORDER_EVERY_MILLIS = 10;
     private static final long ORDER_NANOS = 1_500_000;
