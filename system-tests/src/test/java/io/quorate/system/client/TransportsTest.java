@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,17 +53,7 @@ final class TransportsTest {
     void aClusterKeepsItsDataAndItsRules(String name) throws Exception {
         transport = name;
         Linux.assume("the program touch");
-        assertThat(quorate(
-                        "certs",
-                        file("certs"),
-                        "n1",
-                        "n2",
-                        "n3",
-                        "n4",
-                        "--cluster=shop",
-                        "--admin=anna",
-                        "--client=worker,till"))
-                .isZero();
+        makeCertificates();
         Stream.of("n1", "n2", "n3", "n4").forEach(node -> addresses.put(node, FreePorts.address()));
         for (String node : List.of("n1", "n2", "n3")) {
             start(node);
@@ -96,6 +87,42 @@ final class TransportsTest {
         assertThat(run("admin", "anna", "backup", file("backup"))).isZero();
         assertThat(directory.resolve("backup")).isNotEmptyFile();
         assertThat(run("admin", "anna", "check")).isZero();
+    }
+
+    /** Follows "Change the transport" in docs/operations.md, there and back. */
+    @Test
+    void aStoppedClusterContinuesOnAnotherTransport() throws IOException {
+        makeCertificates();
+        List<String> members = List.of("n1", "n2", "n3");
+        members.forEach(node -> addresses.put(node, FreePorts.address()));
+        long expected = 0;
+        for (String name : List.of("tcp", "grpc", "tcp")) {
+            transport = name;
+            for (String node : members) {
+                start(node);
+            }
+            try (Client<?> client = client("till");
+                    Coordination till = Coordination.of(client)) {
+                assertThat(till.counter("sold").add(1).join().orThrow()).isEqualTo(++expected);
+            }
+            await().atMost(PATIENCE).until(() -> run("admin", "anna", "check") == 0);
+            nodes.values().forEach(Child::terminate);
+            await().atMost(PATIENCE).until(() -> nodes.values().stream().noneMatch(Child::isAlive));
+        }
+    }
+
+    private void makeCertificates() {
+        assertThat(quorate(
+                        "certs",
+                        file("certs"),
+                        "n1",
+                        "n2",
+                        "n3",
+                        "n4",
+                        "--cluster=shop",
+                        "--admin=anna",
+                        "--client=worker,till"))
+                .isZero();
     }
 
     private void start(String node) throws IOException {
