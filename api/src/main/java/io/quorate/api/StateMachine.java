@@ -376,7 +376,8 @@ public final class StateMachine<S> {
      * Begins the next version of the application. The commands, values and parts that are added after this call need it. The
      * cluster switches to it at one index of the log, as soon as every member has it, and never goes back. Before that,
      * each replica refuses the newer commands as {@link Outcome.Dropped}, and names the node that must be upgraded.
-     * This outcome is retryable, unless a remote client gets it from a node whose release does not know the command.
+     * This outcome is retryable, unless the switch has failed, or a remote client gets it from a node whose release
+     * does not know the command.
      *
      * @param next the number of the version, above the one before; an application begins with version 1
      * @return a description with this version

@@ -9,6 +9,8 @@
  *   <tr><td>take the releases of an application through faults, upgrades and restores
  *       <td>{@link io.quorate.testkit.sim.LifeSearch}
  *   <tr><td>test a plugin of any kind<td>its contract, and the scenarios, in {@link io.quorate.testkit.contract}
+ *   <tr><td>check the dependencies and settings of a plugin<td>{@link io.quorate.testkit.arch.HouseRules}
+ *   <tr><td>find addresses for nodes with real sockets<td>{@link io.quorate.testkit.FreePorts}
  *   <tr><td>crash the disk of a storage<td>{@link io.quorate.testkit.disk}
  *   <tr><td>control each step of a protocol<td>{@link io.quorate.testkit.core.CoreCluster}
  *   <tr><td>search whole clusters for defects, with random faults<td>{@link io.quorate.testkit.Simulator}

@@ -201,7 +201,7 @@ public final class Coordination implements AutoCloseable {
      *
      * @param name the name of the map; equal on all nodes
      * @param codec encodes the values, for instance {@link Codec#text}; equal on all nodes. Its {@code decode}
-     *     must not block, because this node renews no lease while it runs
+     *     runs as a callback of the replica, so it must not block
      * @param <V> the type of the values
      * @return the map, which needs no closing
      */
