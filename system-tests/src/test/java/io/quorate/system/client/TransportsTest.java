@@ -145,6 +145,7 @@ final class TransportsTest {
                 addresses.get("n2"),
                 addresses.get("n3"));
         Files.writeString(directory.resolve(node + ".conf"), text);
+        Files.deleteIfExists(directory.resolve(node + ".log"));
         Child child = Child.java(Main.class, "-Dquorate.log=INFO")
                 .add("serve", node + ".conf")
                 .in(directory)
