@@ -56,7 +56,7 @@ class DocsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\((?!https?:)([^)#]*)(?:#([^)]*))?\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
     private static final Pattern ANCHOR = Pattern.compile("<a id=\"([^\"]+)\">");
-    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| `([^`]+)` \\|");
+    private static final Pattern FIRST_CELL = Pattern.compile("(?m)^\\| ([^|]+) \\|");
     private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
     private static final Pattern PAGE = Pattern.compile("\\bdocs/[\\w/.-]+\\.md");
     /** The place where a long text continues on the next line. */
@@ -311,11 +311,12 @@ class DocsTest {
         return find(ALERT, read(ROOT.resolve("examples/conf/alerts.yml")), 1);
     }
 
-    /** Returns the first cells of the tables in one section of the page on troubleshooting. */
+    /** Returns the code in the first cells of the tables in one section of the page on troubleshooting. */
     private static List<String> symptoms(String heading) {
         return Stream.of(read(ROOT.resolve("docs/troubleshooting.md")).split("\n## "))
                 .filter(section -> section.startsWith(heading + "\n"))
                 .flatMap(section -> find(FIRST_CELL, section, 1).stream())
+                .flatMap(cell -> find(INLINE_CODE, cell, 1).stream())
                 .toList();
     }
 
