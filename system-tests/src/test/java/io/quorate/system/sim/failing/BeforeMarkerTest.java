@@ -293,15 +293,22 @@ class BeforeMarkerTest {
     @Test
     void aCorrectedNodeThatHasAppliedAFailedCommandGivesNoVerdictAsTheLeader() {
         correctTheThirdNode();
-        CompletableFuture<Outcome<Integer>> first = propose(follower, "odd");
+        CompletableFuture<Outcome<Integer>> first = propose(leader, "odd");
         var unused = propose(follower, "bug");
         cluster.sim.cutOneWay(third, leader);
+        cluster.sim.runFor(100);
+        // Whoever wins the election, the second command gets no verdict until its origin has tried it.
+        node(cluster.sim, follower).hangApplier(4_000_000);
         step(first);
         failure(first);
         cluster.sim.heal();
         cluster.sim.crash(leader);
-        cluster.sim.runFor(5_000);
+        cluster.sim.runFor(2_500);
+        assertThat(verdicts(third)).extracting(Verdict::ordinal).containsExactly(1L);
         assertThat(cluster.health(third).detail()).contains("has failed on the others");
+
+        var unusedTransfer = cluster.replica(follower).transferLeadership(NodeId.of(third));
+        cluster.sim.runFor(5_000);
         assertThat(verdicts(follower))
                 .extracting(Verdict::ordinal)
                 .doesNotHaveDuplicates()
