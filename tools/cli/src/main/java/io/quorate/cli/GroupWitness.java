@@ -47,6 +47,23 @@ final class GroupWitness implements AutoCloseable {
         }
     }
 
+    /**
+     * Tells the child to exit, and returns true once it has exited without a signal. A child that merely seems alive proves
+     * nothing, because a busy machine can delay its end for any time. Does not block.
+     */
+    boolean endsWithoutSignal() {
+        if (child.isEmpty()) {
+            return true;
+        }
+        Process process = child.get();
+        try {
+            process.getOutputStream().close();
+        } catch (IOException e) {
+            // The pipe is closed all the same.
+        }
+        return !process.isAlive() && process.exitValue() <= Signals.KILLED;
+    }
+
     boolean hasSeenAny() {
         return !seen.isEmpty();
     }

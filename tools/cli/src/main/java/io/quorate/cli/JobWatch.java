@@ -166,7 +166,7 @@ final class JobWatch {
         } else if (!lateSignal.hasPassed()) {
             return false;
         } else if (!wasSignalled && signals.waiting().isEmpty() && !hasKilledCommandLeftWork()) {
-            return true;
+            return witness.endsWithoutSignal();
         }
         if (!hasToldOfWait && signals.ending().isEmpty()) {
             hasToldOfWait = true;

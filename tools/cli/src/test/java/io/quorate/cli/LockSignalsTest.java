@@ -133,8 +133,13 @@ class LockSignalsTest {
     }
 
     private void awaitWitness() {
-        await(() -> lock.children()
-                .anyMatch(child -> child.info().command().orElse("").endsWith("/cat")));
+        await(() -> !witnesses().isEmpty());
+    }
+
+    private List<ProcessHandle> witnesses() {
+        return lock.children()
+                .filter(child -> child.info().command().orElse("").endsWith("/cat"))
+                .toList();
     }
 
     private static void await(Callable<Boolean> condition) {
@@ -186,6 +191,24 @@ class LockSignalsTest {
         send("TERM", Target.GROUP);
         assertThat(assertHeldUntilTheWorkerEnds()).isEqualTo(143);
         assertThat(read("signals")).isEqualTo("TERM\n");
+    }
+
+    /** Java cannot catch this signal, so only the witness shows it. A stopped witness stands for one on a busy machine. */
+    @Test
+    @Tag("search")
+    void aSignalThatTheWitnessShowsLateDoesNotFreeTheLock() throws Exception {
+        begin("1h", SCRIPT);
+        awaitWitness();
+        ProcessHandle witness = witnesses().get(0);
+        started.add(witness);
+        ProcessTree.send("STOP", List.of(witness));
+        await(() -> read("/proc/" + witness.pid() + "/status").contains("(stopped)"));
+        send("RTMIN+3", Target.GROUP);
+        Awaitility.await().during(Duration.ofSeconds(3)).until(() -> runs(lock));
+
+        ProcessTree.send("CONT", List.of(witness));
+        assertThat(assertHeldUntilTheWorkerEnds()).isZero();
+        assertThat(read("err")).contains("the command has ended after a signal");
     }
 
     static Stream<Arguments> signalsAndTargets() {
