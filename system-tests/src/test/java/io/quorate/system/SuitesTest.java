@@ -160,13 +160,13 @@ class SuitesTest {
             assertThat(ci("unit").run().output()).contains("a suite is still running");
             first.signal("TERM");
             assertThat(first.exitCode()).isNotZero();
-            assertThat(first.output()).containsPattern("unit +passed").containsPattern("slow +not run");
+            assertThat(first.output()).containsPattern("unit +passed").containsPattern("slow 1/3 +not run");
             await().atMost(PATIENCE).until(() -> !isMavenHanging());
         }
 
         inSlowSuiteMavenRuns(PASS);
         Child.Result second = ci("-Pdeep").run();
-        assertThat(begunSuites(second)).startsWith("slow").endsWith("site");
+        assertThat(begunSuites(second)).startsWith("slow 1/3").endsWith("site");
         assertThat(second.exitCode()).isZero();
     }
 
@@ -187,7 +187,7 @@ class SuitesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"slow --deep, 0", "slow, 1", "slow 1/2 --deep, 1", "slow --deep -Dtest=OneTest, 1"})
+    @CsvSource({"slow --deep, 0", "slow, 1", "slow 1/3 --deep, 1", "slow --deep -Dtest=OneTest, 1"})
     void onlyAWholeDeepRunCountsForARelease(String arguments, int exitCodeOfTable)
             throws IOException, InterruptedException {
         assertThat(ci(arguments.split(" ")).run().exitCode()).isZero();
