@@ -16,12 +16,20 @@ final class GroupWitness implements AutoCloseable {
     private static final List<String> IDLE = List.of("/bin/sh", "-c", "ulimit -c 0; exec /bin/cat");
     /** A service manager signals one process after the other, and a new child needs time to start. */
     private static final long SAME_SIGNAL_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A child that does not answer for so long may have been stopped. */
+    private static final long WAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final List<String> command;
     /** The last time for each number of a signal. */
     private final Map<Integer, Long> seen = new HashMap<>();
 
     private Optional<Process> child = Optional.empty();
+    /** The child has no signal left to show from before this time. */
+    private long knownUpTo;
+    /** The time of the byte that the child has not echoed yet. */
+    private Optional<Long> asked = Optional.empty();
+
+    private long wakeAt;
 
     GroupWitness(JobStarter starter) {
         command = starter.withDefaultSignals(IDLE);
@@ -29,11 +37,11 @@ final class GroupWitness implements AutoCloseable {
     }
 
     private void start() {
+        knownUpTo = System.nanoTime();
+        asked = Optional.empty();
         try {
-            child = Optional.of(new ProcessBuilder(command)
-                    .redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD)
-                    .start());
+            child = Optional.of(
+                    new ProcessBuilder(command).redirectError(Redirect.DISCARD).start());
         } catch (IOException e) {
             child = Optional.empty(); // Each signal then counts as one for this process alone.
         }
@@ -41,27 +49,51 @@ final class GroupWitness implements AutoCloseable {
 
     /** Notes the signal that has ended the child, and starts the next one. */
     void look(long now) {
-        if (child.isPresent() && !child.get().isAlive() && child.get().exitValue() > Signals.KILLED) {
+        if (child.isEmpty() || child.get().isAlive()) {
+            return;
+        }
+        if (child.get().exitValue() > Signals.KILLED) {
             seen.put(child.get().exitValue() - Signals.KILLED, now);
             start();
+        } else {
+            child = Optional.empty(); // The program does not work on this machine.
         }
     }
 
     /**
-     * Tells the child to exit, and returns true once it has exited without a signal. A child that merely seems alive proves
-     * nothing, because a busy machine can delay its end for any time. Does not block.
+     * Returns true once a time has passed, and {@link #look} will note no more signals from before it. A child that seems
+     * alive proves nothing, because a busy machine can delay its end for any time. So the child must echo a byte, which it
+     * cannot do after a signal. Does not block.
      */
-    boolean endsWithoutSignal() {
-        if (child.isEmpty()) {
-            return true;
+    boolean knowsAllUpTo(long time) {
+        long now = System.nanoTime();
+        if (now - time < 0) {
+            return false;
         }
-        Process process = child.get();
+        if (knownUpTo - time < 0) {
+            child.ifPresent(process -> ask(process, now));
+        }
+        return child.isEmpty() || knownUpTo - time >= 0;
+    }
+
+    private void ask(Process process, long now) {
         try {
-            process.getOutputStream().close();
+            if (asked.isEmpty()) {
+                asked = Optional.of(now);
+                wakeAt = now + WAKE_NANOS;
+                process.getOutputStream().write('\n');
+                process.getOutputStream().flush();
+            } else if (process.getInputStream().available() > 0) {
+                process.getInputStream().readNBytes(1);
+                knownUpTo = asked.get();
+                asked = Optional.empty();
+            } else if (now - wakeAt >= 0) {
+                wakeAt = now + WAKE_NANOS;
+                ProcessTree.send("CONT", List.of(process.toHandle()));
+            }
         } catch (IOException e) {
-            // The pipe is closed all the same.
+            // The child has ended, and the next look finds out why.
         }
-        return !process.isAlive() && process.exitValue() <= Signals.KILLED;
     }
 
     boolean hasSeenAny() {

@@ -99,14 +99,13 @@ final class JobWatch {
     }
 
     private void takeSignals() {
-        long now = System.nanoTime();
-        witness.look(now);
+        witness.look(System.nanoTime());
         wasSignalled |= witness.hasSeenAny();
-        signals.waiting().removeIf(signal -> take(signal, now));
+        signals.waiting().removeIf(this::take);
     }
 
     /** Returns false while it is unknown whether the job has got the signal, too. A second one would disturb its cleanup. */
-    private boolean take(Caught signal, long now) {
+    private boolean take(Caught signal) {
         if (signal.kind() == Signals.Kind.SUSPEND) {
             if (signal.name().equals("TSTP")) {
                 notices.accept("the command holds a lock, so it cannot be suspended; Ctrl-C ends it");
@@ -116,7 +115,7 @@ final class JobWatch {
         }
         wasSignalled = true;
         boolean groupHasIt = witness.hasSeen(signal);
-        if (!groupHasIt && now - signal.time() < TimeUnit.MILLISECONDS.toNanos(SPREAD_MILLIS)) {
+        if (!groupHasIt && !witness.knowsAllUpTo(signal.time() + TimeUnit.MILLISECONDS.toNanos(SPREAD_MILLIS))) {
             return false;
         }
         if (signal.kind() == Signals.Kind.END) {
@@ -166,7 +165,7 @@ final class JobWatch {
         } else if (!lateSignal.hasPassed()) {
             return false;
         } else if (!wasSignalled && signals.waiting().isEmpty() && !hasKilledCommandLeftWork()) {
-            return witness.endsWithoutSignal();
+            return witness.knowsAllUpTo(lateSignal.due.orElseThrow());
         }
         if (!hasToldOfWait && signals.ending().isEmpty()) {
             hasToldOfWait = true;

@@ -193,22 +193,45 @@ class LockSignalsTest {
         assertThat(read("signals")).isEqualTo("TERM\n");
     }
 
-    /** Java cannot catch this signal, so only the witness shows it. A stopped witness stands for one on a busy machine. */
-    @Test
-    @Tag("search")
-    void aSignalThatTheWitnessShowsLateDoesNotFreeTheLock() throws Exception {
-        begin("1h", SCRIPT);
+    /** Makes the witness as late as it can be on a busy machine. */
+    private void stopWitness() {
         awaitWitness();
         ProcessHandle witness = witnesses().get(0);
         started.add(witness);
         ProcessTree.send("STOP", List.of(witness));
         await(() -> read("/proc/" + witness.pid() + "/status").contains("(stopped)"));
-        send("RTMIN+3", Target.GROUP);
-        Awaitility.await().during(Duration.ofSeconds(3)).until(() -> runs(lock));
+    }
 
-        ProcessTree.send("CONT", List.of(witness));
+    /** Java cannot catch this signal, so only the witness shows it. */
+    @Test
+    @Tag("search")
+    void aSignalThatTheWitnessShowsLateDoesNotFreeTheLock() throws Exception {
+        begin("1h", SCRIPT);
+        stopWitness();
+        send("RTMIN+3", Target.GROUP);
+        await(() -> !runs(lock) || read("err").contains("the command has ended after a signal"));
         assertThat(assertHeldUntilTheWorkerEnds()).isZero();
-        assertThat(read("err")).contains("the command has ended after a signal");
+    }
+
+    @Test
+    @Tag("search")
+    void aSignalThatTheWitnessShowsLateIsNotSentAgain() throws Exception {
+        begin("1h", SCRIPT);
+        stopWitness();
+        send("TERM", Target.GROUP);
+        assertThat(assertHeldUntilTheWorkerEnds()).isEqualTo(143);
+        assertThat(read("signals")).isEqualTo("TERM\n");
+    }
+
+    @Test
+    @Tag("search")
+    void aStoppedWitnessDoesNotKeepTheLockForADaemon() throws Exception {
+        begin("1h", "bash worker.sh & while [ ! -e end ] && [ -e worker.sh ]; do sleep 0.05; done");
+        stopWitness();
+        Files.createFile(directory.resolve("end"));
+        await(() -> !runs(lock));
+        assertThat(shell.waitFor()).isZero();
+        assertThat(runs(worker)).isTrue();
     }
 
     static Stream<Arguments> signalsAndTargets() {
