@@ -159,13 +159,13 @@ class ClientCrowdTest {
                 attempts);
     }
 
+    /** A client whose ping was answered too late waits at the gate already, and begins no further attempt. */
     private static void cutAndAwaitNextAttempt(WatchedDialer dialer) {
-        int before = dialer.attempts();
         dialer.cut();
         await().pollInSameThread()
                 .pollInterval(Duration.ofMillis(1))
                 .atMost(PATIENCE)
-                .until(() -> dialer.attempts() > before);
+                .until(dialer::isDialling);
     }
 
     private int attempts() {

@@ -13,6 +13,7 @@ final class WatchedDialer implements Dialer {
     private final UnaryOperator<String> route;
     private final AtomicInteger attempts = new AtomicInteger();
     private volatile Conversation newest;
+    private volatile boolean isDialling;
 
     /** Creates a dialer without TLS, which follows the choice of its client. */
     WatchedDialer() {
@@ -27,11 +28,21 @@ final class WatchedDialer implements Dialer {
 
     @Override
     public Conversation dial(String address, Duration patience) throws IOException {
-        attempts.incrementAndGet();
-        newest = dialer.dial(route.apply(address), patience);
-        return newest;
+        isDialling = true;
+        try {
+            newest = dialer.dial(route.apply(address), patience);
+            return newest;
+        } finally {
+            attempts.incrementAndGet();
+            isDialling = false;
+        }
     }
 
+    boolean isDialling() {
+        return isDialling;
+    }
+
+    /** Returns the number of attempts that have ended. */
     int attempts() {
         return attempts.get();
     }
