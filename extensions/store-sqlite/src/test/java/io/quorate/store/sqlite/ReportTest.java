@@ -3,6 +3,7 @@ package io.quorate.store.sqlite;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
@@ -88,7 +89,16 @@ class ReportTest {
                 .query(4, Held.class)
                 .query(5, Any.class)
                 .command(6, Fill.class);
-        replica = Quorate.start("n1", Map.of("n1", "127.0.0.1:" + FreePorts.next()), directory, machine);
+        // A report must begin within the deadline, also behind a large checkpoint on a slow disk.
+        var settings = ConfigFactory.parseMap(Map.of(
+                "cluster", "sales",
+                "node", "n1",
+                "protocol", "omnipaxos",
+                "members.n1", FreePorts.address(),
+                "storage-file.directory", directory.toString(),
+                "state.directory", directory.resolve("state").toString(),
+                "limits.deadline", "60s"));
+        replica = Quorate.start(settings.atKey("quorate"), machine);
         sell();
     }
 
