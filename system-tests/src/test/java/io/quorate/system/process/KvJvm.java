@@ -101,7 +101,7 @@ public final class KvJvm {
             cluster.startAll();
             cluster.awaitServing(Duration.ofMinutes(1));
             cluster.process("n1").terminate();
-            await().atMost(Duration.ofMinutes(1)).until(() -> !cluster.isUp("n1"));
+            await().atMost(END).until(() -> !cluster.isUp("n1"));
         }
     }
 }
