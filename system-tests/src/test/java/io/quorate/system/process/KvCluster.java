@@ -23,6 +23,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionTimeoutException;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
@@ -158,13 +159,18 @@ final class KvCluster implements AutoCloseable {
         return processes.containsKey(node) && processes.get(node).isAlive();
     }
 
-    /** Waits until all nodes serve. */
+    /** Waits until all nodes serve. Otherwise, prints their logs, because the test deletes their directory. */
     void awaitServing(Duration patience) {
-        Awaitility.await("all nodes serve")
-                .pollDelay(Duration.ZERO)
-                .pollInterval(Duration.ofMillis(50))
-                .atMost(patience)
-                .until(() -> names().stream().allMatch(this::serves));
+        try {
+            Awaitility.await("all nodes serve")
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(50))
+                    .atMost(patience)
+                    .until(() -> names().stream().allMatch(this::serves));
+        } catch (ConditionTimeoutException e) {
+            processes.forEach((node, process) -> System.out.println("The log of " + node + ":\n" + process.output()));
+            throw e;
+        }
     }
 
     Child process(String node) {
