@@ -159,7 +159,7 @@ final class KvCluster implements AutoCloseable {
         return processes.containsKey(node) && processes.get(node).isAlive();
     }
 
-    /** Waits until all nodes serve. Otherwise, prints their logs, because the test deletes their directory. */
+    /** Waits until all nodes serve. */
     void awaitServing(Duration patience) {
         try {
             Awaitility.await("all nodes serve")
@@ -168,8 +168,7 @@ final class KvCluster implements AutoCloseable {
                     .atMost(patience)
                     .until(() -> names().stream().allMatch(this::serves));
         } catch (ConditionTimeoutException e) {
-            processes.forEach((node, process) -> System.out.println("The log of " + node + ":\n" + process.output()));
-            throw e;
+            throw new ConditionTimeoutException("a node does not serve:\n" + outputs(), e);
         }
     }
 
