@@ -47,12 +47,14 @@ final class GroupWitness implements AutoCloseable {
         }
     }
 
-    /** Notes the signal that has ended the child, and starts the next one. */
+    /** Notes the echo of the child. If a signal has ended the child, notes that, and starts the next one. */
     void look(long now) {
-        if (child.isEmpty() || child.get().isAlive()) {
+        if (child.isEmpty()) {
             return;
         }
-        if (child.get().exitValue() > Signals.KILLED) {
+        if (child.get().isAlive()) {
+            takeEcho(child.get());
+        } else if (child.get().exitValue() > Signals.KILLED) {
             seen.put(child.get().exitValue() - Signals.KILLED, now);
             start();
         } else {
@@ -63,7 +65,7 @@ final class GroupWitness implements AutoCloseable {
     /**
      * Returns true once a time has passed, and {@link #look} will note no more signals from before it. A child that seems
      * alive proves nothing, because a busy machine can delay its end for any time. So the child must echo a byte, which it
-     * cannot do after a signal. Does not block.
+     * cannot do after a signal. The echo counts from the next look on, so no signal overtakes an earlier one. Does not block.
      */
     boolean knowsAllUpTo(long time) {
         long now = System.nanoTime();
@@ -83,13 +85,21 @@ final class GroupWitness implements AutoCloseable {
                 wakeAt = now + WAKE_NANOS;
                 process.getOutputStream().write('\n');
                 process.getOutputStream().flush();
-            } else if (process.getInputStream().available() > 0) {
-                process.getInputStream().readNBytes(1);
-                knownUpTo = asked.get();
-                asked = Optional.empty();
             } else if (now - wakeAt >= 0) {
                 wakeAt = now + WAKE_NANOS;
                 ProcessTree.send("CONT", List.of(process.toHandle()));
+            }
+        } catch (IOException e) {
+            // The child has ended, and the next look finds out why.
+        }
+    }
+
+    private void takeEcho(Process process) {
+        try {
+            if (asked.isPresent() && process.getInputStream().available() > 0) {
+                process.getInputStream().readNBytes(1);
+                knownUpTo = asked.get();
+                asked = Optional.empty();
             }
         } catch (IOException e) {
             // The child has ended, and the next look finds out why.
@@ -103,10 +113,6 @@ final class GroupWitness implements AutoCloseable {
     boolean hasSeen(Signals.Caught signal) {
         Long time = seen.get(signal.number());
         return time != null && signal.time() - time < SAME_SIGNAL_NANOS;
-    }
-
-    Optional<ProcessHandle> process() {
-        return child.map(Process::toHandle);
     }
 
     @Override

@@ -151,7 +151,6 @@ final class JobWatch {
         }
         if (resume.fires()) {
             ProcessTree.send("CONT", tree.processes());
-            ProcessTree.send("CONT", witness.process().stream().toList());
         }
     }
 

@@ -25,9 +25,10 @@ record LeasedProcess(Lease lease, Duration duration, Signals signals, Consumer<S
      * @throws InterruptedException after an interrupt has ended the command, or has come before its start
      */
     int run(JobStarter starter, List<String> command) throws InterruptedException {
+        HelperProcesses helpers = new HelperProcesses();
         Process process;
         try {
-            signals.beginJob();
+            signals.beginJob(helpers::resume);
             if (!lease.held()) {
                 return end(
                         LOST, "the lock was lost before the command was started. Check the cluster, or raise --lease");
@@ -39,6 +40,7 @@ record LeasedProcess(Lease lease, Duration duration, Signals signals, Consumer<S
         } catch (JobStarter.Failure e) {
             return end(e.exitCode, e.getMessage());
         }
+        helpers.exclude(process.toHandle());
         ProcessTree tree = new ProcessTree(process.toHandle(), starter.mark());
         try (GroupWitness witness = new GroupWitness(starter)) {
             JobWatch watch = new JobWatch(process, tree, signals, witness, this::notice);

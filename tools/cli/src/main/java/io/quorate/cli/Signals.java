@@ -8,6 +8,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /**
  * Catches the signals that would end or suspend this process, and with it the renewal of a lease. Before the job begins, a
@@ -50,17 +51,24 @@ final class Signals {
     /** Catches nothing in the process of an application, which has its own rules for signals. */
     Signals(boolean ownsProcess) {
         this.ownsProcess = ownsProcess;
-        listen(Kind.END);
-        listen(Kind.OTHER);
+        listen(Kind.END, this::arrive);
+        listen(Kind.OTHER, this::arrive);
     }
 
-    /** Ends the time of interrupts. Throws if a signal has arrived already. */
-    synchronized void beginJob() throws InterruptedException {
+    /**
+     * Ends the time of interrupts. Throws if a signal has arrived already.
+     *
+     * @param afterSuspend runs on a new thread for each signal of the kind {@link Kind#SUSPEND}
+     */
+    synchronized void beginJob(Runnable afterSuspend) throws InterruptedException {
         if (Thread.interrupted() || ending.isPresent()) {
             throw new InterruptedException();
         }
         jobHasBegun = true;
-        listen(Kind.SUSPEND);
+        listen(Kind.SUSPEND, signal -> {
+            arrive(signal);
+            afterSuspend.run();
+        });
     }
 
     /** Returns the signals that have arrived during the job. The caller removes those that it has handled. */
@@ -84,10 +92,10 @@ final class Signals {
         }
     }
 
-    private void listen(Kind kind) {
+    private void listen(Kind kind, Consumer<Caught> receiver) {
         for (String name : ownsProcess ? kind.names.split(" ", -1) : new String[0]) {
             try {
-                listen(kind, name);
+                listen(kind, name, receiver);
             } catch (ReflectiveOperationException e) {
                 // This system lacks the signal, or this runtime the module jdk.unsupported. InterruptOnExit remains.
             }
@@ -95,12 +103,12 @@ final class Signals {
     }
 
     /** Uses reflection, because the compiler warns about each use of these classes. */
-    private void listen(Kind kind, String name) throws ReflectiveOperationException {
+    private static void listen(Kind kind, String name, Consumer<Caught> receiver) throws ReflectiveOperationException {
         Class<?> signalType = Class.forName("sun.misc.Signal");
         Class<?> handlerType = Class.forName("sun.misc.SignalHandler");
         Object signal = signalType.getConstructor(String.class).newInstance(name);
         int number = (Integer) signalType.getMethod("getNumber").invoke(signal);
-        Runnable action = () -> arrive(new Caught(kind, name, number, System.nanoTime()));
+        Runnable action = () -> receiver.accept(new Caught(kind, name, number, System.nanoTime()));
         MethodHandle run = MethodHandles.publicLookup()
                 .findVirtual(Runnable.class, "run", MethodType.methodType(void.class))
                 .bindTo(action);

@@ -298,6 +298,20 @@ class LockSignalsTest {
         assertThat(assertHeldUntilTheWorkerEnds(Duration.ofSeconds(7))).isZero();
     }
 
+    /** A terminal stops the whole group each time that a job in the background tries to use it. */
+    @Tag("search")
+    @ParameterizedTest
+    @ValueSource(strings = {"TSTP", "TTIN", "TTOU"})
+    void aJobThatIsStoppedAgainAndAgainLeavesNoProcessesBehind(String signal) throws Exception {
+        begin("1h", "for round in {1..12}; do kill -s " + signal + " 0; done; exec bash worker.sh");
+        lock.children().forEach(started::add);
+        await(() -> lock.children()
+                .allMatch(child -> child.equals(worker) || witnesses().contains(child)));
+        send("TERM", Target.MAIN);
+        await(() -> read("signals").equals("TERM\n"));
+        assertThat(assertHeldUntilTheWorkerEnds()).isEqualTo(143);
+    }
+
     @Tag("search")
     @ParameterizedTest
     @ValueSource(strings = {"TERM", "INT"})
