@@ -18,8 +18,10 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -310,6 +312,28 @@ class LockSignalsTest {
         send("TERM", Target.MAIN);
         await(() -> read("signals").equals("TERM\n"));
         assertThat(assertHeldUntilTheWorkerEnds()).isEqualTo(143);
+    }
+
+    /** A job that catches the signal of its terminal tries again at once. */
+    @Test
+    @Tag("search")
+    void aFloodOfSignalsStartsOnlyAFewProcessesPerSecond() throws Exception {
+        spawn("1h", """
+                trap '' TTIN; touch begun
+                for round in {1..500}; do kill -s TTIN 0; sleep 0.001; done
+                exec bash worker.sh""");
+        await(() -> Files.exists(directory.resolve("begun")));
+        long begin = System.nanoTime();
+        Set<ProcessHandle> children = ConcurrentHashMap.newKeySet();
+        await(() -> {
+            lock.children().forEach(children::add);
+            return Files.exists(directory.resolve("worker"));
+        });
+        long seconds = Duration.ofNanos(System.nanoTime() - begin).toSeconds();
+        started.addAll(children);
+        assertThat((long) children.size()).isLessThan(20 + 6 * seconds);
+        worker = awaitProcess("worker");
+        assertThat(assertHeldUntilTheWorkerEnds()).isZero();
     }
 
     @Tag("search")
