@@ -27,6 +27,7 @@ public final class Baseline {
             0.2.0 23984f7f
             0.3.0 b4f11a9c
             0.4.0 221d31fc
+            0.5.0 924d4a83
             """;
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
