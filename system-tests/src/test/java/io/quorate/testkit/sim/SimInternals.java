@@ -155,6 +155,10 @@ public final class SimInternals {
             world.hasSlowTasks = areSlow;
         }
 
+        public void flowControl(boolean isOn) {
+            world.hasFlowControl = isOn;
+        }
+
         public void expectDegraded() {
             world.expectsDegraded = true;
         }
@@ -332,6 +336,14 @@ public final class SimInternals {
 
         public void slowDisk(int factor) {
             machine.disk.slowness(factor);
+        }
+
+        public void syncMicros(long micros) {
+            machine.life().orElseThrow().lanes.writer().delayTasks(micros);
+        }
+
+        public void slowProcessor(double factor) {
+            machine.life().orElseThrow().lanes.applier().stretchWork(factor);
         }
 
         public long committed() {

@@ -9,6 +9,9 @@ public class SimLane extends SimThread {
     /** The first task while it spends time; otherwise null. */
     private SlowTask halfDone;
 
+    private long delayMicros;
+    private double stretch = 1;
+
     /** Creates a lane. {@code cost} returns the duration of the next task in microseconds. */
     public SimLane(SimScheduler scheduler, LongSupplier cost) {
         this(scheduler, cost, false);
@@ -21,6 +24,16 @@ public class SimLane extends SimThread {
         this.hasSlowTasks = hasSlowTasks;
     }
 
+    /** Adds a fixed time to each further task, such as the sync of a slow disk. */
+    public void delayTasks(long micros) {
+        delayMicros = micros;
+    }
+
+    /** Multiplies the time that further tasks {@linkplain SlowTask#spend spend}, as a slow processor does. */
+    public void stretchWork(double factor) {
+        stretch = factor;
+    }
+
     @Override
     void wake() {
         if (tasks.size() == 1) {
@@ -30,7 +43,7 @@ public class SimLane extends SimThread {
     }
 
     private void begin() {
-        scheduler.after(cost.getAsLong(), this::finish);
+        scheduler.after(delayMicros + cost.getAsLong(), this::finish);
     }
 
     private void finish() {
@@ -55,7 +68,7 @@ public class SimLane extends SimThread {
         long micros = task.advance();
         if (micros > 0) {
             halfDone = task;
-            scheduler.after(micros, this::finish);
+            scheduler.after((long) (stretch * micros), this::finish);
         }
         return micros > 0;
     }
