@@ -4,6 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.google.inject.Guice;
+import com.google.inject.Injector;
+import com.google.inject.Key;
+import io.quorate.QuorateBuilder;
+import io.quorate.QuorateModule;
 import io.quorate.api.Replica;
 import io.quorate.api.StartException;
 import io.quorate.spi.LogStorage;
@@ -17,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 final class ChangedStorageTest extends StorageCluster {
@@ -95,6 +101,45 @@ final class ChangedStorageTest extends StorageCluster {
         Files.createFile(root.resolve("log.db"));
         builder = builder.replace(LogStorage.class, MemoryLog::new);
         writeAlone(storage("file", ""));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "mvstore"})
+    void aStorageOfTheApplicationStartsBesideTheDataOfTheSettings(String configured) {
+        String settings = storage(configured, "old");
+        writeAlone(settings);
+        QuorateBuilder replacing = builder.replace(LogStorage.class, MemoryLog::new);
+        for (QuorateBuilder one : List.of(replacing, replacing.decorate(LogStorage.class, same -> same))) {
+            nodes.put(1, one.start(config(1, settings), MACHINE));
+            assertStartsEmpty();
+        }
+        Injector injector = Guice.createInjector(
+                QuorateModule.of(Sum.class, MACHINE, config(1, settings)),
+                binder -> binder.bind(LogStorage.class).toInstance(new MemoryLog()));
+        nodes.put(1, injector.getInstance(new Key<Replica<Sum>>() {}));
+        assertStartsEmpty();
+        assertKept(settings);
+    }
+
+    @Test
+    void aDecoratorMayDiscardTheFileStorageThatHasData() {
+        writeAlone(storage("file", "old"));
+        builder = builder.decorate(LogStorage.class, discarded -> new MemoryLog());
+        start(1, storage("file", "old"));
+        assertStartsEmpty();
+    }
+
+    private void assertStartsEmpty() {
+        awaitService();
+        assertThat(sum(1)).isZero();
+        stopAll();
+    }
+
+    @Test
+    void aDecoratedStorageOfTheSettingsIsStillRefused() {
+        writeAlone(storage("file", "old"));
+        builder = builder.decorate(LogStorage.class, same -> same);
+        assertRefused(storage("file", "old") + storage("mvstore", "new"));
     }
 
     @Test
