@@ -45,6 +45,11 @@ public final class ApplyPace {
 
     /** True if the entries take so much time that their speed matters. */
     public boolean isBusy() {
-        return nanos * weight(clock.getAsLong()) > BUSY_PART * MEMORY_NANOS;
+        return utilization() > BUSY_PART;
+    }
+
+    /** Returns the part of the recent time that the entries have taken. Long entries can lift it above 1 for a moment. */
+    public double utilization() {
+        return nanos * weight(clock.getAsLong()) / MEMORY_NANOS;
     }
 }

@@ -23,8 +23,10 @@ import java.io.OutputStream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** A serving cluster in which the same work can take another time, or have another end, on each node. */
@@ -34,9 +36,13 @@ final class UnevenCluster implements AutoCloseable {
     /** The conditions on one node, which a test may change at any time. */
     static final class Host {
         double slowness = 1;
+        /** A further factor while the node leads. */
+        double leaderSlowness = 1;
+
         long loadMicros;
         boolean isHeapFull;
         boolean isCorrected;
+        private BooleanSupplier leads = () -> false;
 
         private Shop runs(Shop shop) {
             HOSTS.put(shop, this);
@@ -80,13 +86,15 @@ final class UnevenCluster implements AutoCloseable {
         world.atSetUp(node -> node.install(machine(node.id().text())));
         prepare.accept(world);
         sim = world.start();
+        sim.names().forEach(node -> host(node).leads = () -> sim.leader().equals(Optional.of(node)));
         sim.names().forEach(node -> world.roundTrip(NodeId.of(node), shape.roundTripMillis()));
         await(sim, () -> "all nodes serve", () -> nodesIn(State.SERVING).equals(sim.names()), 30_000);
         sim.runFor(3_000);
     }
 
     static void spend(Shop shop, long micros) {
-        SlowTask.spend((long) (micros * HOSTS.get(shop).slowness));
+        Host host = HOSTS.get(shop);
+        SlowTask.spend((long) (micros * host.slowness * (host.leads.getAsBoolean() ? host.leaderSlowness : 1)));
     }
 
     Host host(String node) {
