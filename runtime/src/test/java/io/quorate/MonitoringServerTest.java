@@ -28,8 +28,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class MonitoringServerTest extends ConfCase {
     private final List<Socket> sockets = new ArrayList<>();
     private MonitoringServer server;

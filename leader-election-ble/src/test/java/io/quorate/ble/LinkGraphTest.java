@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** OmniPaxos paper, section 5.2: one quorum-connected node is enough, regardless of the other links. */
+@Tag("slow")
 class LinkGraphTest {
     @ParameterizedTest(name = "{0} nodes, {1} to prepare, {2} to accept: {3} cases, a leader in {4} T")
     @CsvSource({"2, 2, 2, 2, 5", "3, 2, 2, 21, 5", "4, 3, 3, 216, 5", "3, 1, 3, 12, 5"})

@@ -3,12 +3,14 @@ package io.quorate.omnipaxos;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * {@link RandomFaults} for many seeds. Repeat one run with
  * {@code ./quorate test RandomFaultsTest -Dsimulator.seeds=1 -Dquorate.seed=N}.
  */
+@Tag("slow")
 class RandomFaultsTest {
     private static final int SEEDS = Integer.getInteger("simulator.seeds", 60);
 

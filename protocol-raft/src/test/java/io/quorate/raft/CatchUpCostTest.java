@@ -11,12 +11,14 @@ import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A node returns after other leaders have decided entries without it. The number of entries that it receives depends on
  * its missing entries, not on the length of the log.
  */
+@Tag("slow")
 class CatchUpCostTest {
     private static final int SEEDS = Integer.getInteger("simulator.seeds", 40);
     private static final RaftSettings SMALL = new RaftSettings(20, 4, 60, 3, 150, 4, 2_000, 8, 1_000);

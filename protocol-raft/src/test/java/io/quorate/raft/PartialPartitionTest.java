@@ -8,9 +8,11 @@ import io.quorate.api.Role;
 import io.quorate.spi.Admission;
 import io.quorate.spi.support.Randomness;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Partial partitions: the effects and the limits of pre-vote, vote guard and check-quorum. */
+@Tag("slow")
 class PartialPartitionTest {
     @Test
     @DisplayName("Chain: the ends do not hear each other, and the leader stays")

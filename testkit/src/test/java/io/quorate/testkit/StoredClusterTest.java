@@ -18,11 +18,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests {@link TestCluster} with a stored state, and the move of an application from memory into a store. */
+@Tag("slow")
 class StoredClusterTest {
     /** The release before the store. */
     static final class Lines {

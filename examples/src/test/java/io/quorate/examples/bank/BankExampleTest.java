@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class BankExampleTest {
     private final Map<String, String> members = Map.of("n1", "127.0.0.1:" + FreePorts.next());
 

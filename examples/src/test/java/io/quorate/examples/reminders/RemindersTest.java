@@ -20,8 +20,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class RemindersTest {
     private static long remind(TestCluster<Sql> cluster, int seconds, String text) {
         return cluster.replica("n1")

@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Locks on whole replicas in the simulator. */
+@Tag("slow")
 class SimulatedLocksTest {
     private static final long SEEDS = Long.getLong("simulator.seeds", 5);
     private static final long FIRST = Long.getLong("quorate.seed", 1);
@@ -31,7 +32,6 @@ class SimulatedLocksTest {
     /** Partitions, crashes, pauses, wrong clocks, short logs. Repeat one seed with -Dquorate.seed=N -Dsimulator.seeds=1. */
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
-    @Tag("slow")
     void oneHolderRisingNumbersAndNoStarvation(String protocol) {
         ProtocolFactory factory = factory(protocol);
         LongStream.range(FIRST, FIRST + SEEDS).forEach(seed -> {

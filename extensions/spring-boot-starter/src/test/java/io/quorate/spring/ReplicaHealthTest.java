@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Replica;
 import io.quorate.coordination.Coordination;
 import io.quorate.testkit.TestCluster;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
@@ -17,6 +18,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
 
+@Tag("slow")
 class ReplicaHealthTest extends StarterCase {
     private final TestCluster<Counter> cluster = TestCluster.of(3, MACHINE);
     private final Replica<Counter> replica = cluster.replica("n1");

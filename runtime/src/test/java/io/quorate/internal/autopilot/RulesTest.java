@@ -16,9 +16,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tries the rules on all small clusters, with three voters wanted and the first node as the leader. */
+@Tag("slow")
 class RulesTest {
     private static final int WANTED = 3;
     private static final int MOST_NODES = "deep".equals(System.getProperty("tests.level")) ? 6 : 4;

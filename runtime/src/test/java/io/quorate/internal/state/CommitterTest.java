@@ -12,9 +12,11 @@ import io.quorate.spi.Mark;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The forms of a position, and what a commit costs in each. */
+@Tag("slow")
 class CommitterTest {
     private static final int PIECE = 64 << 10;
     private static final int MANY = 100_000;

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Applies a random log to two nodes. One never commits. The other commits, lacks heap, closes and crashes at random, and
  * must always continue with the same sessions, timers and parts.
  */
+@Tag("slow")
 class PositionSearchTest {
     private static final int ENTRIES = 400;
 

@@ -1,8 +1,10 @@
 package io.quorate.storage.file;
 
 import io.quorate.testkit.arch.HouseRules;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class ArchitectureTest {
     @Test
     void keepsTheHouseRules() {

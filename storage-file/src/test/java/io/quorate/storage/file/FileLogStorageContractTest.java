@@ -3,7 +3,9 @@ package io.quorate.storage.file;
 import io.quorate.spi.LogStorage;
 import io.quorate.testkit.contract.LogStorageContract;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 
+@Tag("slow")
 final class FileLogStorageContractTest extends LogStorageContract {
     @Override
     protected LogStorage open(Path directory) {

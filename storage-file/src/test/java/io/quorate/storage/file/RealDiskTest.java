@@ -25,12 +25,14 @@ import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that need a real file system and a real process. */
+@Tag("slow")
 final class RealDiskTest {
     private static final LogWrite VOTE = LogWrite.of(Cell.PROTOCOL, new byte[] {1});
 

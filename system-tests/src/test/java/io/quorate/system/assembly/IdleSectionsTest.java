@@ -8,10 +8,12 @@ import com.typesafe.config.ConfigFactory;
 import io.quorate.Quorate;
 import io.quorate.api.Problem;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 final class IdleSectionsTest extends StorageCluster {
     @ParameterizedTest
     @CsvSource(

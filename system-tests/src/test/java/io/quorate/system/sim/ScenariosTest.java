@@ -14,11 +14,13 @@ import io.quorate.testkit.contract.TimeScenarios;
 import io.quorate.testkit.contract.UpgradeScenarios;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 
 /** Runs the scenarios of the testkit under each protocol. For one kind: {@code ./quorate test ScenariosTest.RaftTime}. */
 @Order(4)
 class ScenariosTest {
     @Nested
+    @Tag("slow")
     class OmniPaxosAddresses extends AddressScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -27,6 +29,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftAddresses extends AddressScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -35,6 +38,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosChanges extends ChangeScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -43,6 +47,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftChanges extends ChangeScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -67,6 +72,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosMajorities extends MajorityScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -75,6 +81,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftMajorities extends MajorityScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -83,6 +90,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosContradictions extends ContradictionScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -91,6 +99,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftContradictions extends ContradictionScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -99,6 +108,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosDepartures extends DepartureScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -107,6 +117,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftDepartures extends DepartureScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -115,6 +126,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosDirectories extends DirectoryScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -123,6 +135,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftDirectories extends DirectoryScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -131,6 +144,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosSnapshots extends SnapshotScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -139,6 +153,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftSnapshots extends SnapshotScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -147,6 +162,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosSubscriptions extends SubscriptionScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -155,6 +171,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftSubscriptions extends SubscriptionScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -163,6 +180,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosTime extends TimeScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -171,6 +189,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftTime extends TimeScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -179,6 +198,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class OmniPaxosUpgrades extends UpgradeScenarios {
         @Override
         protected ProtocolFactory factory() {
@@ -187,6 +207,7 @@ class ScenariosTest {
     }
 
     @Nested
+    @Tag("slow")
     class RaftUpgrades extends UpgradeScenarios {
         @Override
         protected ProtocolFactory factory() {

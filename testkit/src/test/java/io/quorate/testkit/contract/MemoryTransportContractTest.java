@@ -3,8 +3,10 @@ package io.quorate.testkit.contract;
 import io.quorate.spi.Transport;
 import io.quorate.spi.plugin.Dialer;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 
 /** A transport without a flaw passes. */
+@Tag("slow")
 final class MemoryTransportContractTest extends TransportContract {
     private final MemoryNetwork network = new MemoryNetwork();
 

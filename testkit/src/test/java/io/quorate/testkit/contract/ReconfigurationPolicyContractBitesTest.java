@@ -8,11 +8,13 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Exactly one test of the contract fails for each flaw of a policy. */
+@Tag("slow")
 final class ReconfigurationPolicyContractBitesTest {
     @ParameterizedTest
     @EnumSource(PolicyFlaw.class)

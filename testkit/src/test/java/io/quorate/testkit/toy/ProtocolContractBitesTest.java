@@ -11,11 +11,13 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each test of the contract fails for a protocol with the matching flaw. */
+@Tag("slow")
 final class ProtocolContractBitesTest {
     /**
      * The toy protocol elects no other leader, repeats all messages alike, and cannot change voters within an epoch.

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests the simulator: the contents of a seed, equal runs in different JVMs, and that each oracle finds a mistake.
  */
+@Tag("slow")
 class SimulationTest {
     @Test
     void aSeedIsLongAndBadEnough() {
@@ -64,7 +65,6 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("slow")
     void seedsOfARightProtocolPass() {
         int seeds = Integer.getInteger("simulator.seeds", 20);
         SimReport report = Seeds.run(new ToyFactory(), 1, seeds);
@@ -155,7 +155,6 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("slow")
     void findsAStaleRead() {
         isFound(
                 setup -> new ToyProtocol(setup) {
@@ -184,7 +183,6 @@ class SimulationTest {
     }
 
     @Test
-    @Tag("slow")
     void findsAClusterThatDoesNotRecover() {
         isFound(
                 setup -> new ToyProtocol(setup) {

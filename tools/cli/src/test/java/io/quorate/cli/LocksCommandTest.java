@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs {@code quorate locks} against a node in this process. The simulator has the long watches. */
 @Timeout(90)
+@Tag("slow")
 class LocksCommandTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final String THIS_PROCESS =

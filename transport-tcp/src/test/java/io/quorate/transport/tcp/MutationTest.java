@@ -13,9 +13,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Damages data on the wire at random. To try another seed: {@code ./quorate test MutationTest -Dquorate.seed=2}. */
+@Tag("slow")
 final class MutationTest extends TcpCase {
     private static final long SEED = Long.getLong("quorate.seed", 1);
     private static final int ROUNDS = 5_000;

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * One program uses too many connections, too much memory or too many log lines. The nodes of the cluster must not be
  * affected.
  */
+@Tag("slow")
 final class OverloadTest extends TcpCase {
     private static final int MIB = 1 << 20;
 

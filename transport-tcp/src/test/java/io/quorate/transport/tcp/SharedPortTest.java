@@ -25,12 +25,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups behind one port. The node n1 of each group listens at one port, and n2 at another. */
+@Tag("slow")
 class SharedPortTest extends TcpCase {
     private final String first = FreePorts.address();
     private final String second = FreePorts.address();

@@ -1,6 +1,7 @@
 package io.quorate.transport.tcp;
 
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.ConditionEvaluationResult;
 import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -8,6 +9,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Runs the clauses that look for leaks while no other test runs. The whole contract would delay the build. */
 @Isolated
+@Tag("slow")
 final class TcpLeakTest extends TcpTransportContractTest {
     private static final Set<String> CLAUSES = Set.of(
             "closeFreesTheAddress",

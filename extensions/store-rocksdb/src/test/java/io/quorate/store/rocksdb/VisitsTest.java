@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.store.rocksdb.Visits.Visit;
 import io.quorate.testkit.TestCluster;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class VisitsTest {
     @Test
     void aRestartNeitherLosesNorRepeatsACommand() {

@@ -10,12 +10,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SQL whose effect SQLite alone would let depend on chance, on reads, or on an import. */
+@Tag("slow")
 class EqualReplicasTest extends OpenStore {
     private void assertBeforeAndAfterImport(String query, String... rows) throws IOException {
         assertThat(reads.list(String.class, query)).containsExactly(rows);

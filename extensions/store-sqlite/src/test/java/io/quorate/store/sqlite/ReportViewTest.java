@@ -7,8 +7,10 @@ import io.quorate.api.Store.View;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.nio.file.Files;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ReportViewTest extends OpenStore {
     @Test
     void aViewNeitherReadsWithoutADeletedLogNorPreventsItsRenewal() throws IOException {

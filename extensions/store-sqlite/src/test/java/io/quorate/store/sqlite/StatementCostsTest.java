@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.sqlite.ProgressHandler;
@@ -18,6 +19,7 @@ import org.sqlite.ProgressHandler;
  * The work that the store adds to a statement does not grow with the tables and rows that the statement leaves alone. SQLite
  * itself scans {@code sqlite_schema} and {@code sqlite_sequence}, so the steps of a plain connection are subtracted.
  */
+@Tag("slow")
 class StatementCostsTest {
     private static final String TENANT = """
             create table t#(id integer primary key autoincrement, up references tenant on delete cascade, a, b)

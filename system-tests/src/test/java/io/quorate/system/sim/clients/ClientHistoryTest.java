@@ -17,6 +17,7 @@ import io.quorate.testkit.sim.SimSetup;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What a remote client does when its cluster loses history, or when another cluster answers. */
+@Tag("slow")
 class ClientHistoryTest {
     enum Loss {
         RESTORE,

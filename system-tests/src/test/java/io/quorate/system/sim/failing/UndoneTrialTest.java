@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Orders of events in which a trial does not come true, and which {@link FailingSeedsTest} reaches too rarely. */
 @ParameterizedClass(name = "{0}, stored: {1}")
 @CsvSource({"omnipaxos, false", "raft, true"})
+@Tag("slow")
 class UndoneTrialTest {
     private static final SnapshotPolicy SHORT_LOG = new SnapshotPolicy(10, 1 << 20, 1, 0, 1 << 30, 12, 1 << 30);
     private static final ReplicaLimits SMALL_CACHE = new ReplicaLimits(

@@ -23,6 +23,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Migrations of an application whose commands do not fail alone. */
 @ParameterizedClass(name = "{0}, stored: {1}")
 @CsvSource({"omnipaxos, false", "omnipaxos, true", "raft, false", "raft, true"})
+@Tag("slow")
 class VersionMigrationTest {
     @Parameter(0)
     String protocol;

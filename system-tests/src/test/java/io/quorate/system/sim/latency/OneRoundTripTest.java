@@ -17,11 +17,13 @@ import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A follower that is a quorum together with its leader answers as quickly as the leader, and no read pays for that on a slow disk. */
+@Tag("slow")
 class OneRoundTripTest {
     private static final int TRIP_MILLIS = 40;
     private static final int SLOW_DISK = 50;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.system.sim.Level;
 import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.sim.MissedEpochs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * {@code ./quorate test MissedEpochsTest
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
+@Tag("slow")
 class MissedEpochsTest {
     private static final int SEEDS = Level.seeds(2, 4, 25);
     private static final long FROM = Long.getLong("quorate.seed", 1);

@@ -8,10 +8,12 @@ import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.sim.Ledger;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A follower of a busy leader gets old entries from the disk, then from the pages of the cache, then from its blocks. */
+@Tag("slow")
 class LaggingFollowerTest {
 
     private static final int COMMAND_BYTES = 16 << 10;

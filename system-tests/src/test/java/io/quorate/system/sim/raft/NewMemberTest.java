@@ -9,11 +9,13 @@ import io.quorate.spi.Admission;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The costs of a new member for the leader. */
+@Tag("slow")
 class NewMemberTest {
     private static final int COMMANDS = 100;
     private static final int BYTES = 20_000;

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.raft.MakingRaft;
 import io.quorate.testkit.sim.HandOvers;
 import io.quorate.testkit.sim.SimSetup;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Random hand-overs between Raft epochs, under load and faults. */
+@Tag("slow")
 class RaftHandOversTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 7})

@@ -10,9 +10,11 @@ import io.quorate.testkit.mutant.Mutant;
 import io.quorate.testkit.sim.HungLeader;
 import io.quorate.testkit.sim.HungLeader.Result;
 import io.quorate.testkit.sim.SimFailure;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cluster decides commands without the leader's disk, and loses none if the leader fails. */
+@Tag("slow")
 class RaftHungLeaderTest {
     private static final int SEEDS = 20;
     private static final Mutant EARLY =

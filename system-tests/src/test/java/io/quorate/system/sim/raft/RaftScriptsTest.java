@@ -7,6 +7,7 @@ import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.MembershipScripts;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
  * {@code ./quorate test RaftScriptsTest
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
+@Tag("slow")
 class RaftScriptsTest {
     private static final int SEEDS = Level.seeds(10, 25, 500);
     private static final long FROM = Long.getLong("quorate.seed", 1);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class RaftSeedsTest {
     private static final int SEEDS = Level.seeds(5, 12, 200);
     private static final long FROM = Long.getLong("quorate.seed", 1);

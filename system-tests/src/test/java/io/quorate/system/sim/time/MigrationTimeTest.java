@@ -11,11 +11,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The dates and timers of migrations, in clusters to which no client sends a command. */
+@Tag("slow")
 class MigrationTimeTest {
     static final class Diary {
         final ArrayList<Instant> dates = new ArrayList<>();

@@ -8,10 +8,12 @@ import io.quorate.testkit.core.CoreCluster;
 import io.quorate.testkit.core.Envelope;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks the exact number of protocol messages. If a number changes, the protocol has changed. */
+@Tag("slow")
 class MessageCountsTest {
     private static final int PATIENCE_TICKS = 2000;
 
