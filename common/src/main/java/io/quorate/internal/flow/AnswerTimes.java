@@ -7,7 +7,9 @@ import io.quorate.spi.support.Ticks;
  * fastest of the last three, because one stall can spoil two. All times are ticks. Not thread-safe.
  */
 public final class AnswerTimes {
+    /** Two more nodes may fill their windows meanwhile. */
     private static final int MOST_MARGIN_TICKS = Ticks.ofMillis(500);
+    /** An election takes about as long. */
     private static final int PAUSE_TICKS = Ticks.ofMillis(1_000);
 
     private long roundBegan = Long.MIN_VALUE;

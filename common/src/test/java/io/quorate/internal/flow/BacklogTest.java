@@ -76,6 +76,39 @@ class BacklogTest {
     }
 
     @Test
+    void aHeavyRequestThatFitsDoesNotMakeWayForALightOne() {
+        offer(DEADLINE - NEEDED - 10, IMPORT);
+        offer(1, Long.class);
+        run(DEADLINE - NEEDED, () -> {});
+        assertThat(refused).isEmpty();
+    }
+
+    @Test
+    void patientRequestsMakeWayForALightOneAtOnce() {
+        record Row(long due, Class<?> type) implements Backlog.Request {
+            @Override
+            public boolean isPatient() {
+                return true;
+            }
+        }
+        Backlog<Backlog.Request> mixed = new Backlog<>(DEADLINE, request -> request instanceof Row ? 1 : 0.01);
+        Call payment = new Call(DEADLINE, Long.class);
+        mixed.offer(new Row(DEADLINE, IMPORT));
+        mixed.offer(payment);
+        mixed.shed(DEADLINE - 2 * NEEDED, NEEDED, true, row -> {});
+        assertThat(mixed.stream()).containsExactly(payment);
+    }
+
+    @Test
+    void aRefusalByTheNodeEndsTheRequestsThatWouldComeJustAsLate() {
+        offer(5, IMPORT);
+        now = DEADLINE / 2;
+        offer(3, IMPORT);
+        backlog.refused(now, refused::add);
+        assertThat(refused).hasSize(5).allMatch(call -> call.due == DEADLINE);
+    }
+
+    @Test
     void anOutageEndsAnOverload() {
         run(2 * DEADLINE, () -> offer(3, IMPORT));
         backlog.shed(now, 0, false, refused::add);

@@ -33,29 +33,14 @@ class SendWindowTest {
         return sent;
     }
 
-    /** Sends the whole limit over a link, and returns the milliseconds that this takes. */
-    private long deliver(long distanceMillis, long bytesPerMilli) {
-        long bytes = Math.round(1 / limit.cost(1));
-        long millis = Math.max(distanceMillis, bytes / bytesPerMilli);
-        ticks((int) millis / 10);
-        limit.measured(bytes, 1_000 * millis);
-        return millis;
-    }
-
-    private void ticks(int count) {
-        IntStream.range(0, count).forEach(any -> window.tick());
-    }
-
     @Test
-    void aWindowGrowsWhileItIsUsedAndShrinksWhileItIsNot() {
+    void anUnknownClassBeginsWithFewCommandsAndGrowsQuickly() {
         assertThat(rounds(1, IMPORT, 0)).isEqualTo(8);
         assertThat(rounds(3, IMPORT, 0)).isGreaterThan(5_000);
-        ticks(1_000);
-        assertThat(rounds(1, IMPORT, 0)).isBetween(384, 385);
     }
 
     @Test
-    void besideLeasesOnlyADistanceWidensTheWindow() {
+    void besideLeasesADistanceAllowsMoreCommands() {
         window.besideLeases(true);
         limit.measured(0, 1_000);
         assertThat(rounds(5, IMPORT, 0)).isEqualTo(384);
@@ -72,12 +57,36 @@ class SendWindowTest {
     }
 
     @Test
-    void aRowOfSlowCommandsNarrowsTheWindowSoonButASingleOneDoesNot() {
+    void slowSyncsWidenTheWindowButOneStallDoesNot() {
+        window.besideLeases(true);
+        window.decided(2_000);
+        window.decided(1_500_000);
+        assertThat(rounds(9, IMPORT, 10_000)).isBetween(25, 26);
+        assertThat(rounds(9, PAYMENT, 0)).isEqualTo(384);
+        window.decided(300_000);
+        assertThat(rounds(9, IMPORT, 10_000)).isBetween(55, 56);
+        assertThat(rounds(9, PAYMENT, 0)).isEqualTo(15 * 384);
+    }
+
+    @Test
+    void aShortDeadlineShortensTheLog() {
+        assertThat(new SendWindow(100, 0).costOfWork(50_000)).isOne();
+    }
+
+    @Test
+    void commandsThatBecomeSlowNarrowTheWindowButASingleOneDoesNot() {
         rounds(5, IMPORT, 0);
-        window.measured(IMPORT, 1, window.costOfWork(10_000));
-        assertThat(window.size(IMPORT)).isGreaterThan(100_000);
-        IntStream.range(0, 15).forEach(any -> window.measured(IMPORT, 1, window.costOfWork(10_000)));
+        window.measured(IMPORT, 1, window.costOfWork(3_000_000));
+        assertThat(window.size(IMPORT)).isGreaterThan(1_000);
+        IntStream.range(0, 150).forEach(any -> window.measured(IMPORT, 1, window.costOfWork(10_000)));
         assertThat(window.size(IMPORT)).isLessThan(100);
+    }
+
+    @Test
+    void aBatchLeavesMostOfTheWindowToOtherSources() {
+        rounds(9, IMPORT, 1_000);
+        assertThat(window.batch(IMPORT, 0)).isEqualTo(250 / 8);
+        assertThat(window.batch(IMPORT, ByteLimit.LEAST_BYTES)).isOne();
     }
 
     @Test
@@ -86,20 +95,5 @@ class SendWindowTest {
         rounds(3, IMPORT, 2_200_000);
         assertThat(fill(IMPORT)).isOne();
         assertThat(fill(PAYMENT)).isGreaterThan(300);
-    }
-
-    @Test
-    void theQueueOnASlowLinkDoesNotCreepUp() {
-        for (int i = 0; i < 1_000; i++) {
-            assertThat(deliver(1, 5_000)).isLessThan(150);
-        }
-    }
-
-    @Test
-    void theBytesFillALongFastLinkAndThenADiskThatHasBecomeSlow() {
-        IntStream.range(0, 20).forEach(any -> deliver(200, 1_000_000));
-        assertThat(limit.cost(50 << 20)).isLessThan(1);
-        IntStream.range(0, 40).forEach(any -> deliver(600, 1_000_000));
-        assertThat(limit.cost(5 << 20)).isLessThan(1);
     }
 }

@@ -70,6 +70,8 @@ public final class Outbox implements Component {
         boolean clientsWait;
         /** True if the last frame to it said that clients of this replica wait. */
         boolean knowsOfClients;
+        /** The last index in the newest message of the protocol with entries. */
+        long lastEntry;
 
         Recipient(NodeId id) {
             this.id = id;
@@ -204,6 +206,11 @@ public final class Outbox implements Component {
         return recipient(peer).format >= format;
     }
 
+    /** Returns the index of the newest entry that the protocol has sent to a peer; 0 if there is none. */
+    public long lastEntrySentTo(NodeId peer) {
+        return recipient(peer).lastEntry;
+    }
+
     private Recipient recipient(NodeId id) {
         if (recipients.size() > MAX_NODES) {
             // Any program can invent node names. Peers get frames of the oldest format until they are heard again.
@@ -306,6 +313,10 @@ public final class Outbox implements Component {
         }
         route.frame.add(outgoing.message());
         route.isUrgent |= !outgoing.message().isDeferrable();
+        if (outgoing.channel() != Channel.RUNTIME
+                && !outgoing.message().entries().isEmpty()) {
+            route.to.lastEntry = outgoing.message().entries().last();
+        }
         return route;
     }
 

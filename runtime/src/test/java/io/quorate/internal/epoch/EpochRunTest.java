@@ -77,12 +77,7 @@ class EpochRunTest {
     private final Proposals proposals = Requests.proposals(
             N1.id(), OriginNumber.of(hello(N1)), new ReplicaLimits(true, 1_000, 1_000, 100, 1_000, 0, 0, 0), loop);
     private final Reads reads = new Reads(
-            N1.id(),
-            ReplicaLimits.DEFAULT,
-            applier,
-            new ReadTurns(applier, () -> 0, 100, () -> false),
-            leader -> false,
-            0);
+            N1.id(), ReplicaLimits.DEFAULT, applier, new ReadTurns(applier, () -> 0, 100), leader -> false, 0);
     private final ClientRequests<Texts> requests = new ClientRequests<>(
             proposals,
             reads,

@@ -24,7 +24,7 @@ class ReadsTest {
     private static final KnownLeader LED = new KnownLeader(Optional.of(N2), Ballot.of(1, 0, N2));
 
     private final Tasks applier = new Tasks();
-    private final ReadTurns turns = new ReadTurns(applier, () -> 0, 100, () -> false);
+    private final ReadTurns turns = new ReadTurns(applier, () -> 0, 100);
     private final List<Long> asked = new ArrayList<>();
     private final List<String> heard = new ArrayList<>();
     private boolean answers = true;

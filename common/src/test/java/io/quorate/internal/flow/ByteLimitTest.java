@@ -1,0 +1,81 @@
+package io.quorate.internal.flow;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Sources that always have more to send share one link. */
+class ByteLimitTest {
+    private static final int FRAME_BYTES = 8_000;
+
+    private record Frame(ByteLimit source, long sentAt, double arrivesAt) {}
+
+    private final Queue<Frame> link = new ArrayDeque<>();
+    private double freeAt;
+    private long now;
+    private long longestMillis;
+    private long deliveredBytes;
+
+    private static ByteLimit source() {
+        return new ByteLimit(ByteLimit.LEAST_BYTES, 100_000);
+    }
+
+    private void run(int millis, List<ByteLimit> sources, int distanceMillis, double bytesPerMilli) {
+        deliveredBytes = 0;
+        for (long end = now + millis; now < end; now++) {
+            while (!link.isEmpty() && link.peek().arrivesAt <= now) {
+                Frame frame = link.remove();
+                frame.source.ended(FRAME_BYTES);
+                frame.source.measured(FRAME_BYTES, 1_000 * (now - frame.sentAt));
+                longestMillis = Math.max(longestMillis, now - frame.sentAt);
+                deliveredBytes += FRAME_BYTES;
+            }
+            for (ByteLimit source : sources) {
+                if (now % 10 == 0) {
+                    source.tick();
+                }
+                while (source.room() > 0) {
+                    source.sent(FRAME_BYTES);
+                    freeAt = Math.max(freeAt, now) + FRAME_BYTES / bytesPerMilli;
+                    link.add(new Frame(source, now, freeAt + distanceMillis));
+                }
+            }
+        }
+    }
+
+    @Test
+    void fiveSourcesFillASlowLinkAndKeepItsQueueShort() {
+        run(20_000, Stream.generate(ByteLimitTest::source).limit(5).toList(), 1, 3_750);
+        assertThat(longestMillis).isLessThan(300);
+        assertThat(deliveredBytes).isGreaterThan(19_000 * 3_750);
+    }
+
+    @Test
+    void aLongFastLinkIsFullWithinAFewRoundTrips() {
+        List<ByteLimit> source = List.of(source());
+        run(9 * 200, source, 200, 50_000);
+        run(2_000, source, 200, 50_000);
+        assertThat(deliveredBytes).isGreaterThan(1_800 * 50_000);
+    }
+
+    @Test
+    void lateDeliveriesEarnNothing() {
+        ByteLimit limit = source();
+        limit.measured(0, 1_000);
+        limit.measured(1 << 20, 102_000);
+        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+    }
+
+    @Test
+    void aNewRouteBeginsWithTheLeastLimit() {
+        ByteLimit limit = source();
+        limit.measured(1 << 20, 1_000);
+        limit.reroute();
+        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
+        assertThat(limit.distanceMicros()).isZero();
+    }
+}
