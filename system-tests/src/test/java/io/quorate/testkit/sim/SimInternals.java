@@ -342,6 +342,11 @@ public final class SimInternals {
             machine.life().orElseThrow().lanes.writer().delayTasks(micros);
         }
 
+        /** Takes effect at the next start. */
+        public void limitDisk(long bytesPerSecond) {
+            machine.disk.bytesPerSecond = bytesPerSecond;
+        }
+
         public void slowProcessor(double factor) {
             machine.life().orElseThrow().lanes.applier().stretchWork(factor);
         }

@@ -212,6 +212,25 @@ class BusyButNotOverloadedTest {
         }
     }
 
+    /** The control shows why the limit beside a lease counts for the node: each client alone stays below it. */
+    @ParameterizedTest(name = "flow control: {0}")
+    @CsvSource({"true", "false"})
+    void aLeaseSurvivesTwentyImportersThatBecomeSlowOnlyWithFlowControl(boolean isOn) {
+        SimSetup setup = SimSetup.of(Quorate.with().protocol("raft"), 1);
+        try (BusyCluster cluster = new BusyCluster(setup, Shape.PLAIN, world -> world.flowControl(isOn))) {
+            Lease lease = cluster.lease(cluster.client(cluster.follower(), true), Duration.ofSeconds(10));
+            List<Client<Shop>> importers = Stream.generate(() -> cluster.client(cluster.leader(), true))
+                    .limit(20)
+                    .toList();
+            long slowFrom = cluster.sim.nowMillis() + 100;
+            Calls rows = new Calls(cluster.sim);
+            importers.forEach(importer -> rows.keepOpen(
+                    200, () -> importer.propose(new Work(cluster.sim.nowMillis() < slowFrom ? 0 : 10_000))));
+            cluster.sim.runFor(15_000);
+            assertThat(lease.held()).isEqualTo(isOn);
+        }
+    }
+
     @Test
     void aWaveOfVerySlowTimersCostsNoCommand() {
         try (BusyCluster cluster = start("omnipaxos", Shape.PLAIN)) {

@@ -20,6 +20,7 @@ import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** A serving cluster whose commands, timers and queries take virtual time on the applier of each node. */
@@ -84,6 +85,10 @@ public final class BusyCluster implements AutoCloseable {
     private long processes;
 
     public BusyCluster(SimSetup setup, Shape shape) {
+        this(setup, shape, world -> {});
+    }
+
+    BusyCluster(SimSetup setup, Shape shape, Consumer<World> prepare) {
         this.shape = shape;
         StateMachine<Shop> plain = RequestMix.register(Shop.plain(Shop.Release.FIXED, shape.isStored))
                 .command(10, Work.class)
@@ -95,6 +100,7 @@ public final class BusyCluster implements AutoCloseable {
         machine = shape.failsAlone ? plain.failingAlone() : plain;
         World world = World.of(setup, machine);
         world.slowTasks(true);
+        prepare.accept(world);
         sim = world.start();
         sim.names().forEach(node -> world.roundTrip(NodeId.of(node), shape.roundTripMillis));
         SimInternals.await(sim, () -> "all nodes serve", () -> unready().isEmpty(), 30_000);

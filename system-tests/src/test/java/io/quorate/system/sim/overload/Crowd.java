@@ -25,8 +25,10 @@ final class Crowd {
         int answered;
         int unknown;
         int refused;
+        long slowestMillis;
 
-        private void add(Request request, Outcome<?> outcome) {
+        private void add(Request request, Outcome<?> outcome, long millis) {
+            slowestMillis = Math.max(slowestMillis, millis);
             outcomes.merge(request.name() + " " + outcome.getClass().getSimpleName(), 1, Integer::sum);
             if (outcome instanceof Outcome.Decided) {
                 answered++;
@@ -40,7 +42,7 @@ final class Crowd {
 
         @Override
         public String toString() {
-            return outcomes.toString();
+            return outcomes + ", the slowest in " + slowestMillis + " ms";
         }
     }
 
@@ -65,9 +67,10 @@ final class Crowd {
 
     private int open;
 
-    Crowd(BusyCluster cluster, RequestMix mix, List<String> nodes) {
+    /** Creates callers whose number and places follow from the seed and their name. */
+    Crowd(BusyCluster cluster, String name, RequestMix mix, List<String> nodes) {
         this.cluster = cluster;
-        this.random = Randomness.of(world(cluster.sim).setup().seed(), "crowd");
+        this.random = Randomness.of(world(cluster.sim).setup().seed(), name);
         this.mix = mix;
         this.nodes = nodes;
         size = (int) random.between(1, random.any(List.of(1, 4, 20, 100)));
@@ -145,13 +148,14 @@ final class Crowd {
 
     private void attempt(Caller caller, Request request, int retriesLeft, Runnable then) {
         open++;
+        long began = cluster.sim.nowMillis();
         var unused = request.call()
                 .apply(caller.client)
                 .exceptionally(this::thrown)
                 .thenAccept(outcome -> {
                     open--;
                     if (!caller.hasLeft) {
-                        tally.add(request, outcome);
+                        tally.add(request, outcome, cluster.sim.nowMillis() - began);
                     }
                     if (outcome instanceof Outcome.Decided) {
                         then.run();

@@ -224,18 +224,23 @@ final class HeavyUser {
     private Crowd crowd(String node) {
         RequestMix mix = new RequestMix(Randomness.of(setup.seed(), "requests"));
         switch (kind) {
-            case QUERIES -> mix.queries();
-            case COMMANDS_AND_QUERIES -> mix.commands().queries();
+            case QUERIES -> mix.queries(0.7);
+            case COMMANDS_AND_QUERIES -> mix.commands().queries(0.7);
             case FAILURES -> mix.failures(shape.roundTripMillis());
             case UPLOADS -> {
                 long bytesPerSecond = 125_000L * random.any(List.of(30, 30, 50));
                 cluster.sim.traffic().limit(bytesPerSecond);
                 mix.uploads(bytesPerSecond);
+                if (random.chance(0.7) && !shape.failsAlone()) { // With verdicts, slow syncs lower the capacity.
+                    story.add(new Hardware(cluster.sim)
+                            .varyDisks(FIRST_MILLIS + MILLIS)
+                            .toString());
+                }
             }
             default -> mix.commands();
         }
         boolean isSpread = kind != Kind.QUERIES && kind != Kind.COMMANDS_AND_QUERIES && random.chance(0.6);
-        Crowd crowd = new Crowd(cluster, mix, isSpread ? cluster.sim.names() : List.of(node));
+        Crowd crowd = new Crowd(cluster, "crowd", mix, isSpread ? cluster.sim.names() : List.of(node));
         story.add(crowd.toString());
         return crowd;
     }

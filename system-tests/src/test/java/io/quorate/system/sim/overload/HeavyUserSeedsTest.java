@@ -1,6 +1,7 @@
 package io.quorate.system.sim.overload;
 
 import static io.quorate.testkit.sim.SimInternals.runSeeds;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Searches {@link HeavyUser}. Repeat one seed with {@code ./quorate test HeavyUserSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
+/** Searches {@link HeavyUser}, and its opposite, {@link OrdinaryDay}. Repeat one seed with {@code ./quorate test HeavyUserSeedsTest -Dsimulator.seeds=1 -Dquorate.seed=17}. */
 @Tag("slow")
 class HeavyUserSeedsTest {
     private static final int SEEDS = Level.seeds(3, 8, 120);
@@ -30,6 +31,24 @@ class HeavyUserSeedsTest {
                         "\n", findings.stream().filter(text -> !text.isEmpty()).toList()))
                 .as(protocol)
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void flowControlCostsNothingOnADayThatPassesWithoutIt(String protocol) {
+        ProtocolFactory factory = Quorate.with().protocol(protocol);
+        List<OrdinaryDay.Verdict> verdicts =
+                runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, OrdinaryDay::judge);
+        assertThat(verdicts).hasSize(SEEDS);
+        assertThat(verdicts.stream()
+                        .filter(OrdinaryDay.Verdict::isFalseAlarm)
+                        .map(OrdinaryDay.Verdict::story)
+                        .collect(joining("\n")))
+                .as(protocol)
+                .isEmpty();
+        assertThat(verdicts.stream().filter(OrdinaryDay.Verdict::isExcused).count())
+                .as("days that are too hard for the control run, too")
+                .isLessThanOrEqualTo(1 + SEEDS / 3);
     }
 
     @ParameterizedTest(name = "{2}")

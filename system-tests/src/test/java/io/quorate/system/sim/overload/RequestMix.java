@@ -100,9 +100,9 @@ final class RequestMix {
     }
 
     /** Adds linearizable or local queries. */
-    RequestMix queries() {
+    RequestMix queries(double linearizableChance) {
         Find find = new Find(random.any(List.of(5_000, 10_000, 20_000, 40_000)));
-        Request request = random.chance(0.7)
+        Request request = random.chance(linearizableChance)
                 ? new Request("Find", find.micros, true, client -> client.query(find))
                 : new Request("local Find", find.micros, true, client -> client.query(find, 0));
         return add(request, random.between(1, 6));
@@ -113,6 +113,11 @@ final class RequestMix {
         int bytes = random.any(List.of(8_000, 32_000, 60_000));
         story.add(bytes + " bytes at " + bytesPerSecond / 125_000 + " Mbit/s");
         return add(new Upload(0, new byte[bytes]), 2 * bytes * 1_000_000L / bytesPerSecond, 1);
+    }
+
+    /** Adds small commands that cost the state machine nothing, and of which a caller sends 2,000 in a second. */
+    RequestMix rows() {
+        return add(new Order(0), 500, 1);
     }
 
     /** Adds commands that throw, among good ones that cost nothing, also when the leader applies them again. */

@@ -84,7 +84,11 @@ class SettlingLeaderTest {
 
     private void awaitTransfer() {
         String old = leader();
-        await(sim, () -> "a successor of " + old, () -> !sim.leader().orElse(old).equals(old), RECOVERY_MILLIS);
+        await(
+                sim,
+                () -> "a successor of " + old,
+                () -> !sim.leader().orElse(old).equals(old),
+                RECOVERY_MILLIS);
     }
 
     // Leading makes a node slow
