@@ -5,6 +5,7 @@ import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
+import io.quorate.api.Consistency;
 import io.quorate.api.NodeId;
 import io.quorate.internal.setup.MemberSettings;
 import io.quorate.system.sim.autopilot.Fleet;
@@ -119,6 +120,26 @@ class SettlingLeaderTest {
         load(percent);
         sim.runFor(120_000);
         assertThat(transfers()).isLessThanOrEqualTo(2);
+    }
+
+    /** Queries take the time of the state machine, but do not show in its pace. */
+    @Test
+    @Tag("search")
+    void transfersStopIfTheQueriesFollowTheLeader() {
+        start(3, false, 0);
+        load(80);
+        new Calls(sim)
+                .every(
+                        50_000,
+                        () -> cluster.replica(sim.leader().orElse(origin))
+                                .read(
+                                        shop -> {
+                                            UnevenCluster.spend(shop, 20_000);
+                                            return 0;
+                                        },
+                                        Consistency.LOCAL));
+        sim.runFor(120_000);
+        assertThat(transfers()).isBetween(1, 3);
     }
 
     /** The first leaders hand over in the middle of a command, before any node has measured the cost of leading. */
