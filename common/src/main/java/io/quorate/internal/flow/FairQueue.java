@@ -38,10 +38,6 @@ public final class FairQueue<S extends FairQueue.Source> {
     /** Positive while the deadlines have had less than their part. */
     private double balance;
 
-    public int size() {
-        return byUse.size();
-    }
-
     public boolean isEmpty() {
         return byUse.isEmpty();
     }

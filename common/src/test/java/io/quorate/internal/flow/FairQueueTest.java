@@ -49,8 +49,9 @@ class FairQueueTest {
     void anEarlierBurstIsSoonForgotten() {
         Client former = new Client(0.1, 500);
         Client importer = new Client(0.1, 1);
-        turns(1_000, former);
-        assertThat(turns(30, former, importer, new Client(0.1, 500))).contains(former);
+        turns(1_000, importer, former);
+        assertThat(turns(200, importer, former, new Client(0.1, 0)).subList(100, 200))
+                .contains(importer);
     }
 
     @Test

@@ -74,12 +74,19 @@ class SendWindowTest {
     }
 
     @Test
-    void commandsThatBecomeSlowNarrowTheWindowButASingleOneDoesNot() {
+    void aRowOfSlowCommandsNarrowsTheWindowSoonButASingleOneDoesNot() {
+        rounds(5, IMPORT, 0);
+        window.measured(IMPORT, 1, window.costOfWork(10_000));
+        assertThat(window.size(IMPORT)).isGreaterThan(100_000);
+        IntStream.range(0, 15).forEach(any -> window.measured(IMPORT, 1, window.costOfWork(10_000)));
+        assertThat(window.size(IMPORT)).isLessThan(100);
+    }
+
+    @Test
+    void oneVerySlowCommandDoesNotOutweighManyFastOnes() {
         rounds(5, IMPORT, 0);
         window.measured(IMPORT, 1, window.costOfWork(3_000_000));
         assertThat(window.size(IMPORT)).isGreaterThan(1_000);
-        IntStream.range(0, 150).forEach(any -> window.measured(IMPORT, 1, window.costOfWork(10_000)));
-        assertThat(window.size(IMPORT)).isLessThan(100);
     }
 
     @Test

@@ -27,7 +27,9 @@ final class Receipts {
 
     /** Returns the last index that has reached this follower, or a quorum of this leader. */
     long delivered(Status status) {
-        return status.role() == Role.LEADER ? Math.max(status.decided(), byQuorum) : status.last();
+        boolean needsOthers =
+                status.role() == Role.LEADER && status.configuration().quorums().accept() > 1;
+        return needsOthers ? Math.max(status.decided(), byQuorum) : status.last();
     }
 
     /** Pings the voters, if this replica leads. A node answers each suspicion of itself, and repeats its number. */
@@ -50,11 +52,5 @@ final class Receipts {
                     .findFirst()
                     .orElse(0L);
         }
-    }
-
-    /** Forgets all answers, because a new leader may use the same indexes for other entries. */
-    void reset() {
-        received.clear();
-        byQuorum = 0;
     }
 }

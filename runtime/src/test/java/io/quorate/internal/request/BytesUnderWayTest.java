@@ -41,6 +41,7 @@ class BytesUnderWayTest {
 
     @Test
     void bytesReturnBeforeTheSyncAndTheWindowWidensAfterIt() {
+        window.decided(250_000);
         send(1, ByteLimit.LEAST_BYTES);
         assertThat(limit.room()).isZero();
         millis += 2;
@@ -75,6 +76,8 @@ class BytesUnderWayTest {
         last += ofOthers;
         millis += 300;
         turn(last, last);
+        bytes.tick();
+        turn(last, last);
         return limit.room();
     }
 
@@ -86,6 +89,15 @@ class BytesUnderWayTest {
     @Test
     void busyNodesShareThoseBytes() {
         assertThat(leastAfter(1_000, 3_000)).isBetween(80_000L, 100_000L);
+    }
+
+    @Test
+    void anIdleNodeLosesItsShareToTheBusyOnes() {
+        leastAfter(1_000, 0);
+        last += 100_000;
+        bytes.tick();
+        turn(last, last);
+        assertThat(limit.room()).isLessThan(40_000);
     }
 
     @Test

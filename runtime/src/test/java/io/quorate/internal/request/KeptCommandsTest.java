@@ -113,13 +113,14 @@ class KeptCommandsTest {
     @Test
     void slowDecisionsWidenTheWindowOfTheClient() {
         underWay.window.decided(250_000);
+        underWay.window.decided(250_000);
         apply(relay(1, 1), 1_000);
         assertThat(toldMicros).isEqualTo(500);
     }
 
     @Test
     void bytesThatHaveCrossedTheLinksStillLimitTheLog() {
-        underWay.window.bytes().least(64 << 20);
+        underWay.window.bytes().share(64 << 20, true);
         underWay.window.measured(String.class, 10_000, 0);
         for (int i = 1; i <= 250; i++) {
             relay(1, i, 60_000, DEADLINE);

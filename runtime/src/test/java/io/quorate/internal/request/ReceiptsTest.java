@@ -16,6 +16,7 @@ import io.quorate.spi.Origin;
 import io.quorate.spi.Outgoing;
 import io.quorate.spi.Status;
 import io.quorate.spi.wire.MessageCodec;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -61,6 +62,13 @@ class ReceiptsTest {
         receipts.answered(N2, 10, LEADER);
         receipts.answered(N3, 5_000_000, LEADER);
         assertThat(receipts.delivered(LEADER)).isEqualTo(2);
+    }
+
+    @Test
+    void aSingleVoterHasNoLinkToWaitFor() {
+        Configuration alone = Configuration.genesis("toy", List.of(Nodes.member("n1")));
+        Status status = new Status(Role.LEADER, Optional.of(N1), Ballot.BOTTOM, Ballot.BOTTOM, alone, 12, 2, 2);
+        assertThat(receipts.delivered(status)).isEqualTo(12);
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.quorate.system.sim.overload;
 
 import static io.quorate.testkit.sim.SimInternals.node;
+import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
+import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.coordination.Lease;
 import io.quorate.system.sim.failing.Shop;
@@ -69,6 +71,7 @@ class SlowSyncsTest {
         }
     }
 
+    @Tag("search")
     @ParameterizedTest(name = "{0}, at the {1}, {2} open commands of {3} bytes and {4} us")
     @CsvSource({
         "raft, leader, 500, 4000, 0",
@@ -99,6 +102,7 @@ class SlowSyncsTest {
         }
     }
 
+    @Tag("search")
     @ParameterizedTest(name = "{0}, at the {1}")
     @CsvSource({"raft, leader", "omnipaxos, remote follower"})
     void smallCommandsBesideAShortLeaseAreDecided(String protocol, String place) {
@@ -111,6 +115,21 @@ class SlowSyncsTest {
             cluster.sim.runFor(8_000);
             assertThat(calls.finish().losses()).isEmpty();
             assertThat(lease.held()).isTrue();
+        }
+    }
+
+    @Tag("search")
+    @ParameterizedTest(name = "{0}, at the {1}")
+    @CsvSource({"raft, leader", "omnipaxos, remote follower"})
+    void aLoadIsDecidedAgainWhenTheNearFollowerHasFailed(String protocol, String place) {
+        try (BusyCluster cluster = start(protocol)) {
+            Client<Shop> client = warmClient(cluster, place);
+            world(cluster.sim).roundTrip(NodeId.of(cluster.follower()), 150);
+            cluster.sim.crash(cluster.sim.others(cluster.leader()).get(1));
+            Upload value = new Upload(0, new byte[30_000]);
+            Calls calls = new Calls(cluster.sim).every(10_000, () -> client.propose(value));
+            cluster.sim.runFor(15_000);
+            assertThat(calls.finish().losses()).isEmpty();
         }
     }
 
@@ -134,6 +153,7 @@ class SlowSyncsTest {
         }
     }
 
+    @Tag("search")
     @ParameterizedTest(name = "{0}, at the {1}")
     @CsvSource({"raft, leader", "omnipaxos, follower"})
     void aDiskWithoutSpareBandwidthKeepsTheLogShort(String protocol, String place) {
