@@ -63,25 +63,12 @@ class ByteLimitTest {
     }
 
     @Test
-    void aPathThatHasBecomeLongerIsFilledAgain() {
+    void aFullLimitIsStuckOnlyWhileItEarnsNothing() {
         List<ByteLimit> source = List.of(source());
         run(1_000, source, 1, 5_000);
-        run(5_000, source, 200, 5_000);
-        run(5_000, source, 200, 5_000);
-        assertThat(deliveredBytes).isGreaterThan(4_500 * 5_000);
-    }
-
-    @Test
-    void besideOtherSourcesALongQueueNeverCountsAsDistance() {
-        ByteLimit limit = source();
-        limit.measured(0, 1_000);
-        limit.sent(ByteLimit.LEAST_BYTES);
-        for (int tick = 0; tick < 1_000; tick++) {
-            limit.share(ByteLimit.LEAST_BYTES, false);
-            limit.measured(0, 150_000);
-            limit.tick();
-        }
-        assertThat(limit.distanceMicros()).isEqualTo(1_000);
+        assertThat(source).noneMatch(ByteLimit::isStuck);
+        run(2_000, source, 200, 5_000);
+        assertThat(source).allMatch(ByteLimit::isStuck);
     }
 
     @Test

@@ -120,7 +120,7 @@ class KeptCommandsTest {
 
     @Test
     void bytesThatHaveCrossedTheLinksStillLimitTheLog() {
-        underWay.window.bytes().share(64 << 20, true);
+        underWay.window.bytes().least(64 << 20);
         underWay.window.measured(String.class, 10_000, 0);
         for (int i = 1; i <= 250; i++) {
             relay(1, i, 60_000, DEADLINE);

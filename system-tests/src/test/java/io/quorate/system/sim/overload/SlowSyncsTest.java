@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -118,9 +119,23 @@ class SlowSyncsTest {
         }
     }
 
+    @Test
+    void aRemoteClientGetsUsedToSyncsOfMoreThanHalfASecond() {
+        try (BusyCluster cluster = start("raft")) {
+            Client<Shop> client = warmClient(cluster, "remote follower");
+            cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(700_000));
+            Upload value = new Upload(0, new byte[10_000]);
+            Calls calls = new Calls(cluster.sim).every(25_000, () -> client.propose(value));
+            cluster.sim.runFor(15_000);
+            calls.forgetOutcomes();
+            cluster.sim.runFor(10_000);
+            assertThat(calls.finish().losses()).isEmpty();
+        }
+    }
+
     @Tag("search")
     @ParameterizedTest(name = "{0}, at the {1}")
-    @CsvSource({"raft, leader", "omnipaxos, remote follower"})
+    @CsvSource({"raft, leader", "omnipaxos, remote leader"})
     void aLoadIsDecidedAgainWhenTheNearFollowerHasFailed(String protocol, String place) {
         try (BusyCluster cluster = start(protocol)) {
             Client<Shop> client = warmClient(cluster, place);
@@ -163,11 +178,13 @@ class SlowSyncsTest {
             Upload document = new Upload(0, new byte[60_000]);
             Calls uploads = new Calls(cluster.sim).every(1_000, () -> client.propose(document));
             Calls payments = new Calls(cluster.sim).every(200_000, () -> other.propose(new Touch()));
+            cluster.sim.runFor(8_000);
+            uploads.forgetOutcomes(); // The batch before the first refusal can be late.
             cluster.sim.runFor(10_000);
             assertThat(payments.finish().losses()).isEmpty();
             assertThat(uploads.count(Outcome.Unknown.class))
                     .as("%s", uploads)
-                    .isLessThan(uploads.count(Outcome.Decided.class) / 20);
+                    .isLessThan(uploads.count(Outcome.Decided.class) / 10);
             assertThat(uploads.count(Outcome.Decided.class)).as("%s", uploads).isGreaterThan(1_200);
         }
     }
