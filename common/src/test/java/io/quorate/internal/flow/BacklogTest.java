@@ -84,6 +84,15 @@ class BacklogTest {
     }
 
     @Test
+    void aLightRequestPassesHeavyOnesBeforeTheFirstOfThemIsLate() {
+        offer(10_000, IMPORT);
+        offer(1, Long.class);
+        run(DEADLINE - 2 * NEEDED, () -> {});
+        assertThat(backlog.isEmpty()).isTrue();
+        assertThat(refused).allMatch(call -> call.type == IMPORT);
+    }
+
+    @Test
     void patientRequestsMakeWayForALightOneAtOnce() {
         record Row(long due, Class<?> type) implements Backlog.Request {
             @Override
