@@ -87,6 +87,17 @@ class BytesUnderWayTest {
     }
 
     @Test
+    void aLongLinkGetsItsBytesAfterOneRoundTrip() {
+        send(8, 1_000);
+        millis += 200;
+        turn(last, last);
+        send(1_000, 1_000);
+        bytes.tick();
+        turn(1, 1);
+        assertThat(limit.room()).isBetween(550_000L, 570_000L);
+    }
+
+    @Test
     void busyNodesShareThoseBytes() {
         assertThat(leastAfter(1_000, 3_000)).isBetween(80_000L, 100_000L);
     }
