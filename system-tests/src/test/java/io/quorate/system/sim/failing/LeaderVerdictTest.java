@@ -347,7 +347,9 @@ class LeaderVerdictTest {
         }
         throughput(cluster.replica(follower)); // The bad client has some credit.
 
-        assertThat(throughput(cluster.replica(follower))).isGreaterThan(alone / 2);
+        // One measurement varies by a tenth from seed to seed.
+        int mean = (throughput(cluster.replica(follower)) + throughput(cluster.replica(follower))) / 2;
+        assertThat(mean).isGreaterThan(alone / 2);
         assertThat(sent).anyMatch(CompletableFuture::isCompletedExceptionally);
         assertViews(sim.names(), "created", "first");
     }
