@@ -8,6 +8,7 @@ import io.quorate.internal.data.Identity;
 import io.quorate.internal.data.IdentityFormat;
 import io.quorate.internal.data.KnownStart;
 import io.quorate.internal.log.ConfigurationHistory;
+import io.quorate.internal.snapshot.LogSizeIndex;
 import io.quorate.internal.snapshot.StartSnapshot;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.Hello;
@@ -87,10 +88,13 @@ public record RecoveredState(
      * Recovers a storage for a start, which {@link #writeStart} must then record.
      *
      * @param random returns true random numbers, for this start and for the incarnation of a new storage
+     * @param size gets the sizes of the entries
      * @throws StartException if the storage belongs to another node, cannot be used, or was refused by other members
      */
-    public static RecoveredState admitted(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
-        RecoveredState state = read(settings, storage, random);
+    public static RecoveredState admitted(
+            ReplicaSettings settings, LogStorage storage, LongSupplier random, LogSizeIndex size) {
+        RecoveredState state =
+                read(settings, storage, random, Optional.of(new RecoveredEntries(settings.node(), size)));
         state.identity.refusal().ifPresent(reason -> {
             throw refusal(Subject.REFUSED, reason);
         });
@@ -119,8 +123,13 @@ public record RecoveredState(
      * Recovers a storage as {@link #admitted} does, but also a directory that other members have refused.
      */
     public static RecoveredState read(ReplicaSettings settings, LogStorage storage, LongSupplier random) {
+        return read(settings, storage, random, Optional.empty());
+    }
+
+    private static RecoveredState read(
+            ReplicaSettings settings, LogStorage storage, LongSupplier random, Optional<RecoveredEntries> entries) {
         try {
-            Recovery recovery = StorageRecovery.recover(storage);
+            Recovery recovery = StorageRecovery.recover(storage, entries);
             Optional<Identity> found = recovery.cell(Cell.IDENTITY).map(IdentityFormat::identity);
             Optional<Epoch> epoch = recovery.cell(Cell.EPOCH).map(IdentityFormat::epoch);
             found.ifPresent(identity -> checkOwner(settings, identity));

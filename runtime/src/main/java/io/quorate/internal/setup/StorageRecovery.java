@@ -8,6 +8,7 @@ import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Recovery;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Recovers a storage, unless an incompatible build of Quorate has written it. */
 public final class StorageRecovery {
@@ -20,8 +21,13 @@ public final class StorageRecovery {
      * @throws StartException if this release cannot read the identity
      */
     public static Recovery recover(LogStorage storage) throws IOException {
+        return recover(storage, Optional.empty());
+    }
+
+    /** Does the same, and may pass the entries on. */
+    static Recovery recover(LogStorage storage, Optional<RecoveredEntries> entries) throws IOException {
         storage.peekIdentity().ifPresent(StorageRecovery::check);
-        Recovery recovery = storage.recover();
+        Recovery recovery = entries.isPresent() ? storage.recover(entries.get()) : storage.recover();
         recovery.cell(Cell.IDENTITY).ifPresent(StorageRecovery::check);
         return recovery;
     }

@@ -10,10 +10,10 @@ package io.quorate.internal.state;
  *     snapshots. Large entries do not wait for it if they exceed {@code bytes} by a sixteenth
  * @param margin the number of entries before the newest snapshot that stay in the log for slightly lagging replicas
  *     ({@code margin-entries})
- * @param marginBytes the same limit in bytes of entries that this process has applied; the lower limit counts
+ * @param marginBytes the same limit in bytes of entries; the lower limit counts
  * @param maxEntries the highest number of entries that the log keeps for replicas that lag more
  *     ({@code max-log-entries})
- * @param maxBytes the same limit in bytes of entries that this process has applied ({@code max-log-bytes}; the setting
+ * @param maxBytes the same limit in bytes of entries ({@code max-log-bytes}; the setting
  *     {@code max-bytes} limits downloads)
  */
 public record SnapshotPolicy(

@@ -16,6 +16,7 @@ import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.log.FakeStorage;
 import io.quorate.internal.session.SessionBounds;
+import io.quorate.internal.snapshot.LogSizeIndex;
 import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
@@ -51,7 +52,8 @@ class RecoveredStateTest {
                 Optional.empty(),
                 MemberSettings.BY_HAND,
                 false);
-        RecoveredState state = RecoveredState.admitted(settings, storage, () -> 3);
+        RecoveredState state =
+                RecoveredState.admitted(settings, storage, () -> 3, LogSizeIndex.of(settings.snapshots()));
         state.writeStart(storage);
         return state;
     }

@@ -1,5 +1,6 @@
 package io.quorate.spi.disk;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.api.EntryKind;
@@ -8,6 +9,7 @@ import io.quorate.spi.LogWrite;
 import io.quorate.spi.Mark;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,16 @@ class TableStorageTest {
             EntryBlock entry = EntryBlock.of(EntryKind.NOOP, 1, new byte[0]);
             storage.write(new LogWrite(0, Mark.NONE, 1, List.of(entry, entry, entry), Map.of()));
         }
+    }
+
+    @Test
+    void aRecoveryShowsEachEntry() throws IOException {
+        writeThreeEntries();
+        List<Long> shown = new ArrayList<>();
+        try (TableStorage storage = new TableStorage(root, directory -> tables)) {
+            storage.recover((block, first) -> shown.add(first));
+        }
+        assertThat(shown).containsExactly(1L, 2L, 3L);
     }
 
     @Test

@@ -62,7 +62,7 @@ final class EntryReader {
             keptSegment = span.segment();
             keptOffset = span.offset();
         }
-        while (from >= keptFirst + kept.count()) { // Only with a sparse index.
+        while (from >= keptFirst + kept.count()) {
             load(state.segment(span.segment()), nextOffset);
         }
         long end = Math.min(Math.min(span.last(), to) - keptFirst + 1, kept.count());

@@ -3,11 +3,11 @@ package io.quorate.storage.file;
 import java.util.Arrays;
 
 /**
- * Finds the frame of an entry. It needs 16 bytes for each frame with entries. Frame i holds the entries from
+ * Finds the frame of an entry. It needs 16 bytes for each frame that it lists. Frame i holds the entries from
  * {@code firsts[i]} to {@code firsts[i + 1] - 1}, and the last frame up to {@link #last}. A frame may have more entries
  * on disk: later writes truncated them, or moved the beginning of the log.
  *
- * <p>A sparse index leaves out the frames that closely follow a listed one, without a truncation in between. Their
+ * <p>The index is sparse: it leaves out the frames that closely follow a listed one, without a truncation in between. Their
  * entries count as those of the listed frame, from which a reader walks to them.
  */
 final class FrameIndex {
@@ -19,7 +19,7 @@ final class FrameIndex {
     private long last;
     private boolean isCut;
 
-    /** Creates an index that lists about one frame in {@code stride} bytes; with 0, every frame. */
+    /** Creates an index that lists about one frame in {@code stride} bytes. */
     FrameIndex(int stride) {
         this.stride = stride;
     }

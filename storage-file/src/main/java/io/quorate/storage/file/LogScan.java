@@ -1,5 +1,6 @@
 package io.quorate.storage.file;
 
+import io.quorate.spi.EntryBlock;
 import io.quorate.spi.disk.Disk;
 import io.quorate.spi.disk.ForeignData;
 import io.quorate.spi.logging.ForeignText;
@@ -8,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Reads a directory from its oldest segment to its end, and changes nothing. A crash can leave an unfinished last frame
@@ -18,6 +20,7 @@ final class LogScan {
     private final Disk disk;
     private final SegmentReader reader;
     private final LogState state;
+    private final ObjLongConsumer<EntryBlock> entries;
     private final RunList runs = new RunList();
     private SegmentHeader segment;
     /** The last bytes of the newest segment. They are read before its frames, because a running replica may add more. */
@@ -29,6 +32,12 @@ final class LogScan {
     private long end;
 
     LogScan(Disk disk, SegmentReader reader, LogState state) {
+        this(disk, reader, state, (block, first) -> {});
+    }
+
+    /** Creates a scan that also shows the entries of each frame. */
+    LogScan(Disk disk, SegmentReader reader, LogState state, ObjLongConsumer<EntryBlock> entries) {
+        this.entries = entries;
         this.disk = disk;
         this.reader = reader;
         this.state = state;
@@ -215,6 +224,9 @@ final class LogScan {
         runs.keepUpTo(state.lastAfter(head.truncateFrom()));
         runs.keepBehind(head.base().index());
         runs.add(frame.block());
+        if (frame.block().count() > 0) {
+            entries.accept(frame.block(), head.first());
+        }
         state.add(head, segment, end, frame.cells());
         frames++;
         lastFrame = end;

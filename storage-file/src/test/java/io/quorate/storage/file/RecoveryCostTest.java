@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -67,6 +69,45 @@ final class RecoveryCostTest {
                     found.log().count(),
                     segments);
         }
+    }
+
+    @Test
+    void theIndexListsFewOfManySmallWrites() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk();
+        try (FileLogStorage storage = storage(disk)) {
+            storage.recover();
+            for (long index = 1; index <= 5_000; index++) {
+                storage.write(append(index, block(1)));
+                disk.forgetJournal();
+            }
+        }
+        LogState state = new LogState();
+        try (SegmentReader reader = new SegmentReader(disk)) {
+            new LogScan(disk, reader, state).run();
+        }
+        assertThat(LongStream.rangeClosed(1, 5_000).mapToObj(state.index::find).distinct())
+                .hasSizeBetween(5, 10);
+    }
+
+    @Test
+    void aRecoveryShowsTheEntriesWithoutReadingThemAgain() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk();
+        try (FileLogStorage storage = storage(disk)) {
+            storage.recover();
+            storage.write(append(1, HISTORY));
+            storage.write(append(BATCH + 1, TAIL));
+        }
+        long start = disk.bytesRead();
+        try (FileLogStorage storage = storage(disk)) {
+            storage.recover();
+        }
+        long plain = disk.bytesRead() - start;
+        Map<Long, Integer> sizes = new TreeMap<>();
+        try (FileLogStorage storage = storage(disk)) {
+            storage.recover((block, first) -> sizes.put(first, block.size()));
+        }
+        assertThat(sizes).isEqualTo(Map.of(1L, HISTORY.size(), BATCH + 1L, TAIL.size()));
+        assertThat(disk.bytesRead() - start).isEqualTo(2 * plain);
     }
 
     private static FileLogStorage storage(SimulatedDisk disk) {

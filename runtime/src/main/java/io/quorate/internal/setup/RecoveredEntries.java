@@ -1,0 +1,47 @@
+package io.quorate.internal.setup;
+
+import io.quorate.api.NodeId;
+import io.quorate.internal.snapshot.LogSizeIndex;
+import io.quorate.spi.EntryBlock;
+import io.quorate.spi.logging.GuardedLogger;
+import java.util.function.ObjLongConsumer;
+
+/** Counts the entries that the storage reads at a start, and reports the progress of a long start. */
+final class RecoveredEntries implements ObjLongConsumer<EntryBlock> {
+    private static final GuardedLogger LOG = new GuardedLogger(RecoveredEntries.class);
+
+    /** Either amount takes a few seconds. */
+    private static final long REPORT_ENTRIES = 2_000_000;
+
+    private static final long REPORT_BYTES = 512 << 20;
+
+    private final NodeId self;
+    private final LogSizeIndex size;
+    private long entries;
+    private long bytes;
+    private long reportedEntries;
+    private long reportedBytes;
+
+    RecoveredEntries(NodeId self, LogSizeIndex size) {
+        this.self = self;
+        this.size = size;
+    }
+
+    @Override
+    public void accept(EntryBlock block, long first) {
+        long last = first + block.count() - 1;
+        size.found(first, last, block.size());
+        entries += block.count();
+        bytes += block.size();
+        if (entries - reportedEntries >= REPORT_ENTRIES || bytes - reportedBytes >= REPORT_BYTES) {
+            reportedEntries = entries;
+            reportedBytes = bytes;
+            LOG.info(
+                    "{} is reading its log: {} entries ({} MiB) so far, up to index {}",
+                    self,
+                    entries,
+                    bytes >> 20,
+                    last);
+        }
+    }
+}
