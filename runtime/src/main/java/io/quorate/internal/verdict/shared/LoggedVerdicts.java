@@ -19,6 +19,7 @@ import io.quorate.spi.ProposalId;
 import io.quorate.spi.disk.FileErrors;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -40,13 +40,16 @@ public final class LoggedVerdicts implements LogListener {
     /** A start also reads some entries that are applied already, for {@link #seemsMarked}. */
     private static final int EARLIER = 16;
 
+    /** An applier that catches up may be millions of entries behind the log, so older successes are summarized. */
+    private static final int MOST_SUCCESSES = 1_000;
+
     /** The first verdict on each entry, by the index of that entry and by its own. */
     private final TreeMap<Long, Logged> bySubject = new TreeMap<>();
 
     private final TreeMap<Long, Logged> byPosition = new TreeMap<>();
 
-    /** The successes that count. Unlike failures, they are not needed in a replay. */
-    private final Queue<Logged> successes = new ArrayDeque<>();
+    /** The successes in the order of the log. Unlike failures, they are not needed in a replay. */
+    private final Deque<Logged> successes = new ArrayDeque<>();
 
     private final TreeMap<Long, Refusal> refusals = new TreeMap<>();
 
@@ -136,6 +139,9 @@ public final class LoggedVerdicts implements LogListener {
             bySubject.put(verdict.index(), logged);
             byPosition.put(index, logged);
             changes(verdict);
+            if (verdict.failure().isEmpty()) {
+                noteSuccess(logged);
+            }
         } else if (entry instanceof Refusal refusal) {
             refusals.put(index, refusal);
             changedFrom = Math.min(changedFrom, refusal.first());
@@ -146,6 +152,34 @@ public final class LoggedVerdicts implements LogListener {
             noteCommand(index, block, position, Run.OF_LEADER);
         } else if (entry instanceof SystemEntry.Due) {
             noteCommand(index, block, position, Run.OF_LEADER);
+        }
+    }
+
+    /**
+     * After the marker, a verdict covers all earlier entries, and a leader appends one only when the previous one is decided. The
+     * newer successes therefore replace an old one, and its entries need no callers because nobody will try them.
+     */
+    private void noteSuccess(Logged logged) {
+        successes.add(logged);
+        if (successes.size() <= MOST_SUCCESSES) {
+            return;
+        }
+        Logged oldest = successes.remove();
+        long marker = firstMarker() < Long.MAX_VALUE ? firstMarker() : 0;
+        if (oldest.verdict.index() > marker) {
+            forget(oldest);
+            joinRuns(marker, oldest.verdict.index());
+        }
+    }
+
+    private void joinRuns(long after, long last) {
+        NavigableMap<Long, Run> covered = runs.subMap(after, false, last, true);
+        if (!covered.isEmpty() && covered.lastEntry().getValue().last <= last) {
+            long first = covered.firstKey();
+            Run joined = new Run(covered.get(first).origin, Run.OF_LEADER);
+            joined.last = covered.lastEntry().getValue().last;
+            covered.clear();
+            runs.put(first, joined);
         }
     }
 
@@ -175,6 +209,7 @@ public final class LoggedVerdicts implements LogListener {
         byPosition.tailMap(from).values().forEach(logged -> changes(logged.verdict));
         refusals.tailMap(from).values().forEach(refusal -> changedFrom = Math.min(changedFrom, refusal.first()));
         forget(byPosition.tailMap(from));
+        successes.removeIf(logged -> logged.position >= from);
         refusals.tailMap(from).clear();
         solitary.tailMap(from).clear();
         runs.tailMap(from).clear();
@@ -190,22 +225,23 @@ public final class LoggedVerdicts implements LogListener {
         some.clear();
     }
 
-    /** Notes the entry before the log, the last applied one, and the last one in which a verdict counts. */
+    private void forget(Logged logged) {
+        byPosition.remove(logged.position, logged);
+        bySubject.remove(logged.verdict.index(), logged);
+    }
+
+    /** Notes the last entry that no replay needs, the last applied one, and the last one in which a verdict counts. */
     public void progress(long base, long applied, long newHeld) {
         for (Long next = byPosition.higherKey(held);
                 next != null && next <= newHeld;
                 next = byPosition.higherKey(next)) {
-            Logged logged = byPosition.get(next);
-            judged = Math.max(judged, logged.verdict.index());
-            if (logged.verdict.failure().isEmpty()) {
-                successes.add(logged);
-            }
+            judged = Math.max(judged, byPosition.get(next).verdict.index());
         }
         held = Math.max(held, newHeld);
-        while (!successes.isEmpty() && successes.peek().verdict.index() <= applied) {
-            Logged passed = successes.remove();
-            byPosition.remove(passed.position, passed);
-            bySubject.remove(passed.verdict.index(), passed);
+        while (!successes.isEmpty()
+                && successes.peek().position <= held
+                && successes.peek().verdict.index() <= applied) {
+            forget(successes.remove());
         }
         if (!byPosition.isEmpty() && byPosition.firstKey() <= base) {
             forget(byPosition.headMap(base, true));
