@@ -99,7 +99,7 @@ final class EntrySearch {
 
     /** Returns true if it has stopped at a match beyond the count. */
     private boolean search(DescribedLog log, Shape types, EntryPrinter printer) throws IOException {
-        while (log.next() && log.date().filter(selection::endsBefore).isEmpty()) {
+        while (log.next() && !isBeyondEnd(log)) {
             index = log.index();
             if (index < selection.from
                     || log.date().filter(selection::beginsAfter).isPresent()) {
@@ -114,6 +114,11 @@ final class EntrySearch {
             }
         }
         return false;
+    }
+
+    private boolean isBeyondEnd(DescribedLog log) {
+        return selection.endsBefore(log.index())
+                || log.date().filter(selection::endsBefore).isPresent();
     }
 
     private boolean skipUndated(DescribedLog log, Map<String, Object> fields) {

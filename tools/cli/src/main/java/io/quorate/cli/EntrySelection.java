@@ -1,5 +1,6 @@
 package io.quorate.cli;
 
+import io.quorate.internal.recovery.RestorePoint;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +28,10 @@ final class EntrySelection {
 
     @Option(
             names = "--until",
-            paramLabel = "TIME",
-            converter = TimeConverter.class,
-            description = "Only entries of this date or earlier. Implies --details.")
-    private Instant until;
+            paramLabel = "INDEX|TIME",
+            converter = PointConverter.class,
+            description = "Only entries up to this index, or of this date or earlier. Implies --details.")
+    private RestorePoint until;
 
     @Option(
             names = "--command",
@@ -39,16 +40,17 @@ final class EntrySelection {
     private String command;
 
     boolean hasDetails() {
-        return details || needsDate() || command != null;
+        return details || since != null || until != null || command != null;
     }
 
     boolean needsDate() {
-        return since != null || until != null;
+        return since != null || (until != null && until.index() == Long.MAX_VALUE);
     }
 
     /** Refuses a selection that nothing can match, because an empty answer would hide the mistake. */
     void check(List<String> commands) {
         UsageException.check(since == null || !endsBefore(since), "--since is later than --until. Exchange them");
+        UsageException.check(!endsBefore(from), "--from is higher than --until. Exchange them");
         UsageException.check(
                 command == null || commands.contains(command),
                 "the storage remembers no command '" + command + "'. "
@@ -62,7 +64,11 @@ final class EntrySelection {
     }
 
     boolean endsBefore(Instant date) {
-        return until != null && until.isBefore(date);
+        return until != null && until.date().isBefore(date);
+    }
+
+    boolean endsBefore(long index) {
+        return until != null && until.index() < index;
     }
 
     boolean includes(Map<String, Object> fields) {

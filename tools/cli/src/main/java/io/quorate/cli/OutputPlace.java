@@ -14,6 +14,11 @@ record OutputPlace(ReplicaBuilder builder) {
         UsageException.check(
                 !Files.isDirectory(file),
                 file + " is a directory; name a file, for instance " + file.resolve("quorate.backup"));
+        UsageException.check(
+                !file.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file)),
+                "cannot write to " + file
+                        + ": pipes, devices and the standard output are not supported. Name a file, and"
+                        + " pass it on when the command has ended");
         Path directory = file.toAbsolutePath().getParent();
         UsageException.check(
                 Files.isDirectory(directory),

@@ -128,10 +128,26 @@ class LogDetailsTest {
                         "4 - switch version=2",
                         "8 - unknown");
         assertThat(run(log(), "--until=2100-01-01T00:00Z").err()).contains("date is unknown: 2");
+        assertThat(run(log(), "--until=4").out()).contains("4 - switch").doesNotContain("8 - unknown");
+        assertThat(run(log(), "--from=5", "--until=4").err()).contains("--from is higher than --until");
+    }
+
+    @Test
+    void aTimeMayHaveAnyUnambiguousForm() {
+        assertThat(List.of(
+                        "2026-03-01T14:30:00Z",
+                        "2026-03-01T15:30:00+0100",
+                        "2026-03-01 15:30:00+01",
+                        "2026-03-01 15:30:00.000 +01:00",
+                        "2026-03-01T09:00:00,000000000-05:30",
+                        "2026-03-01 14:30 UTC"))
+                .extracting(new TimeConverter()::convert)
+                .containsOnly(Instant.parse("2026-03-01T14:30:00Z"));
     }
 
     @Test
     void aTimeNeedsAnOffset() {
+        assertThat(run(log(), "--until=2026-03-01 14:30:00").err()).contains("is not a time with an offset");
         Run run = run(log(), "--since=2026-03-01T14:30:00");
         assertThat(run.exit()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(run.err()).contains("is not a time with an offset");

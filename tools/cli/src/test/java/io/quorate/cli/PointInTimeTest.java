@@ -169,6 +169,19 @@ class PointInTimeTest {
     }
 
     @Test
+    void theSettingsOfTheCopyAreCheckedBeforeTheLogIsRead() throws IOException {
+        Path shop = file("shop", "");
+        startAndBackUp(shop).close();
+        Path unread = directory.resolve("missing.conf");
+        assertThat(restore(ExitCode.UNUSABLE, unread, 9, file("shop", ""))).contains("needs another name");
+        assertThat(restore(ExitCode.UNUSABLE, unread, 9, file("copy", "members.n2 = \"127.0.0.1:1\"")))
+                .contains("makes a single node");
+        Path inProduction =
+                file("copy", "storage-file.directory = \"" + shop.toString().replace('\\', '/') + ".data\"");
+        assertThat(restore(ExitCode.UNUSABLE, unread, 9, inProduction)).contains("belongs to node n1 of cluster shop");
+    }
+
+    @Test
     void aTimeIsRefusedWhileMoreEntriesMayHaveIt() throws IOException {
         Path shop = file("shop", "");
         Path copy = file("copy", "");

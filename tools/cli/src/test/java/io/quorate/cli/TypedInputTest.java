@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.testkit.FreePorts;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -12,6 +13,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -90,6 +92,15 @@ class TypedInputTest {
         assertThat(run(2, "restore", directory, "--inspect", "--json")).contains("is a directory", "unusable");
         assertThat(run(1, "restore", Files.writeString(file, "quorate backup\n"), "--inspect"))
                 .contains("is damaged");
+    }
+
+    @Test
+    void aBackupGoesNeitherToTheStandardOutputNorToADevice() {
+        Linux.assume("the device /dev/null");
+        for (String place : List.of("-", "/dev/null")) {
+            assertThat(run(2, "admin", "--connect", FreePorts.address(), "backup", "--force", place))
+                    .contains("pipes, devices and the standard output are not supported");
+        }
     }
 
     @Test
