@@ -40,8 +40,10 @@ public final class LoggedVerdicts implements LogListener {
     /** A start also reads some entries that are applied already, for {@link #seemsMarked}. */
     private static final int EARLIER = 16;
 
-    /** An applier that catches up may be millions of entries behind the log, so older successes are summarized. */
+    /** An applier that catches up may be millions of entries behind the log, so only the newest successes and callers stay. */
     private static final int MOST_SUCCESSES = 1_000;
+
+    private static final int MOST_RUNS = 50_000;
 
     /** The first verdict on each entry, by the index of that entry and by its own. */
     private final TreeMap<Long, Logged> bySubject = new TreeMap<>();
@@ -66,6 +68,7 @@ public final class LoggedVerdicts implements LogListener {
 
     private Set<Long> skipped = Set.of();
     private long judged;
+    private long unneeded;
     private long changedFrom = Long.MAX_VALUE;
 
     private record Logged(long position, Verdict verdict) {}
@@ -155,31 +158,30 @@ public final class LoggedVerdicts implements LogListener {
         }
     }
 
-    /**
-     * After the marker, a verdict covers all earlier entries, and a leader appends one only when the previous one is decided. The
-     * newer successes therefore replace an old one, and its entries need no callers because nobody will try them.
-     */
+    /** After the marker, a verdict covers all earlier entries, and a leader appends one only when the previous one is decided. */
     private void noteSuccess(Logged logged) {
         successes.add(logged);
-        if (successes.size() <= MOST_SUCCESSES) {
-            return;
-        }
-        Logged oldest = successes.remove();
-        long marker = firstMarker() < Long.MAX_VALUE ? firstMarker() : 0;
-        if (oldest.verdict.index() > marker) {
-            forget(oldest);
-            joinRuns(marker, oldest.verdict.index());
+        if (successes.size() > MOST_SUCCESSES) {
+            Logged oldest = successes.remove();
+            if (oldest.verdict.index() > unappliedMarker()) {
+                forget(oldest);
+            }
         }
     }
 
-    private void joinRuns(long after, long last) {
-        NavigableMap<Long, Run> covered = runs.subMap(after, false, last, true);
-        if (!covered.isEmpty() && covered.lastEntry().getValue().last <= last) {
-            long first = covered.firstKey();
-            Run joined = new Run(covered.get(first).origin, Run.OF_LEADER);
-            joined.last = covered.lastEntry().getValue().last;
-            covered.clear();
-            runs.put(first, joined);
+    private long unappliedMarker() {
+        return firstMarker() < Long.MAX_VALUE ? firstMarker() : 0;
+    }
+
+    /** Only the entries that a leader may still try need their callers, and those are at the end of the log. */
+    private void joinOldestRuns() {
+        Map.Entry<Long, Run> first = runs.higherEntry(unappliedMarker());
+        Map.Entry<Long, Run> second = first == null ? null : runs.higherEntry(first.getKey());
+        if (second != null) {
+            Run joined = new Run(first.getValue().origin, Run.OF_LEADER);
+            joined.last = second.getValue().last;
+            runs.remove(second.getKey());
+            runs.put(first.getKey(), joined);
         }
     }
 
@@ -191,6 +193,9 @@ public final class LoggedVerdicts implements LogListener {
         Run run = newest.orElse(null);
         boolean hasOrigin = run != null && block.isOf(position, run.origin);
         if (!hasOrigin || run.session != session || run.last != index - 1 || runs.isEmpty()) {
+            if (runs.size() >= MOST_RUNS) {
+                joinOldestRuns();
+            }
             run = new Run(hasOrigin ? run.origin : originOf(block, position), session);
             runs.put(index, run);
             newest = Optional.of(run);
@@ -230,7 +235,7 @@ public final class LoggedVerdicts implements LogListener {
         bySubject.remove(logged.verdict.index(), logged);
     }
 
-    /** Notes the last entry that no replay needs, the last applied one, and the last one in which a verdict counts. */
+    /** Notes the entry before the log, the last applied one, and the last one in which a verdict counts. */
     public void progress(long base, long applied, long newHeld) {
         for (Long next = byPosition.higherKey(held);
                 next != null && next <= newHeld;
@@ -250,6 +255,21 @@ public final class LoggedVerdicts implements LogListener {
         forgetUpTo(solitary, applied);
         while (!runs.isEmpty() && runs.get(runs.firstKey()).last <= applied) {
             runs.pollFirstEntry();
+        }
+    }
+
+    /**
+     * Forgets the failures and refusals that no replay needs, because the log may be kept for months. Those before the marker stay,
+     * since a replica that lags there would be told of a success.
+     */
+    public void replaysAfter(long index, long marker) {
+        long from = Math.max(marker, unneeded);
+        if (index > from) {
+            unneeded = index;
+            List.copyOf(byPosition.subMap(from, false, index, true).values()).stream()
+                    .filter(logged -> logged.verdict.index() > marker)
+                    .forEach(this::forget);
+            forgetUpTo(refusals, index);
         }
     }
 

@@ -110,28 +110,48 @@ class LoggedVerdictsTest {
     @Test
     void anApplierFarBehindTheLogKeepsEveryFailureButOnlyTheRecentSuccessesAndCallers() {
         append(4, FAILURE.encode());
-        for (long index = 5; index < 20_000; index += 2) {
+        for (long index = 5; index < 200_000; index += 2) {
             log.append(index, Blocks.commands("n1", 1, index, "d"));
             append(index + 1, Verdict.applied(index).encode());
         }
-        log.progress(0, 0, 19_999);
-        assertThat(log.rulings(1, 20_000).verdicts()).hasSize(1_000).containsEntry(2L, FAILURE);
-        assertThat(log.callers(1, 20_000)).containsEntry(Caller.of(N1), 1_000L);
-        assertThat(log.judged()).isEqualTo(19_997);
+        log.progress(0, 0, 199_999);
+        assertThat(log.rulings(1, 200_000).verdicts()).hasSize(1_000).containsEntry(2L, FAILURE);
+        assertThat(log.callers(1, 200_000)).containsEntry(Caller.of(N1), 49_999L);
+        assertThat(log.judged()).isEqualTo(199_997);
         assertThat(log.firstCommandAfter(0)).isEqualTo(1);
-        assertThat(log.firstCommandAfter(log.judged())).isEqualTo(19_999);
+        assertThat(log.firstCommandAfter(log.judged())).isEqualTo(199_999);
     }
 
     @Test
     void successesAndCallersBeforeTheMarkerStayUntilTheyAreApplied() {
         append(4, Verdict.applied(3).encode());
         append(5, new byte[] {SystemEntry.MARKER});
-        for (long index = 6; index < 20_000; index += 2) {
+        for (long index = 6; index < 200_000; index += 2) {
             log.append(index, Blocks.commands("n2", 1, index, "d"));
             append(index + 1, Verdict.applied(index).encode());
         }
         assertThat(log.has(3)).isTrue();
         assertThat(log.callers(1, 3)).isEqualTo(Map.of(Caller.of(N1), 3L));
+    }
+
+    @ParameterizedTest
+    @MethodSource("rulings")
+    void afterTheMarkerAFailureOrRefusalStaysOnlyUntilASnapshotCoversIt(byte[] ruling) {
+        append(4, ruling);
+        log.progress(0, 4, 4);
+        log.replaysAfter(3, 1);
+        assertThat(log.rulings(2, 2)).isNotEqualTo(Rulings.NONE);
+
+        log.replaysAfter(4, 1);
+        assertThat(log.rulings(2, 2)).isEqualTo(Rulings.NONE);
+    }
+
+    @Test
+    void aFailureBeforeTheMarkerOutlastsASnapshot() {
+        append(4, FAILURE.encode());
+        log.progress(0, 4, 4);
+        log.replaysAfter(4, 3);
+        assertThat(log.hasFailed(2)).isTrue();
     }
 
     @Test
