@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /** Keeps a node from starting empty while the setting {@code directory} of any storage leads to data. */
@@ -97,7 +98,15 @@ final class EarlierStorage {
     private record Guarded(LogStorage storage, String reason) implements LogStorage {
         @Override
         public Recovery recover() throws IOException {
-            Recovery found = storage.recover();
+            return unlessNew(storage.recover());
+        }
+
+        @Override
+        public Recovery recover(ObjLongConsumer<EntryBlock> entries) throws IOException {
+            return unlessNew(storage.recover(entries));
+        }
+
+        private Recovery unlessNew(Recovery found) throws IOException {
             if (found.cells().isEmpty()) {
                 throw new IOException(reason);
             }

@@ -3,7 +3,10 @@ package io.quorate.internal.setup;
 import io.quorate.api.NodeId;
 import io.quorate.internal.snapshot.LogSizeIndex;
 import io.quorate.spi.EntryBlock;
+import io.quorate.spi.LogStorage;
+import io.quorate.spi.Recovery;
 import io.quorate.spi.logging.GuardedLogger;
+import java.io.IOException;
 import java.util.function.ObjLongConsumer;
 
 /** Counts the entries that the storage reads at a start, and reports the progress of a long start. */
@@ -15,6 +18,8 @@ final class RecoveredEntries implements ObjLongConsumer<EntryBlock> {
 
     private static final long REPORT_BYTES = 512 << 20;
 
+    private static final int READ_BYTES = 1 << 20;
+
     private final NodeId self;
     private final LogSizeIndex size;
     private long entries;
@@ -25,6 +30,17 @@ final class RecoveredEntries implements ObjLongConsumer<EntryBlock> {
     RecoveredEntries(NodeId self, LogSizeIndex size) {
         this.self = self;
         this.size = size;
+    }
+
+    /** Reads the whole log of a storage whose recovery has shown no entries. */
+    void readUnlessShown(LogStorage storage, Recovery found) throws IOException {
+        if (entries == 0) {
+            for (long next = found.base().index() + 1; next <= found.log().last(); ) {
+                EntryBlock block = storage.read(next, found.log().last(), READ_BYTES);
+                accept(block, next);
+                next += block.count();
+            }
+        }
     }
 
     @Override

@@ -27,12 +27,18 @@ public final class StorageRecovery {
     /** Does the same, and may pass the entries on. */
     static Recovery recover(LogStorage storage, Optional<RecoveredEntries> entries) throws IOException {
         storage.peekIdentity().ifPresent(StorageRecovery::check);
-        Recovery recovery = entries.isPresent() ? storage.recover(entries.get()) : storage.recover();
+        // A mock that was written for an earlier release answers the newer method with null.
+        Recovery shown = entries.isPresent() ? storage.recover(entries.get()) : null;
+        Recovery recovery = shown == null ? storage.recover() : shown;
         recovery.cell(Cell.IDENTITY).ifPresent(StorageRecovery::check);
+        if (entries.isPresent()) {
+            entries.get().readUnlessShown(storage, recovery);
+        }
         return recovery;
     }
 
-    private static void check(byte[] identity) {
+    /** Throws a {@link StartException} if this release cannot read an identity. */
+    public static void check(byte[] identity) {
         if (IdentityFormat.predatesFirstRelease(identity)) {
             throw new StartException(
                     Subject.STORAGE,

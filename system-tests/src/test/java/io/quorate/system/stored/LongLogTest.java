@@ -87,9 +87,8 @@ class LongLogTest {
 
     /** Hides the methods that came with 0.6.0, as a plugin of an earlier release does. */
     private static LogStorage ofEarlierRelease(LogStorage real) {
-        InvocationHandler handler = (proxy, method, values) -> method.getName().equals("recover") && values != null
-                ? InvocationHandler.invokeDefault(proxy, method, values)
-                : method.invoke(real, values);
+        InvocationHandler handler = (proxy, method, values) ->
+                method.getName().equals("recover") ? real.recover() : method.invoke(real, values);
         return (LogStorage)
                 Proxy.newProxyInstance(LogStorage.class.getClassLoader(), new Class<?>[] {LogStorage.class}, handler);
     }

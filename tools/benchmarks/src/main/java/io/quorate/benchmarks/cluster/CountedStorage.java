@@ -8,6 +8,7 @@ import io.quorate.spi.SnapshotStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.ObjLongConsumer;
 
 /**
  * Forwards all calls to another storage, and counts its writes. By the storage's contract, each write is one write call
@@ -34,6 +35,11 @@ public class CountedStorage implements LogStorage {
     @Override
     public Recovery recover() throws IOException {
         return storage.recover();
+    }
+
+    @Override
+    public Recovery recover(ObjLongConsumer<EntryBlock> entries) throws IOException {
+        return storage.recover(entries);
     }
 
     @Override
