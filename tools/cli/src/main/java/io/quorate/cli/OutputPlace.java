@@ -6,16 +6,21 @@ import io.quorate.spi.plugin.StorageInspector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Checks the place of a new file before a command does any work. */
 record OutputPlace(ReplicaBuilder builder) {
+    /** These names look like regular files if the shell has redirected the stream to one. */
+    private static final Pattern STREAMS = Pattern.compile("-|/dev/std(in|out|err)|(/dev|/proc/[^/]+)/fd/\\d+");
+
     void checkFile(Path file) {
         UsageException.check(
                 !Files.isDirectory(file),
                 file + " is a directory; name a file, for instance " + file.resolve("quorate.backup"));
         UsageException.check(
-                !file.toString().equals("-") && (Files.isRegularFile(file) || !Files.exists(file)),
+                !STREAMS.matcher(file.normalize().toString()).matches()
+                        && (Files.isRegularFile(file) || !Files.exists(file)),
                 "cannot write to " + file
                         + ": pipes, devices and the standard output are not supported. Name a file, and"
                         + " pass it on when the command has ended");

@@ -97,7 +97,7 @@ class TypedInputTest {
     @Test
     void aBackupGoesNeitherToTheStandardOutputNorToADevice() {
         Linux.assume("the device /dev/null");
-        for (String place : List.of("-", "/dev/null")) {
+        for (String place : List.of("-", "/dev/null", "/dev/stdout", "/dev/fd/99")) {
             assertThat(run(2, "admin", "--connect", FreePorts.address(), "backup", "--force", place))
                     .contains("pipes, devices and the standard output are not supported");
         }
