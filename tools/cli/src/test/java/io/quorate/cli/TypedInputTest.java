@@ -95,6 +95,13 @@ class TypedInputTest {
     }
 
     @Test
+    void aSimulationLogsItsPlannedHaltsOnlyWhenDebugging() {
+        assertThat(Main.logLevel(List.of("sim", "--seeds", "3"))).isEqualTo("OFF");
+        assertThat(Main.logLevel(List.of("sim", "--debug"))).isEqualTo("DEBUG");
+        assertThat(Main.logLevel(List.of("admin", "status"))).isEqualTo("ERROR");
+    }
+
+    @Test
     void aBackupGoesNeitherToTheStandardOutputNorToADevice() {
         Linux.assume("the device /dev/null");
         for (String place : List.of("-", "/dev/null", "/dev/stdout", "/dev/fd/99")) {
