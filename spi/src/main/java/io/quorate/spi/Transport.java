@@ -66,6 +66,8 @@ public interface Transport extends AutoCloseable {
 
     /**
      * Sets the peers to which this node stays connected. A lost connection is opened again after growing pauses.
+     * If a pause can exceed two seconds, name its limit {@code redial-max} in the section of your plugin: a node that keeps its
+     * log in memory listens for that long before it forms a cluster.
      *
      * @param peers the address of each node, {@code host:port}; replaces the previous peers
      */

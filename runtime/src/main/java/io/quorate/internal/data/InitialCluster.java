@@ -19,6 +19,7 @@ import java.util.UUID;
  * @param quorums the sizes of the quorums
  * @param mayExist false if no earlier cluster of these nodes can exist, which only the simulator knows
  * @param forgets true if the storage of the node is new at each start
+ * @param redialTicks for such a node, the longest pause between two attempts of its transport to connect; 0 if no setting gives it
  */
 public record InitialCluster(
         String cluster,
@@ -26,11 +27,12 @@ public record InitialCluster(
         SortedMap<NodeId, String> members,
         Quorums quorums,
         boolean mayExist,
-        boolean forgets) {
+        boolean forgets,
+        int redialTicks) {
     /** Creates the settings of a node with a disk. */
     public InitialCluster(
             String cluster, String protocol, SortedMap<NodeId, String> members, Quorums quorums, boolean mayExist) {
-        this(cluster, protocol, members, quorums, mayExist, false);
+        this(cluster, protocol, members, quorums, mayExist, false, 0);
     }
 
     /** Creates the settings of a node that cannot know if the cluster exists. */
@@ -44,8 +46,8 @@ public record InitialCluster(
     }
 
     /** Returns these settings for a node whose storage is new at each start. */
-    public InitialCluster forgetting() {
-        return new InitialCluster(cluster, protocol, members, quorums, mayExist, true);
+    public InitialCluster forgetting(int longestRedialTicks) {
+        return new InitialCluster(cluster, protocol, members, quorums, mayExist, true, longestRedialTicks);
     }
 
     /**

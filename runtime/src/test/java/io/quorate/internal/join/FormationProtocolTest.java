@@ -9,11 +9,13 @@ import io.quorate.internal.data.InitialCluster;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Hello;
 import io.quorate.spi.support.Ticks;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +118,46 @@ class FormationProtocolTest {
             n1.tick();
         }
         assertThat(n1.formed()).isPresent();
+    }
+
+    /** Returns the milliseconds until n1 forms a cluster, while some nodes keep saying that they are empty; at most a minute. */
+    private static int millisUntilFormed(FormationProtocol n1, InitialCluster plan, String... empty) {
+        int ticks = 0;
+        for (; n1.formed().isEmpty() && ticks < Ticks.ofMillis(60_000); ticks++) {
+            Stream.of(empty).forEach(node -> blank(n1, node, plan));
+            n1.tick();
+        }
+        return ticks * Ticks.MILLIS;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 3500", "1000, 3500", "10000, 11500"})
+    void aFounderWithoutADiskListensForLongerThanAMemberPauses(int redialMillis, int listeningMillis) {
+        InitialCluster plan = plan("raft", "n1", "n2").forgetting(Ticks.ofMillis(redialMillis));
+        assertThat(millisUntilFormed(forming("n1", plan), plan, "n2")).isEqualTo(listeningMillis);
+    }
+
+    @Test
+    void aTransportOverStreamsPausesNoLongerThanAFounderAssumes() throws ReflectiveOperationException {
+        Field pause = Class.forName("io.quorate.spi.stream.PeerStream").getDeclaredField("LONGEST_PAUSE_MILLIS");
+        pause.setAccessible(true);
+        assertThat(Ticks.ofMillis(pause.getLong(null))).isLessThanOrEqualTo(SecondCluster.GUARD_TICKS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 3500", "false, 60000"})
+    void onlyNodesWithoutDisksForgetAClusterAndOnlyOnceAllItsMembersAreEmpty(boolean forgets, int millis) {
+        InitialCluster three = plan("raft", "n1", "n2", "n3");
+        Configuration earlier = three.genesis(Map.of(
+                NodeId.of("n1"), new UUID(9, 1), NodeId.of("n2"), new UUID(9, 2), NodeId.of("n3"), new UUID(9, 3)));
+        InitialCluster plan = forgets ? plan("raft", "n1", "n2").forgetting(0) : plan("raft", "n1", "n2");
+        FormationProtocol n1 = forming("n1", plan);
+        n1.genesis(earlier);
+        n1.leftOut(earlier);
+        assertThat(millisUntilFormed(n1, plan, "n2")).as("n3 is silent").isEqualTo(60_000);
+        assertThat(n1.waitsFor().contains("while [n3] may still have data")).isEqualTo(forgets);
+
+        assertThat(millisUntilFormed(n1, plan, "n2", "n3")).isEqualTo(millis);
     }
 
     @Test

@@ -130,10 +130,8 @@ final class StorageInMemoryTest extends StorageCluster {
             assertThat(nodes.get(3).propose(new Add()).join()).isNotInstanceOf(Outcome.Decided.class);
             saveTheStateAsAdvised(3);
             start(3, MEMORY);
-            awaitAdvice(3, "stop all nodes");
 
-            stopAll();
-            startThree(chosen);
+            awaitService();
             assertThat(behind).succeedsWithin(PATIENCE).isEqualTo(0L);
             assertThat(client.propose(new Add()).join().orThrow()).isEqualTo(1);
         }
@@ -154,6 +152,32 @@ final class StorageInMemoryTest extends StorageCluster {
                 .join();
         awaitService();
         start(1, "storage = memory");
+        awaitAdvice(1, "--replace n1");
+        assertThat(nodes.get(1).status().configuration()).isEmpty();
+    }
+
+    /** The first member restarts while the others are in their longest pause, and they have a majority without it. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"transport = grpc", "transport = tcp", "transport-tcp { redial-min = 12s, redial-max = 12s }"})
+    @Tag("search")
+    void aFounderListensForLongerThanTheTransportPauses(String transport) {
+        String settings = "storage = memory, " + transport;
+        firstMembers = 1;
+        List.of(1, 2, 3).forEach(node -> start(node, settings));
+        awaitWaitingNodes(1, 2);
+        Replica<Sum> first = nodes.get(1);
+        await().atMost(PATIENCE).until(() -> first.status().canServe());
+        first.reconfigure(first.status().configuration().orElseThrow().withVoters("n1", "n2", "n3"))
+                .result()
+                .toCompletableFuture()
+                .join();
+        awaitService();
+        stop(1);
+        await().atMost(PATIENCE).until(() -> nodes.get(2).propose(new Add()).join() instanceof Outcome.Decided);
+
+        start(1, settings);
+
         awaitAdvice(1, "--replace n1");
         assertThat(nodes.get(1).status().configuration()).isEmpty();
     }

@@ -10,8 +10,11 @@ import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.admin.AdminClient;
+import io.quorate.internal.data.Identity;
+import io.quorate.internal.data.IdentityFormat;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.setup.MemberSettings;
+import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.SnapshotStore;
 import io.quorate.spi.Transport;
 import io.quorate.testkit.internal.engine.ProcessClocks;
@@ -159,6 +162,17 @@ public final class SimInternals {
             world.hasFlowControl = isOn;
         }
 
+        /** Lets the nodes run as with the storage {@code memory}, over a transport that pauses between its attempts to connect. */
+        public void forgetsLogs(long redialMillis) {
+            world.forgetsLogs = true;
+            world.network.redialMicros = 1_000 * redialMillis;
+        }
+
+        /** Ends the checks that assume one history. */
+        public void losesData() {
+            world.losesData();
+        }
+
         public void expectDegraded() {
             world.expectsDegraded = true;
         }
@@ -296,6 +310,14 @@ public final class SimInternals {
 
         public boolean isBlank() {
             return SimMachines.isBlank(machine);
+        }
+
+        /** Returns the first configuration of the cluster to which the directory belongs. */
+        public Optional<Configuration> genesis() {
+            return machine.disk
+                    .cell(Cell.IDENTITY)
+                    .map(IdentityFormat::identity)
+                    .flatMap(Identity::genesis);
         }
 
         public boolean isRefused() {

@@ -24,6 +24,8 @@ import java.util.concurrent.CompletionStage;
 final class SimTransport implements Transport {
     private final SimNetwork network;
     final NodeId place;
+    /** The time at which the process began to listen. */
+    long came;
     /** The places of the dialled nodes. */
     private final Map<NodeId, NodeId> peers = new TreeMap<>();
     /** The dialled nodes that have answered under their names. */

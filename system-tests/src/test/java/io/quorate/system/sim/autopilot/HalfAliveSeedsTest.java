@@ -8,13 +8,14 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.system.sim.Level;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Judges the autopilot among {@link HalfAliveNodes}. Repeat one seed with {@code ./quorate test HalfAliveSeedsTest
+ * Judges the autopilot among {@link HalfAliveNodes}, and in {@link RestartsInMemory}. Repeat one seed with {@code ./quorate test HalfAliveSeedsTest
  * -Dsimulator.seeds=1 -Dquorate.seed=17}.
  */
 @Tag("slow")
@@ -26,9 +27,18 @@ class HalfAliveSeedsTest {
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void theAutopilotReachesTheBestToleranceAndTheMetricIsTrue(String protocol) {
+        search(protocol, setup -> new HalfAliveRun(setup).run());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void restartsWithLogsInMemoryLeaveExactlyOneCluster(String protocol) {
+        search(protocol, setup -> new RestartsInMemory(setup).run());
+    }
+
+    private static void search(String protocol, Function<SimSetup, String> run) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
-        List<String> results =
-                runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, setup -> new HalfAliveRun(setup).run());
+        List<String> results = runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, run);
         assertThat(results).hasSize(SEEDS);
         List<String> findings = results.stream().filter(text -> !text.isEmpty()).toList();
         assertThat(findings.size())
