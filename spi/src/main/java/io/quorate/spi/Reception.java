@@ -34,6 +34,16 @@ public interface Reception {
     void asked(Visitor visitor, ByteBuffer request);
 
     /**
+     * Called when a visitor has room for further frames, after {@link Visitor#answer} has refused one. A transport need not
+     * call it, but large answers are then slower, because the node only tries again every few milliseconds. Unlike the other
+     * methods, it may be called by any thread at any time.
+     *
+     * @param visitor the visitor
+     * @since 0.6.0
+     */
+    default void hasRoom(Visitor visitor) {}
+
+    /**
      * Called when an accepted visitor has disconnected.
      *
      * @param visitor the visitor

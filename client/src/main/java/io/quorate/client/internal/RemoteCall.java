@@ -15,6 +15,11 @@ interface RemoteCall extends Backlog.Request {
     /** Notes that the connection has ended. The node may have received the request. */
     void lost();
 
+    /** False once the call has ended for its caller. */
+    default boolean isWanted() {
+        return true;
+    }
+
     /** Returns the class of the command, if this call proposes one. */
     @Override
     default Class<?> type() {

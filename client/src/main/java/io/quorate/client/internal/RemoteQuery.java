@@ -113,7 +113,7 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
         if (isUnderWay() && core.now() - sentAt >= WORKING_TICKS) {
             abandon(
                     reason
-                            + ", which has worked on the query all this time; ask for smaller parts, or raise Clients.deadline");
+                            + ", which has worked on the query or on sending large answers all this time; ask for smaller parts, or raise Clients.deadline");
         } else {
             super.expire(reason);
         }

@@ -79,6 +79,10 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
             if (isCutOff) {
                 return CompletableFuture.completedFuture(new Answer.Unanswered<>(closed.orElseThrow()));
             }
+            Optional<String> tooLarge = core.tooLarge(bytes.length);
+            if (tooLarge.isPresent()) { // Otherwise, the refusal would also end the commands behind this one.
+                return CompletableFuture.completedFuture(new Answer.Refused<>(tooLarge.get()));
+            }
             Optional<String> refusal = refusal(sequence, bytes.length);
             if (refusal.isPresent()) {
                 return CompletableFuture.completedFuture(SessionAnswers.notProposed(refusal.get()));

@@ -53,7 +53,7 @@ class NodeLinkTest {
 
     /** Returns the numbers of the requests in the next frame. */
     private List<Long> frame() {
-        ByteBuffer frame = link.frame(calls::poll).orElseThrow();
+        ByteBuffer frame = link.frame(calls::poll, piece -> {}).orElseThrow();
         assertThat(frame.remaining()).isLessThanOrEqualTo(RemoteLimits.FRAME_BYTES);
         return ClientFrame.read(frame).stream()
                 .flatMap(part -> part instanceof CommandRun run
@@ -75,7 +75,7 @@ class NodeLinkTest {
         assertThat(link.hasMore()).isTrue();
         assertThat(frame()).containsExactly(3L);
         assertThat(link.hasMore()).isFalse();
-        assertThat(link.frame(calls::poll)).isEmpty();
+        assertThat(link.frame(calls::poll, piece -> {})).isEmpty();
     }
 
     @Test

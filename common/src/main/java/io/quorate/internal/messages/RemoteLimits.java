@@ -19,11 +19,13 @@ public final class RemoteLimits {
     public static final int WAITING_REQUESTS = 64;
     /** The size of a frame, in both directions. */
     public static final int FRAME_BYTES = Reception.MAX_REQUEST_BYTES;
-    /** The size of a command or a query. The rest of a frame is room for its request. */
-    public static final int CONTENT_BYTES = FRAME_BYTES - 128;
+    /** The most that a frame needs in addition to one command or query. */
+    public static final int HEAD_BYTES = 128;
+    /** The size of a command or a query in one frame. A larger one goes in {@linkplain RemoteRequest.Piece pieces} of this size. */
+    public static final int CONTENT_BYTES = FRAME_BYTES - HEAD_BYTES;
     /** The number of requests in a frame. */
     public static final int FRAME_REQUESTS = 512;
-    /** The size of a result, or of the answer to a query. */
+    /** The size of a command, a query, a result, or the answer to a query. */
     public static final int VALUE_BYTES = 4 << 20;
     /** The size of an answer with such a value. */
     public static final int ANSWER_BYTES = VALUE_BYTES + 2 * FRAME_BYTES;

@@ -26,6 +26,11 @@ public record FrontDesk(Reception administration, Reception clients) implements 
     }
 
     @Override
+    public void hasRoom(Visitor visitor) {
+        clients.hasRoom(visitor);
+    }
+
+    @Override
     public void left(Visitor visitor) {
         clients.left(visitor);
         administration.left(visitor);

@@ -399,12 +399,66 @@ class ClientServerTest extends ConfCase {
         FakeClient client = admitted("writer");
         client.reads = false;
         client.send(many(200, id -> new Ask(id, 0, false, bytes(new Blank((short) 500)))));
-        awaitQueries(200);
+        awaitQueries(2);
+        LongStream.range(0, 200).forEach(turn -> settle());
         assertThat(bufferedBytes()).isBetween(500_000.0, 2_200_000.0);
 
         client.reads = true;
-        assertThat(client.answerTo(1).join()).isInstanceOf(Value.class);
-        assertThat(client.answerTo(200).join()).hasFieldOrPropertyWithValue("cause", Cause.DROPPED);
+        assertThat(LongStream.rangeClosed(1, 200)
+                        .mapToObj(id -> client.answerTo(id).join()))
+                .hasOnlyElementsOfType(Value.class);
+        awaitReleasedMemory();
+    }
+
+    @Test
+    void theDeferredQueriesOfAClientEndWhenItLeaves() {
+        serve("limits.pending-bytes = 8MiB");
+        FakeClient client = admitted("writer");
+        client.reads = false;
+        client.send(many(10, id -> new Ask(id, 0, false, bytes(new Blank((short) 500)))));
+        awaitQueries(2);
+        node.left(client);
+        awaitReleasedMemory();
+    }
+
+    private static RemoteRequest.Piece firstPiece(long id, int total) {
+        return new RemoteRequest.Piece(id, total, 0, ByteBuffer.allocate(100));
+    }
+
+    @Test
+    void anOversizedUploadIsRefusedAtItsFirstPiece() {
+        serve();
+        FakeClient client = admitted("writer");
+        assertRefused(
+                client.ask(firstPiece(1, Integer.MAX_VALUE)), "at most 1048576 are allowed (limits.command-bytes");
+        client.send(List.of(new RemoteRequest.Piece(1, Integer.MAX_VALUE, 100, ByteBuffer.allocate(100))));
+        assertThat(client.ask(new Open(2))).isInstanceOf(RemoteAnswer.Opened.class);
+        awaitReleasedMemory();
+    }
+
+    @Test
+    void aCancelledUploadIsAnsweredAndReleasesItsMemory() {
+        serve();
+        FakeClient client = admitted("writer");
+        client.send(List.of(firstPiece(1, 500_000)));
+        assertThat(bufferedBytes()).isGreaterThanOrEqualTo(500_000);
+        assertThat(client.ask(new Cancel(1))).isEqualTo(new Failure(1, Cause.DROPPED, "cancelled"));
+        awaitReleasedMemory();
+    }
+
+    @Test
+    @Tag("slow")
+    void aThousandStalledUploadsLeaveRoomForSmallRequestsAndExpire() {
+        serve("clients.max = 1001");
+        List<FakeClient> stalled =
+                Stream.generate(() -> admitted("writer")).limit(1_000).toList();
+        stalled.forEach(client -> client.send(List.of(firstPiece(1, 1 << 20))));
+        assertThat(bufferedBytes()).isBetween(15e6, 17.5e6);
+
+        FakeClient other = admitted("writer");
+        assertThat(other.ask(new Propose(2, session(other), 1, 0, bytes(NOTE)))).isInstanceOf(Value.class);
+        assertThat(((Failure) stalled.get(999).answerTo(1).join()).reason()).contains("limits.pending-bytes");
+        assertThat(((Failure) stalled.get(0).answerTo(1).join()).reason()).contains("has stalled");
         awaitReleasedMemory();
     }
 
@@ -478,12 +532,18 @@ class ClientServerTest extends ConfCase {
             Random random = new Random(seed);
             for (int round = 0; round < 50; round++) {
                 long settled = 100L * seed + round;
+                byte[] whole = FakeClient.frame(List.of(new Ask(6, 0, false, bytes(new Longer(0)))));
                 byte[] frame = FakeClient.frame(List.of(
+                        Cancel.SENDS_PIECES,
+                        new RemoteRequest.Piece(6, whole.length, 0, ByteBuffer.wrap(Arrays.copyOf(whole, 3))),
                         new RemoteRequest.Greet(1, 0),
                         new Propose(2, session, settled + 1, settled, bytes(NOTE)),
                         new Ask(3, 0, false, bytes(new Longer(0))),
                         new Watch(4, 0, bytes(new Longer(Long.MAX_VALUE))),
                         new Pull(5, settled, false),
+                        new RemoteRequest.Piece(
+                                6, whole.length, 3, ByteBuffer.wrap(Arrays.copyOfRange(whole, 3, whole.length))),
+                        firstPiece(7, 200_000),
                         new Cancel(4)));
                 for (int changes = random.nextInt(4); changes > 0; changes--) {
                     frame[random.nextInt(frame.length)] = (byte) random.nextInt(random.nextBoolean() ? 5 : 256);

@@ -120,14 +120,14 @@ class RemoteClientTest {
             var before = client.propose(new Deposit("a", 1));
             var forbidden = client.propose(new Clear());
             var withNull = client.propose(new Deposit(null, 1));
-            var large = client.propose(new Deposit("a".repeat(70_000), 1));
+            var large = client.propose(new Deposit("a".repeat(1_100_000), 1));
             var hugeResult = client.propose(new Print(5 << 20));
             var after = client.propose(new Deposit("a", 1));
 
             assertThat(before.join().orThrow()).isEqualTo(1);
             assertThat(dropped(forbidden)).contains("lacks the right to use Clear");
             assertThat(dropped(withNull)).contains("component account of Deposit is null");
-            assertThat(dropped(large)).contains("at most 65408 bytes");
+            assertThat(dropped(large)).contains("at most 1048576 bytes (limits.command-bytes)");
             assertThatThrownBy(hugeResult::join).hasMessageContaining("the command was applied at index");
             assertThat(after.join().orThrow()).isEqualTo(2);
             assertThat(dropped(client.query(new Balance("a")))).contains("lacks the right to use Balance");

@@ -4,6 +4,7 @@ import io.quorate.api.Client;
 import io.quorate.api.CommandFailedException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.session.SessionBounds;
 import io.quorate.spi.support.Randomness;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.stream.IntStream;
 final class LedgerService implements LifeService {
     private static final int CLIENTS = 3;
     private static final int LARGE_COMMAND_BYTES = 2_000;
+    private static final int UPLOAD_MICROS = 1_000;
     private static final long SLOW_QUERY_MICROS = 2_500_000;
     /** A client that was given no address of a present member gets this time to find one. */
     private static final long SEARCH_MILLIS = 5_000;
@@ -198,20 +200,32 @@ final class LedgerService implements LifeService {
                     new RemoteJob(history, user, !life.setup().sessions().equals(SessionBounds.DEFAULT)));
             job.get().open();
         }
-        job.get().propose(life.command("j") + padding());
+        job.get().propose(life.command("j") + padding(user));
         if (random.chance(0.1)) {
             job.get().moveTo(user);
         }
     }
 
     private String anyCommand(RemoteUser user) {
-        String text = life.command("c") + padding();
+        String text = life.command("c") + padding(user);
         return random.chance(0.1) ? user.release.ofOwnVersion(text) : text;
     }
 
-    /** Nodes with tight limits refuse some commands. */
-    private String padding() {
-        return "x".repeat(random.chance(0.05) ? (int) random.below(LARGE_COMMAND_BYTES) : 0);
+    /** Nodes with tight limits refuse some commands. A few need several frames, and half of those lose their connection on the way. */
+    private String padding(RemoteUser user) {
+        int bytes = random.chance(0.05) ? (int) random.below(LARGE_COMMAND_BYTES) : 0;
+        if (bytes % 4 != 1) {
+            return "x".repeat(bytes);
+        }
+        history.count("upload");
+        if (bytes % 8 == 1 && !isCalm) {
+            cluster.world.scheduler.after(bytes % UPLOAD_MICROS, () -> {
+                if (isServed(user)) {
+                    user.process.breakConnection();
+                }
+            });
+        }
+        return "x".repeat(RemoteLimits.FRAME_BYTES * (1 + bytes % 5) + bytes);
     }
 
     @Override

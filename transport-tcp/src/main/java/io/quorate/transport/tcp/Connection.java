@@ -176,11 +176,14 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     final void established(int maxFrameBytes, long maxWaitingBytes) {
         frames = new FrameReader(maxFrameBytes, this::arrived);
         inflow = frames::read;
-        outbox = new SendQueue(channel, maxWaitingBytes, transport.counters());
+        outbox = new SendQueue(channel, maxWaitingBytes, transport.counters(), this::hasRoom);
         timer.cancel(false);
         long nanos = transport.settings().keepAlive().toNanos();
         timer = channel.eventLoop().scheduleWithFixedDelay(this::pulse, nanos, nanos, TimeUnit.NANOSECONDS);
     }
+
+    /** Called when frames fit again, after {@link #send} has refused one. */
+    void hasRoom() {}
 
     /** Closes the connection and logs the reason, at most one line a minute for each kind. */
     final void giveUp(String kind, String why) {

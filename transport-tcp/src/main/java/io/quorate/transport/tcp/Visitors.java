@@ -59,6 +59,12 @@ final class Visitors {
         tell(one -> one.asked(visitor, request));
     }
 
+    void hasRoom(IncomingConnection visitor) {
+        if (present.contains(visitor)) {
+            tell(one -> one.hasRoom(visitor));
+        }
+    }
+
     void left(IncomingConnection visitor) {
         if (present.remove(visitor)) {
             tell(one -> one.left(visitor));

@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -138,7 +140,7 @@ final class OverloadTest extends TcpCase {
     /** The buffer object of an empty part also uses memory, about 60 bytes. */
     @Test
     void thePartsOfWaitingFramesCount() {
-        SendQueue queue = new SendQueue(new EmbeddedChannel(), MIB, new TcpCounters());
+        SendQueue queue = new SendQueue(new EmbeddedChannel(), MIB, new TcpCounters(), () -> {});
         List<ByteBuffer> parts = Collections.nCopies(1_000, ByteBuffer.allocate(0));
         int waiting = 0;
         while (queue.offer(OutgoingFrame.data(parts, 0))) {
@@ -148,8 +150,25 @@ final class OverloadTest extends TcpCase {
     }
 
     @Test
+    void aQueueReportsRoomOnlyAfterARefusalAndOnlyOnce() {
+        EmbeddedChannel channel = new EmbeddedChannel();
+        AtomicInteger reports = new AtomicInteger();
+        SendQueue queue = new SendQueue(channel, 1_500, new TcpCounters(), reports::incrementAndGet);
+        Supplier<Boolean> offer = () -> queue.offer(OutgoingFrame.data(List.of(ByteBuffer.allocate(1_000)), 1_000));
+        assertThat(offer.get()).isTrue();
+        channel.runPendingTasks();
+        assertThat(reports).hasValue(0);
+
+        assertThat(List.of(offer.get(), offer.get(), offer.get())).containsExactly(true, false, false);
+        assertThat(reports).hasValue(0);
+        channel.runPendingTasks();
+        assertThat(reports).hasValue(1);
+        channel.finishAndReleaseAll();
+    }
+
+    @Test
     void anEmptyQueueTakesAFrameOfAnyNumberOfParts() {
-        SendQueue queue = new SendQueue(new EmbeddedChannel(), MIB, new TcpCounters());
+        SendQueue queue = new SendQueue(new EmbeddedChannel(), MIB, new TcpCounters(), () -> {});
         List<ByteBuffer> parts = Collections.nCopies(100_000, ByteBuffer.allocate(0));
         assertThat(queue.offer(OutgoingFrame.data(parts, 0)))
                 .as("the first frame")

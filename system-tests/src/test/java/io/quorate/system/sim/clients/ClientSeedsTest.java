@@ -41,7 +41,7 @@ class ClientSeedsTest {
         if (SEEDS >= MANY) {
             assertThat(reached)
                     .containsKeys("command Dropped", "command Overloaded", "command Unknown")
-                    .containsKeys("query Decided", "local query", "watch", "change Done")
+                    .containsKeys("query Decided", "local query", "watch", "change Done", "upload")
                     .containsKeys("delivered", "delivered with result", "behind")
                     .containsKeys("session Applied", "session Forgotten", "session Refused", "session moved");
         }

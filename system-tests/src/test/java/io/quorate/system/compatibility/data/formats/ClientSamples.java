@@ -58,7 +58,8 @@ final class ClientSamples {
                 new RemoteRequest.Borrow(300, true),
                 new RemoteRequest.GiveBack(300, 4, 5),
                 new RemoteRequest.Settle(300, 4, 5),
-                new RemoteRequest.Widen(300));
+                new RemoteRequest.Widen(300),
+                new RemoteRequest.Piece(300, 70_000, 5, BYTES));
     }
 
     private static List<RemoteAnswer> answers() {
@@ -76,6 +77,8 @@ final class ClientSamples {
                 new RemoteAnswer.Lent(300, 6, 4, 5),
                 new RemoteAnswer.Room(300, 70_000),
                 new RemoteAnswer.Descent(300, "orders", 4, List.of(-5L, 6L)),
-                new RemoteAnswer.Load(300, 2_500, true));
+                new RemoteAnswer.Load(300, 2_500, true),
+                new RemoteAnswer.Largest(300, 70_000),
+                new RemoteAnswer.Receipt(300));
     }
 }

@@ -1,0 +1,98 @@
+package io.quorate.client.internal;
+
+import io.quorate.internal.flow.ByteLimit;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.spi.support.Ticks;
+import io.quorate.spi.wire.WireOutput;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+
+/**
+ * The requests of one connection that exceed a frame. They leave one after the other, in pieces. The node confirms each piece, and only
+ * as many are under way as the link carries quickly. Otherwise, they would fill the socket, and the renewal of a lease could not pass.
+ */
+final class Uploads {
+    private static final long QUEUE_MICROS = 250_000;
+
+    private static final class Upload {
+        private final RemoteCall call;
+        private final long id;
+        private final byte[] frame;
+        private int offset;
+
+        Upload(RemoteCall call, long id, byte[] frame) {
+            this.call = call;
+            this.id = id;
+            this.frame = frame;
+        }
+    }
+
+    private record Unconfirmed(int bytes, long sentAt) {}
+
+    private final Deque<Upload> waiting = new ArrayDeque<>();
+    private final Deque<Unconfirmed> unconfirmed = new ArrayDeque<>();
+    private final ByteLimit limit = new ByteLimit(2L * RemoteLimits.CONTENT_BYTES, QUEUE_MICROS);
+    private long now;
+
+    void add(RemoteCall call, RemoteRequest request) {
+        WireOutput frame = new WireOutput(request.bytes() + RemoteLimits.HEAD_BYTES).number(RemoteCodec.MESSAGES);
+        RemoteCodec.REQUESTS.write(request, frame);
+        waiting.add(new Upload(call, request.id(), frame.toBytes()));
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** Returns the call whose piece may leave now; null if there is none. */
+    RemoteCall ready() {
+        return waiting.isEmpty() || limit.room() == 0 ? null : waiting.peek().call;
+    }
+
+    /** Takes the next piece of that call. If nobody waits for the call any more, it returns the request that ends the upload. */
+    RemoteRequest next() {
+        Upload first = waiting.element();
+        if (first.offset > 0 && !first.call.isWanted()) {
+            return new RemoteRequest.Cancel(waiting.remove().id);
+        }
+        int from = first.offset;
+        first.offset = Math.min(first.frame.length, from + RemoteLimits.CONTENT_BYTES);
+        if (first.offset == first.frame.length) {
+            waiting.remove();
+        }
+        limit.sent(first.offset - from);
+        unconfirmed.add(new Unconfirmed(first.offset - from, now));
+        return new RemoteRequest.Piece(
+                first.id,
+                first.frame.length,
+                from,
+                ByteBuffer.wrap(Arrays.copyOfRange(first.frame, from, first.offset)));
+    }
+
+    /** Notes that the node has received the oldest piece. */
+    void confirmed() {
+        Unconfirmed piece = unconfirmed.poll();
+        if (piece != null) {
+            limit.ended(piece.bytes);
+            limit.measured(piece.bytes, (now - piece.sentAt) * Ticks.MILLIS * 1_000);
+        }
+    }
+
+    /** Sends no more of a request that has its answer. */
+    void answered(long id) {
+        if (!waiting.isEmpty()) {
+            waiting.removeIf(upload -> upload.id == id);
+        }
+    }
+
+    void tick() {
+        now++;
+        if (!unconfirmed.isEmpty()) { // The next upload need not measure the link again.
+            limit.tick();
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.quorate.system.sim.clients;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorate.Quorate;
+import io.quorate.api.Client;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.Outcome;
+import io.quorate.api.Query;
+import io.quorate.api.Session;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.lanes.Renewal;
+import io.quorate.internal.messages.ClientFrame;
+import io.quorate.internal.messages.RemoteCodec;
+import io.quorate.internal.messages.RemoteLimits;
+import io.quorate.internal.messages.RemoteRequest;
+import io.quorate.spi.Reception;
+import io.quorate.spi.Transport;
+import io.quorate.spi.support.Ticks;
+import io.quorate.spi.wire.WireOutput;
+import io.quorate.testkit.sim.SimClient;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimInternals;
+import io.quorate.testkit.sim.SimInternals.World;
+import io.quorate.testkit.sim.SimSetup;
+import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A remote client sends commands and queries that exceed a frame. */
+class LargeRequestsTest {
+    private static final int LARGE = 1_000_000;
+    private static final long MEGABIT = 125_000;
+
+    static final class Tally {
+        long count;
+    }
+
+    record Put(byte[] value) implements Command<Tally, Long> {
+        @Override
+        public Long apply(Tally tally, Context context) {
+            return ++tally.count;
+        }
+    }
+
+    record Renew(long leaseMillis) implements Command<Tally, Long>, Renewal {
+        @Override
+        public Long apply(Tally tally, Context context) {
+            return tally.count;
+        }
+    }
+
+    record Measure(byte[] value) implements Query<Tally, Optional<Integer>> {
+        @Override
+        public Optional<Integer> ask(Tally tally) {
+            return Optional.of(value.length);
+        }
+    }
+
+    private static final StateMachine<Tally> MACHINE = StateMachine.of(Tally::new)
+            .command(1, Put.class)
+            .command(2, Renew.class)
+            .query(3, Measure.class);
+
+    private SimCluster cluster;
+    private SimClient<Tally> process;
+    private Client<Tally> client;
+
+    private void start(int deadlineMillis, String... oldNodes) {
+        World world = World.of(SimSetup.of(Quorate.with().protocol("raft"), 1), MACHINE);
+        world.atSetUp(node -> {
+            if (List.of(oldNodes).contains(node.id().text())) {
+                node.around(LargeRequestsTest::withoutPieces);
+            }
+        });
+        cluster = world.start();
+        cluster.runFor(3_000);
+        process = SimInternals.client(cluster, MACHINE, List.of("n1"), Ticks.ofMillis(deadlineMillis));
+        client = process.client();
+        assertThat(await(client.propose(new Renew(10_000))).orThrow()).isZero();
+    }
+
+    /** Hides the client's notice, which a node of 0.5.0 ignores. */
+    private static Transport withoutPieces(Transport real) {
+        return (Transport) Proxy.newProxyInstance(
+                Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, (self, method, values) -> {
+                    if (values != null && values[0] instanceof Reception reception) {
+                        return method.invoke(real, new OldReception(reception));
+                    }
+                    return method.invoke(real, values);
+                });
+    }
+
+    private record OldReception(Reception real) implements Reception {
+        @Override
+        public Optional<String> refusal(Visitor visitor) {
+            return real.refusal(visitor);
+        }
+
+        @Override
+        public void asked(Visitor visitor, ByteBuffer request) {
+            var parts = ClientFrame.read(request);
+            assertThat(parts).noneMatch(RemoteRequest.Piece.class::isInstance);
+            if (parts.remove(RemoteRequest.Cancel.SENDS_PIECES)) {
+                WireOutput rest = new WireOutput(RemoteLimits.FRAME_BYTES).number(RemoteCodec.MESSAGES);
+                parts.forEach(part -> RemoteCodec.REQUESTS.write((RemoteRequest) part, rest));
+                real.asked(visitor, ByteBuffer.wrap(rest.toBytes()));
+            } else {
+                real.asked(visitor, request);
+            }
+        }
+
+        @Override
+        public void left(Visitor visitor) {
+            real.left(visitor);
+        }
+    }
+
+    private <T> T await(CompletableFuture<T> future) {
+        assertThat(cluster.runUntil(future::isDone, 60_000)).isTrue();
+        return future.join();
+    }
+
+    private CompletableFuture<Outcome<Long>> put(int bytes) {
+        return client.propose(new Put(new byte[bytes]));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {65_400, 65_405, 130_805, LARGE})
+    void largeAndSmallCommandsKeepTheirOrderAndQueriesAndWatchesWork(int bytes) {
+        start(5_000);
+        List<CompletableFuture<Outcome<Long>>> all = IntStream.range(0, 6)
+                .mapToObj(i -> put(i % 2 == 0 ? bytes : 10))
+                .toList();
+        CompletableFuture<Outcome<Optional<Integer>>> query = client.query(new Measure(new byte[bytes]));
+        CompletableFuture<Integer> watch = client.watch(new Measure(new byte[bytes]));
+
+        assertThat(all.stream().map(one -> await(one).orThrow())).containsExactly(1L, 2L, 3L, 4L, 5L, 6L);
+        assertThat(await(query).orThrow()).contains(bytes);
+        assertThat(await(watch)).isEqualTo(bytes);
+    }
+
+    @Test
+    void renewalsPassAnUploadAtOneMegabitThatOutlastsTheDeadline() {
+        start(5_000);
+        Session<Tally> session = await(client.session());
+        SimInternals.limitUpload(process, MEGABIT);
+        var uploads = List.of(session.propose(new Put(new byte[LARGE])), session.propose(new Put(new byte[LARGE])));
+
+        for (int renewals = 0; renewals < 4; renewals++) {
+            cluster.runFor(2_000);
+            long begin = cluster.nowMillis();
+            assertThat(await(client.propose(new Renew(10_000))).orThrow()).isLessThan(2);
+            assertThat(cluster.nowMillis() - begin).isLessThan(2_000);
+        }
+        assertThat(await(uploads.get(1))).hasFieldOrPropertyWithValue("result", 2L);
+        assertThat(cluster.nowMillis()).as("the link stays full").isLessThan(22_000);
+    }
+
+    @Test
+    void anUploadEndsAtItsDeadlineAndFreesTheLink() {
+        start(3_000);
+        await(put(1));
+        SimInternals.limitUpload(process, MEGABIT);
+
+        assertThat(await(put(LARGE))).isNotInstanceOf(Outcome.Decided.class);
+
+        assertThat(await(put(1)).orThrow()).isEqualTo(2);
+    }
+
+    @Test
+    void aCommandAboveTheNodesLimitIsRefusedAtOnceAndItsSessionContinues() {
+        start(5_000);
+        Session<Tally> session = await(client.session());
+
+        var refused = session.propose(new Put(new byte[2 * LARGE]));
+
+        assertThat(refused.getNow(null)).asString().contains("Refused", "at most 1048576 bytes (limits.command-bytes)");
+        assertThat(await(session.propose(new Put(new byte[1])))).hasFieldOrPropertyWithValue("result", 1L);
+        assertThat(await(client.query(new Measure(new byte[2 * LARGE]))))
+                .asString()
+                .contains("Dropped", "limits.command-bytes");
+    }
+
+    @Test
+    void duringARollingUpgradeTheClientFindsTheUpgradedNode() {
+        start(5_000, "n1", "n2");
+
+        assertThat(await(put(LARGE)).orThrow()).isEqualTo(1);
+        assertThat(process.node()).contains("n3");
+    }
+
+    @Test
+    void oldNodesGiveAClearRefusalAndAreNotSearchedAgainAtOnce() {
+        start(5_000, "n1", "n2", "n3");
+
+        assertThat(await(put(LARGE))).asString().contains("Dropped", "a release before 0.6.0");
+
+        assertThat(put(LARGE)).isDone();
+        assertThat(await(put(1)).orThrow()).isEqualTo(1);
+    }
+}
