@@ -1,5 +1,7 @@
 package io.quorate.client.internal;
 
+import io.quorate.internal.messages.RemoteLimits;
+import java.util.List;
 import io.quorate.api.Command;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
@@ -80,14 +82,14 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
                 return CompletableFuture.completedFuture(new Answer.Unanswered<>(closed.orElseThrow()));
             }
             Optional<String> tooLarge = core.tooLarge(bytes.length);
-            if (tooLarge.isPresent()) { // Otherwise, the refusal would also end the commands behind this one.
+            if (tooLarge.isPresent()) {
                 return CompletableFuture.completedFuture(new Answer.Refused<>(tooLarge.get()));
             }
             Optional<String> refusal = refusal(sequence, bytes.length);
             if (refusal.isPresent()) {
                 return CompletableFuture.completedFuture(SessionAnswers.notProposed(refusal.get()));
             }
-            Asked<R> asked = new Asked<>(command, bytes);
+            Asked<R> asked = new Asked<>(command, bytes, sequence == ANY);
             core.activate(this, true);
             asked.sequence = nextSequence++;
             add(asked);
@@ -147,11 +149,20 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
         super.end(reason);
     }
 
+    private boolean mayGetAnotherNumber(Entry<?> entry) {
+        return !entry.mayBeApplied() && ((RemoteSession<?>.Asked<?>) entry).takesAnyNumber;
+    }
+
     private final class Asked<R> extends Entry<R> {
         final CompletableFuture<Answer<R>> future = new CallbackFuture<>(core.setup.callbacks());
 
-        Asked(Command<S, R> command, byte[] bytes) {
+        private final boolean isLarge;
+        private final boolean takesAnyNumber;
+
+        Asked(Command<S, R> command, byte[] bytes, boolean takesAnyNumber) {
             super(command, bytes);
+            this.isLarge = bytes.length > RemoteLimits.CONTENT_BYTES;
+            this.takesAnyNumber = takesAnyNumber;
         }
 
         @Override
@@ -167,7 +178,10 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
 
         private void judge(Failure failure) {
             switch (failure.cause()) {
-                case REFUSED -> refused(failure.reason());
+                case REFUSED -> {
+                    closeGap();
+                    refused(failure.reason());
+                }
                 case FAILED ->
                     endWith(() -> {
                         throw FailedAnswers.exception(failure);
@@ -176,6 +190,18 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
                 case SETTLED -> endWith(() -> SessionAnswers.settled(session, sequence));
                 case TAKEN -> endWith(() -> SessionAnswers.taken(session, sequence));
                 case DROPPED, NOT_LEADER, UNCERTAIN, AHEAD -> repeatAfter(failure);
+            }
+        }
+
+        /**
+         * Gives a large command the last number, so that its refusal leaves no gap. A client that knows the node's limit refuses it before
+         * it has a number, and the commands behind it must not fare worse if it learns that limit later.
+         */
+        private void closeGap() {
+            List<Entry<?>> later = open().stream().filter(one -> one.sequence > sequence).toList();
+            if (isLarge && !mayBeApplied() && later.stream().allMatch(RemoteSession.this::mayGetAnotherNumber)) {
+                later.forEach(one -> one.sequence--);
+                sequence += later.size();
             }
         }
 

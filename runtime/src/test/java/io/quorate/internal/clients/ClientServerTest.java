@@ -437,6 +437,15 @@ class ClientServerTest extends ConfCase {
     }
 
     @Test
+    void anUploadAsLargeAsTheBudgetLeavesRoomForSmallRequests() {
+        serve("limits.pending-bytes = 2MiB");
+        FakeClient client = admitted("writer");
+        client.send(List.of(firstPiece(1, 1 << 20)));
+        assertThat(client.ask(new Open(2))).isInstanceOf(RemoteAnswer.Opened.class);
+        assertThat(client.answerTo(1)).isNotDone();
+    }
+
+    @Test
     void aCancelledUploadIsAnsweredAndReleasesItsMemory() {
         serve();
         FakeClient client = admitted("writer");

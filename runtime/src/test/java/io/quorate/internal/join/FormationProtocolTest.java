@@ -161,6 +161,21 @@ class FormationProtocolTest {
     }
 
     @Test
+    void aRemovedNodeThatIsGoneDoesNotPreventANewClusterInMemory() {
+        Map<NodeId, UUID> old = Map.of(
+                NodeId.of("n1"), new UUID(9, 1), NodeId.of("n2"), new UUID(9, 2), NodeId.of("n3"), new UUID(9, 3));
+        Configuration first = plan("raft", "n1", "n2", "n3").genesis(old);
+        InitialCluster plan = plan("raft", "n1", "n2").forgetting(0);
+        FormationProtocol n1 = forming("n1", plan);
+        n1.genesis(first);
+        n1.leftOut(first);
+
+        n1.leftOut(first.withVoters("n1", "n2").at(5));
+
+        assertThat(millisUntilFormed(n1, plan, "n2")).isBetween(13_000, 14_000);
+    }
+
+    @Test
     void theAdviceForANewDirectoryFollowsTheNewestConfiguration() {
         InitialCluster plan = plan("raft", "n1", "n2", "n3");
         Configuration first = plan.genesis(Map.of(

@@ -1,5 +1,9 @@
 package io.quorate.system.sim.clients;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import io.quorate.coordination.Lease;
+import io.quorate.coordination.Coordination;
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
@@ -64,10 +68,17 @@ class LargeRequestsTest {
         }
     }
 
+    record Never(byte[] value) implements Query<Tally, Optional<Integer>> {
+        @Override
+        public Optional<Integer> ask(Tally tally) {
+            return Optional.empty();
+        }
+    }
+
     private static final StateMachine<Tally> MACHINE = StateMachine.of(Tally::new)
             .command(1, Put.class)
             .command(2, Renew.class)
-            .query(3, Measure.class);
+            .query(3, Measure.class).query(4, Never.class).with(5, Coordination.MACHINE);
 
     private SimCluster cluster;
     private SimClient<Tally> process;
@@ -187,6 +198,45 @@ class LargeRequestsTest {
         assertThat(await(client.query(new Measure(new byte[2 * LARGE]))))
                 .asString()
                 .contains("Dropped", "limits.command-bytes");
+    }
+
+    @Test
+    void aLateRefusalLetsTheCommandsBehindItContinue() {
+        start(5_000, "n1", "n2", "n3");
+        Session<Tally> session = await(client.session());
+
+        var refused = session.propose(new Put(new byte[LARGE]));
+        var next = session.propose(new Put(new byte[1]));
+
+        assertThat(await(refused)).asString().contains("Refused", "a release before 0.6.0");
+        assertThat(await(next)).hasFieldOrPropertyWithValue("result", 1L);
+        assertThat(await(session.propose(2, new Put(new byte[1])))).hasFieldOrPropertyWithValue("result", 2L);
+    }
+
+    @Test
+    void idleWatchesWithLargeQueriesLeaveRoomForUploads() {
+        start(5_000);
+        List<CompletableFuture<Integer>> watches = IntStream.range(0, 17)
+                .mapToObj(i -> client.watch(new Never(new byte[LARGE])))
+                .toList();
+        cluster.runFor(1_000);
+
+        assertThat(watches).filteredOn(watch -> !watch.isDone()).hasSize(8);
+        assertThatThrownBy(watches.get(16)::join).hasMessageContaining("limits.pending-bytes");
+        assertThat(await(put(LARGE)).orThrow()).isEqualTo(1);
+    }
+
+    @Test
+    void aLeaseOfTenSecondsSurvivesAnUploadAtOneMegabit() {
+        start(60_000);
+        Coordination coordination = Coordination.of(SimInternals.inProcess(client, cluster, () -> 1));
+        Lease lease = await(coordination.lock("upload").request(Duration.ofSeconds(10)));
+        SimInternals.limitUpload(process, MEGABIT);
+        List<CompletableFuture<Outcome<Long>>> uploads = List.of(put(LARGE), put(LARGE), put(LARGE));
+
+        assertThat(await(uploads.get(2)).orThrow()).isEqualTo(3);
+        assertThat(cluster.nowMillis()).isGreaterThan(24_000);
+        assertThat(lease.held()).isTrue();
     }
 
     @Test
