@@ -93,8 +93,11 @@ public interface Replica<S> extends Client<S> {
      * <p>The question sees the state of this replica, as a read with {@link Consistency#LOCAL} does. If it is about a
      * command, propose that command here first: its outcome arrives after this replica has applied it.
      *
-     * <p>There is no deadline. Use {@link CompletableFuture#orTimeout} for one, or cancel the future. Each waiting
-     * question costs time in every batch, so it must be quick.
+     * <p>There is no deadline. Use {@link CompletableFuture#orTimeout} for one, or cancel the future. A timeout of
+     * {@code get} does not end the wait.
+     *
+     * <p>All waiting questions together get about a fifth of the state machine's time. If they need more, the replica asks them
+     * less often than after each batch, so a question should be quick.
      *
      * @param question reads the state; empty if there is no answer yet. See {@link #read(Function, Consistency)} for
      *     its limits

@@ -82,7 +82,7 @@ class EpochRunTest {
             proposals,
             reads,
             new Sessions<>("toy", loop, proposals, SessionBounds.DEFAULT, null),
-            new OpenQuestions(1, applier),
+            new OpenQuestions(1, applier, () -> 0),
             new ClusterClock(N1.id(), ClusterClock.Source.SYSTEM));
 
     private final List<String> transportCalls = new ArrayList<>();

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 
 class OpenQuestionsTest {
     private final Tasks applier = new Tasks();
-    private final OpenQuestions questions = new OpenQuestions(2, applier);
+    private final OpenQuestions questions = new OpenQuestions(2, applier, () -> 0);
     private int state;
 
     /** Waits until the state has at least a value. */
     private CompletableFuture<Integer> atLeast(int value) {
         CompletableFuture<Integer> answer = new CompletableFuture<>();
-        questions.add(() -> Optional.of(state).filter(now -> now >= value), answer, Runnable::run);
+        questions.add(Object.class, () -> Optional.of(state).filter(now -> now >= value), answer, Runnable::run);
         applier.runAll();
         return answer;
     }
@@ -52,6 +52,7 @@ class OpenQuestionsTest {
         CompletableFuture<Integer> broken = new CompletableFuture<>();
         CompletableFuture<Integer> good = atLeast(1);
         questions.add(
+                Object.class,
                 () -> {
                     throw new IllegalArgumentException("a defect");
                 },
