@@ -131,6 +131,24 @@ class UnsafeTypesTest {
         refused(Replaced::new, "field all", "final");
     }
 
+    @Test
+    void theRefusalOfANestedSetNamesEachDeclarationToEdit() {
+        record Grants(String user, List<Set<String>> roles) {}
+        record Document(Grants grants) {}
+        class Nested {
+            final TreeMap<String, Document> documents = new TreeMap<>();
+        }
+        class Both {
+            final TreeMap<String, Set<Grants>> documents = new TreeMap<>();
+        }
+        String component = "component roles of " + Grants.class.getName() + " in field documents";
+        refused(Both::new, component, "- field documents of the state " + Both.class.getName() + " contains a");
+        assertThatThrownBy(() -> new Application<>(
+                        StateMachine.of(Nested::new).value(1, Grants.class).value(2, Document.class)))
+                .hasMessageStartingWith(component)
+                .hasMessageContaining("java.util.Set");
+    }
+
     /** After a restart, a {@code Set} or {@code Map} would have another order than on the other replicas. */
     @Test
     void groupsWithinTheStateNameTheirOrder() throws IOException {
