@@ -24,7 +24,8 @@ final class NullRefusals {
             ticksLeft = SHOWN_TICKS;
             note = Optional.of(
                     "this node has refused a request of a remote client within the last minute, because " + place
-                            + " is null: if older clients lack this component, mark it with @Since; otherwise correct the client");
+                            + " is null: if older clients lack this component, mark it with @Since; if the command handles null,"
+                            + " annotate it with @Nullable; otherwise correct the client");
         } else if (ticksLeft > 0 && --ticksLeft == 0) {
             note = Optional.empty();
         }

@@ -249,8 +249,8 @@ class ClientServerTest extends ConfCase {
                 client.ask(new Propose(2, session, 1, 0, bytes(deep))), "an item in component tags of Note is null");
         assertRefused(
                 client.ask(new Propose(3, session, 1, 0, ByteBuffer.wrap(new byte[] {1, 0}))),
-                "is null, which a remote client may not send; use Optional instead. A component that older clients lack"
-                        + " needs @Since");
+                "the value is null, which a remote client may not send");
+        assertRefused(client.ask(new Ask(6, 0, false, ByteBuffer.wrap(new byte[] {3, 0}))), "the query itself is null");
         assertRefused(client.ask(new Propose(4, session, 1, 1, bytes(NOTE))), "invalid sequence");
         assertThat(client.ask(new Propose(5, session, 1, 0, bytes(NOTE))))
                 .as("a component of a later version may be null")
