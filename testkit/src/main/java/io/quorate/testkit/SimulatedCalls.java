@@ -2,6 +2,7 @@ package io.quorate.testkit;
 
 import io.quorate.api.Change;
 import io.quorate.api.Client;
+import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
@@ -13,9 +14,11 @@ import java.lang.reflect.Proxy;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,12 +32,18 @@ final class SimulatedCalls {
 
     private static final long TICK_MILLIS = 10;
 
+    private static final String SIZE_LIMIT = "limits.command-bytes";
+    private static final String SIZE_ADVICE =
+            ". A TestCluster reads no settings: pass this limit to TestCluster.withCommandBytes";
+
     private final SimCluster cluster;
     private final List<SimulatedProcess<?>> processes = new CopyOnWriteArrayList<>();
     /** The time for the timeouts of tasks. It follows the events of the cluster or its clocks, whichever are faster. */
     private final AtomicLong taskMillis = new AtomicLong();
     /** The futures without a result, and the time of the events at which each one began. */
     private final Map<Object, Long> open = new ConcurrentHashMap<>();
+    /** The calls whose futures the application has completed. {@code orTimeout} does that on a thread of the JDK. */
+    private final Queue<Future<?>> unwanted = new ConcurrentLinkedQueue<>();
     /** True while the cluster runs and calls code of the application. */
     private boolean runs;
 
@@ -125,6 +134,9 @@ final class SimulatedCalls {
         }
         runs = true;
         try {
+            for (Future<?> call = unwanted.poll(); call != null; call = unwanted.poll()) {
+                call.cancel(false);
+            }
             return work.getAsBoolean();
         } finally {
             runs = false;
@@ -224,6 +236,12 @@ final class SimulatedCalls {
             running = through(Client.class, () -> part);
         } else if (result instanceof Change change) {
             running = through(Change.class, () -> change);
+        } else if (result instanceof Outcome.Dropped<?> dropped
+                && dropped.reason().contains(SIZE_LIMIT)) {
+            running = new Outcome.Dropped<>(dropped.reason() + SIZE_ADVICE);
+        } else if (result instanceof Session.Answer.Refused<?> refused
+                && refused.reason().contains(SIZE_LIMIT)) {
+            running = new Session.Answer.Refused<>(refused.reason() + SIZE_ADVICE);
         }
         return running;
     }
@@ -239,11 +257,13 @@ final class SimulatedCalls {
                 future.completeExceptionally(failure);
             }
         });
-        if (stage instanceof Future<?> source) { // A cancelled watch must free its place.
+        if (stage instanceof Future<?> source) { // A watch that is cancelled or has timed out must free its place.
             CompletionStage<Object> end = future;
             end.whenComplete((value, failure) -> {
                 if (future.isCancelled()) {
                     TaskThread.onTestThread(() -> source.cancel(false));
+                } else if (!source.isDone()) {
+                    unwanted.add(source);
                 }
             });
         }

@@ -13,10 +13,17 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.testkit.sim.SimSetup;
 import io.quorate.testkit.toy.ToyFactory;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
 class TestClusterClientTest {
@@ -43,6 +50,25 @@ class TestClusterClientTest {
         @Override
         public Optional<Long> ask(Counter counter) {
             return Optional.of(counter.value).filter(value -> value > limit);
+        }
+    }
+
+    @Retention(RetentionPolicy.RUNTIME)
+    @Target(ElementType.TYPE_USE)
+    @interface Nullable {}
+
+    record Describe(@Nullable String text, List<@Nullable String> tags, String @Nullable [] names)
+            implements Command<Counter, String> {
+        @Override
+        public String apply(Counter counter, Context context) {
+            return text + " " + tags + " " + Arrays.toString(names);
+        }
+    }
+
+    record Length(String text, boolean expectsNull) implements Query<Counter, Integer> {
+        @Override
+        public Integer ask(Counter counter) {
+            return expectsNull && text == null ? -1 : text.length();
         }
     }
 
@@ -80,7 +106,36 @@ class TestClusterClientTest {
         assertThat(start(COUNTER).client().propose(new Add(null)).join())
                 .isInstanceOfSatisfying(
                         Outcome.Dropped.class,
-                        dropped -> assertThat(dropped.reason()).contains("is null"));
+                        dropped -> assertThat(dropped.reason())
+                                .contains(
+                                        "component amount of Add is null",
+                                        "org.jspecify.annotations.Nullable",
+                                        "needs @Since"));
+    }
+
+    @Test
+    void aClientMaySendDeclaredNullsAndAnyNullInAQuery() {
+        Client<Counter> client =
+                start(COUNTER.command(3, Describe.class).query(4, Length.class)).client();
+
+        assertThat(client.query(new Length(null, true)).join().orThrow()).isEqualTo(-1);
+        assertThatThrownBy(client.query(new Length(null, false))::join).hasMessageContaining("the query has failed");
+        assertThat(client.propose(new Describe(null, Arrays.asList("a", null), null))
+                        .join()
+                        .orThrow())
+                .isEqualTo("null [a, null] null");
+    }
+
+    @Test
+    void aLongPollThatTimesOutFreesItsPlace() {
+        Client<Counter> client = start(COUNTER).client();
+        for (int i = 0; i <= RemoteLimits.WAITING_REQUESTS; i++) {
+            CompletableFuture<Long> poll = client.watch(new Above(9));
+            assertThatThrownBy(() -> poll.get(1, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+            poll.completeExceptionally(new TimeoutException()); // As orTimeout does.
+        }
+
+        assertThat(client.watch(new Above(-1)).join()).isZero();
     }
 
     @Test

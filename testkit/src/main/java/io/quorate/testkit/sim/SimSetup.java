@@ -108,7 +108,8 @@ public record SimSetup(
         int nodes = random.chance(0.75) ? 3 : 5;
         int message = random.chance(0.5) ? 1 << 20 : 1 << (int) random.between(7, 12);
         long tail = random.chance(0.5) ? 32 << 20 : 1 << (int) random.between(8, 13);
-        ReplicaLimits limits = limits(ReplicaLimits.DEFAULT.deadlineTicks(), message, tail);
+        ReplicaLimits limits =
+                limits(ReplicaLimits.DEFAULT.deadlineTicks(), ReplicaLimits.DEFAULT.commandBytes(), message, tail);
         SimSetup setup =
                 of(factory, seed).withNodes(nodes).with(limits).withSnapshots(policy(random), TransferSettings.DEFAULT);
         return random.chance(0.3) ? setup.withSessions(sessions(random)) : setup;
@@ -151,7 +152,7 @@ public record SimSetup(
      * @return a new setup
      */
     public SimSetup withDeadline(int ticks) {
-        return with(limits(ticks, limits.messageBytes(), limits.tailBytes()));
+        return with(limits(ticks, limits.commandBytes(), limits.messageBytes(), limits.tailBytes()));
     }
 
     /**
@@ -161,7 +162,23 @@ public record SimSetup(
      * @return a new setup
      */
     public SimSetup withMessages(int bytes) {
-        return with(limits(limits.deadlineTicks(), bytes, limits.tailBytes()));
+        return with(limits(limits.deadlineTicks(), limits.commandBytes(), bytes, limits.tailBytes()));
+    }
+
+    /**
+     * Returns this setup with another value of {@code limits.command-bytes}.
+     *
+     * @param bytes the maximum size of an encoded command
+     * @return a new setup
+     * @throws IllegalArgumentException if the size is not positive, or above {@code limits.pending-bytes}
+     * @since 0.6.0
+     */
+    public SimSetup withCommandBytes(int bytes) {
+        if (bytes < 1 || bytes > limits.pendingBytes()) {
+            throw new IllegalArgumentException("the limit for a command must be between 1 and " + limits.pendingBytes()
+                    + " bytes, but is " + bytes);
+        }
+        return with(limits(limits.deadlineTicks(), bytes, limits.messageBytes(), limits.tailBytes()));
     }
 
     SimSetup with(ReplicaLimits other) {
@@ -170,18 +187,11 @@ public record SimSetup(
                 part);
     }
 
-    /** Returns the default limits with three other values. */
-    private static ReplicaLimits limits(int deadline, int message, long tail) {
+    /** Returns the default limits with four other values. */
+    private static ReplicaLimits limits(int deadline, int command, int message, long tail) {
         ReplicaLimits usual = ReplicaLimits.DEFAULT;
         return new ReplicaLimits(
-                true,
-                deadline,
-                usual.pendingBytes(),
-                usual.commandBytes(),
-                message,
-                tail,
-                usual.inboxBytes(),
-                usual.waitingReads());
+                true, deadline, usual.pendingBytes(), command, message, tail, usual.inboxBytes(), usual.waitingReads());
     }
 
     /**
