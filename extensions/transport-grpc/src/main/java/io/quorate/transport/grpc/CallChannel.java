@@ -50,10 +50,13 @@ abstract class CallChannel implements ByteChannel {
         notifyAll();
     }
 
-    final void ended(IOException reason) {
-        end = reason;
-        arrived.add(Optional.empty());
-        wakeWriter();
+    /** Keeps the first reason, because the later ones are its consequences. */
+    final synchronized void ended(IOException reason) {
+        if (end == null) {
+            end = reason;
+            arrived.add(Optional.empty());
+            notifyAll();
+        }
     }
 
     @Override
@@ -112,8 +115,9 @@ abstract class CallChannel implements ByteChannel {
     /** Ends the channel, as in the JDK, because a frame may be incomplete. */
     final IOException interrupted() {
         Thread.currentThread().interrupt();
-        ended(new InterruptedIOException("interrupted"));
-        return end;
+        IOException reason = new InterruptedIOException("interrupted");
+        ended(reason);
+        return reason;
     }
 
     @Override

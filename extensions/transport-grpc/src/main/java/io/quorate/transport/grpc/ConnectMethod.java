@@ -16,6 +16,8 @@ import java.util.Optional;
 final class ConnectMethod implements MethodDescriptor.Marshaller<byte[]> {
     static final String SERVICE = "quorate.Transport";
     static final int MAX_MESSAGE_BYTES = 64 << 10;
+    /** The limit for gRPC, which measures a message after compression. Compression enlarges random data. */
+    static final int MAX_COMPRESSED_BYTES = 2 * MAX_MESSAGE_BYTES;
 
     /** The number of the group in the dialed address, if it has one. It only selects the replica, which then checks the certificate. */
     static final Metadata.Key<String> GROUP = Metadata.Key.of("quorate-group", Metadata.ASCII_STRING_MARSHALLER);

@@ -5,18 +5,25 @@ import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.quorate.spi.logging.GuardedLogger;
 import java.io.EOFException;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /** A call that a server has accepted. */
 final class IncomingCall extends CallChannel {
+    private static final GuardedLogger LOG = new GuardedLogger(GrpcStreams.class);
     private static final Set<String> PROXY_HEADERS =
             Set.of("forwarded", "via", "x-forwarded-for", "x-forwarded-proto", "x-real-ip");
+    /** The time in which the last messages can leave after a close. */
+    private static final int LINGER_MILLIS = 3_000;
 
     private final ServerCall<byte[], byte[]> call;
     private final boolean isForwarded;
+    private final CompletableFuture<Boolean> hasEnded = new CompletableFuture<>();
 
     IncomingCall(ServerCall<byte[], byte[]> call, Metadata headers) {
         this.call = call;
@@ -61,7 +68,24 @@ final class IncomingCall extends CallChannel {
 
     @Override
     void finish() {
+        var unused = hasEnded.completeOnTimeout(false, LINGER_MILLIS, TimeUnit.MILLISECONDS)
+                .thenAccept(inTime -> {
+                    if (!inTime) {
+                        reset();
+                    }
+                });
         call.close(Status.OK, new Metadata());
+    }
+
+    /**
+     * Drops the messages that the caller does not read, which gRPC would keep as long as the connection lasts. ServerCall has no method
+     * for this, but gRPC resets the stream after an invalid request.
+     */
+    private void reset() {
+        LOG.warn(
+                "resets the closed call of {}, because that caller has stopped reading; ignore gRPC's warning about numMessages",
+                attributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR));
+        call.request(0);
     }
 
     private final class Events extends ServerCall.Listener<byte[]> {
@@ -82,7 +106,14 @@ final class IncomingCall extends CallChannel {
 
         @Override
         public void onCancel() {
+            onComplete();
+        }
+
+        /** Also follows if gRPC or an interceptor has closed the call. */
+        @Override
+        public void onComplete() {
             onHalfClose();
+            hasEnded.complete(true);
         }
     }
 }

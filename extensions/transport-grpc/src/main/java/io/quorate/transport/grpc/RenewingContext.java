@@ -1,48 +1,60 @@
 package io.quorate.transport.grpc;
 
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufAllocator;
-import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
-import java.util.List;
+import java.security.SecureRandom;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLContextSpi;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManager;
 
 /** Gives each connection the newest certificate, although a gRPC server keeps one context for its whole life. */
-final class RenewingContext extends SslContext {
-    private final Supplier<SslContext> newest;
+final class RenewingContext extends SSLContextSpi {
+    private final Supplier<SSLContext> newest;
 
-    RenewingContext(Supplier<SslContext> newest) {
+    private RenewingContext(Supplier<SSLContext> newest) {
         this.newest = newest;
     }
 
-    @Override
-    public boolean isClient() {
-        return newest.get().isClient();
+    static SSLContext of(Supplier<SSLContext> newest) {
+        return new SSLContext(new RenewingContext(newest), newest.get().getProvider(), NettyVariant.TLS_VERSION) {};
     }
 
     @Override
-    public List<String> cipherSuites() {
-        return newest.get().cipherSuites();
+    protected void engineInit(KeyManager[] keys, TrustManager[] trust, SecureRandom random) {
+        throw new UnsupportedOperationException("the context is already initialized");
     }
 
     @Override
-    @SuppressWarnings("deprecation") // The method is abstract, and gRPC calls it.
-    public io.grpc.netty.shaded.io.netty.handler.ssl.ApplicationProtocolNegotiator applicationProtocolNegotiator() {
-        return newest.get().applicationProtocolNegotiator();
+    protected SSLEngine engineCreateSSLEngine() {
+        return newest.get().createSSLEngine();
     }
 
     @Override
-    public SSLEngine newEngine(ByteBufAllocator allocator) {
-        return newest.get().newEngine(allocator);
+    protected SSLEngine engineCreateSSLEngine(String host, int port) {
+        return newest.get().createSSLEngine(host, port);
     }
 
     @Override
-    public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
-        return newest.get().newEngine(allocator, host, port);
+    protected SSLSocketFactory engineGetSocketFactory() {
+        return newest.get().getSocketFactory();
     }
 
     @Override
-    public SSLSessionContext sessionContext() {
-        return newest.get().sessionContext();
+    protected SSLServerSocketFactory engineGetServerSocketFactory() {
+        return newest.get().getServerSocketFactory();
+    }
+
+    @Override
+    protected SSLSessionContext engineGetServerSessionContext() {
+        return newest.get().getServerSessionContext();
+    }
+
+    @Override
+    protected SSLSessionContext engineGetClientSessionContext() {
+        return newest.get().getClientSessionContext();
     }
 }

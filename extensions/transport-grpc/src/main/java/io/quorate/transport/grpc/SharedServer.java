@@ -1,7 +1,7 @@
 package io.quorate.transport.grpc;
 
 import io.grpc.Server;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.ServerBuilder;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.stream.Streams;
 import io.quorate.spi.support.HostPort;
@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLContext;
 
 /** The transport's own server at one port. The first group of this process starts it, and the last one stops it. */
 final class SharedServer {
@@ -41,26 +42,25 @@ final class SharedServer {
         Streams.Listener listener = shared.service.listen(address, () -> release(place, tls));
         shared.users.add(tls);
         if (shared.server == null) {
-            shared.start(place, tls.isPresent());
+            shared.start(place);
             RUNNING.put(place, shared);
         }
         return listener;
     }
 
-    private void start(InetSocketAddress place, boolean hasTls) throws BindException {
+    private void start(InetSocketAddress place) throws BindException {
         HostPort name = new HostPort(place.getHostString(), place.getPort());
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(place)
+        Optional<SSLContext> tls = users.get(0)
+                .map(any -> RenewingContext.of(() -> users.get(0).orElseThrow().server()));
+        ServerBuilder<?> builder = NettyVariant.present()
+                .server(place, tls)
                 .addService(service)
-                .flowControlWindow(CallChannel.WINDOW_BYTES)
-                .maxInboundMessageSize(ConnectMethod.MAX_MESSAGE_BYTES)
+                .maxInboundMessageSize(ConnectMethod.MAX_COMPRESSED_BYTES)
                 .handshakeTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .maxConnectionIdle(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTime(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .directExecutor();
-        if (hasTls) {
-            builder.sslContext(
-                    new RenewingContext(() -> users.get(0).orElseThrow().server()));
-        } else if (!place.getAddress().isLoopbackAddress()) {
+        if (tls.isEmpty() && !place.getAddress().isLoopbackAddress()) {
             LOG.warn(
                     "connections without TLS are accepted: every program that reaches {} can act as a member, and read and"
                             + " change all data. Set quorate.transport-grpc.tls.directory; docs/tls.md explains how",

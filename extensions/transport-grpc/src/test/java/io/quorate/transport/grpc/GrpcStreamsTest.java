@@ -215,6 +215,33 @@ final class GrpcStreamsTest {
     }
 
     @Test
+    void aNodeWithoutShadedNettyUsesTheNettyOfItsApplication() throws Exception {
+        Streams unshaded = ClassPath.without("io.grpc.netty.shaded.", Optional.of(issue(Role.NODE, "n1")));
+        TransportNode node = start("n1", address, unshaded);
+        TransportNode peer = start("n2", FreePorts.address(), streams(Role.NODE, "n2"));
+        node.dial(peer);
+        node.awaitConnected(peer.hello());
+        assertThat(names(dialer(Role.ADMIN, "anna"), address)).isEqualTo("anna -");
+        assertThatThrownBy(() -> unshaded.connect(FreePorts.address())).isInstanceOf(ConnectException.class);
+
+        authority = newAuthority();
+        issue(CertifiedName.node("shop", node.id()), Duration.ofDays(2));
+        node.awaitDisconnected(peer.id());
+        assertThat(names(dialer(Role.ADMIN, "anna"), address)).isEqualTo("anna -");
+    }
+
+    @Test
+    void incompleteLibrariesAreNamedWithoutKillingAThread() throws Exception {
+        Streams withoutNetty = ClassPath.without("io.grpc.netty.", Optional.empty());
+        assertThatThrownBy(() -> start("n1", address, withoutNetty))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("grpc-java 1.63");
+        assertThatThrownBy(() -> withoutNetty.connect(address))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining("grpc-java 1.63");
+    }
+
+    @Test
     void onlyAVisitorTakesACertificateWithAnotherName() throws IOException {
         Path before = issue(new CertifiedName("lost", Role.CLIENT, "audit"), Duration.ofDays(1));
         Dialer audit = new GrpcDialer().certified(before).forClients();
