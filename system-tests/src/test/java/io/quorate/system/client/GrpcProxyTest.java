@@ -42,6 +42,7 @@ final class GrpcProxyTest {
                 grpc_pass %s;
                 grpc_set_header X-Forwarded-For $remote_addr;
                 client_max_body_size 0;
+                client_body_buffer_size 4m;
               }
             }
             """;

@@ -229,6 +229,7 @@ class DocsTest {
         List<Path> files = new ArrayList<>(Repository.javaFiles("src"));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("src")));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("metadata/src")));
+        files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("spring-boot-4/src")));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("tutorial/src")));
         Map<String, List<String>> sources = new HashMap<>();
         for (Path file : files) {

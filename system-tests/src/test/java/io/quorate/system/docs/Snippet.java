@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
  * marks themselves are never quoted.
  */
 final class Snippet {
-    private static final Pattern MARK = Pattern.compile("\\s*// @(start|end) region=[\\w-]+");
+    private static final Pattern MARK = Pattern.compile("\\s*(//|<!--) @(start|end) region=[\\w-]+( -->)?");
 
     private Snippet() {}
 
@@ -23,7 +23,9 @@ final class Snippet {
         if (name.length == 1) {
             return withoutMarks(lines) + "\n";
         }
-        List<String> stripped = lines.stream().map(String::strip).toList();
+        List<String> stripped = lines.stream()
+                .map(line -> line.strip().replaceAll("^<!--(.*) -->$", "//$1"))
+                .toList();
         int start = stripped.indexOf("// @start region=" + name[1]);
         int end = stripped.indexOf("// @end region=" + name[1]);
         if (start < 0 || end < start) {
