@@ -56,7 +56,7 @@ final class CallFailures {
         };
     }
 
-    /** A status that the server has sent has no cause. */
+    /** A status that the server has sent has no cause. A proxy reports the loss of its node as UNAVAILABLE or INTERNAL. */
     private static boolean isBrokenConnection(Status status) {
         return status.getCause() != null
                 || status.getCode() == Status.Code.UNAVAILABLE
@@ -68,7 +68,7 @@ final class CallFailures {
      * and sends no reason. But only a server that stops also ends the connection.
      */
     static IOException afterAcceptance(Status status, boolean isConnected) {
-        if (status.isOk() || !isConnected || status.getCode() == Status.Code.UNAVAILABLE) {
+        if (status.isOk() || !isConnected || isBrokenConnection(status)) {
             return new EOFException("the call has ended"
                     + (status.isOk() ? "" : " with " + status.getCode() + " (" + description(status) + ")"));
         }
