@@ -13,5 +13,5 @@ quorate:
     n1: 127.0.0.1:17701
     n2: 127.0.0.1:17702
     n3: 127.0.0.1:17703
-  storage-file.directory: data/${quorate.node}
+  storage-file.directory: grpc-data/${quorate.node}
   clients.allow.anonymous: [Add, Sum]

@@ -140,13 +140,12 @@ public final class GrpcCheck {
                 .dialer(new GrpcDialer())
                 .deadline(PATIENCE)
                 .connect(Counter.MACHINE)) {
-            String leader = nodes.get(0).leader();
             startCaller(() -> client.propose(new Counter.Add(1)).join().orThrow(), new AtomicLong());
-            for (Node node : nodes) {
-                for (int i = 0; i < CALLERS; i++) {
-                    startCaller(() -> node.call(CounterService.ADD, ONE, "secret"), node.calls);
-                }
-            }
+            // On a small machine, a cold JVM under the full load can stall for longer than the election timeout.
+            startCallers(1);
+            nodes.forEach(this::awaitCalls);
+            String leader = nodes.get(0).leader();
+            startCallers(CALLERS - 1);
             for (Node node : nodes) {
                 awaitCalls(node);
                 require(node.leader().equals(leader), leader + " stays the leader");
@@ -194,6 +193,14 @@ public final class GrpcCheck {
             eventually(node::serves, node.name + " serves again");
             isStarting = false;
             awaitCalls(node);
+        }
+    }
+
+    private void startCallers(int perNode) {
+        for (Node node : nodes) {
+            for (int i = 0; i < perNode; i++) {
+                startCaller(() -> node.call(CounterService.ADD, ONE, "secret"), node.calls);
+            }
         }
     }
 
