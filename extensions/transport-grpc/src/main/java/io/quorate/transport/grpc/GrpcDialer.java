@@ -1,7 +1,6 @@
 package io.quorate.transport.grpc;
 
 import io.quorate.spi.stream.StreamDialer;
-import java.util.Optional;
 
 /**
  * Connects a remote client to nodes with the transport {@code grpc}: {@code Clients.to(address).dialer(new GrpcDialer())}.
@@ -12,6 +11,6 @@ import java.util.Optional;
 public final class GrpcDialer extends StreamDialer {
     /** Creates a dialer without a certificate, which {@code Clients.tls} adds. */
     public GrpcDialer() {
-        super(new GrpcStreams(Optional.empty(), Optional.empty(), Optional.empty()));
+        super(GrpcStreams.ofClient());
     }
 }

@@ -188,6 +188,23 @@ final class ApplicationServerTest {
     }
 
     @Test
+    @Tag("slow")
+    void aGoAwayEndsTheCallOfANodeButNotThatOfAnOperator() throws IOException {
+        Server server = start(builder);
+        Streams.Listener listener = closeLater(streams.listen(address));
+        ByteChannel operator =
+                closeLater(new GrpcStreams(Optional.empty(), Optional.empty(), Optional.empty()).connect(address));
+        ByteChannel ofOperator = listener.accept();
+        ByteChannel peer = closeLater(streams.connect(address));
+
+        server.shutdown();
+
+        assertThatThrownBy(() -> read(peer, 1)).hasMessageContaining("has asked to close the connection");
+        write(ofOperator, random(100));
+        assertThat(read(operator, 100)).isEqualTo(random(100));
+    }
+
+    @Test
     void aServerThatStopsIsNotBlamedForItsSizeLimit() throws IOException {
         Server server = start(builder);
         Streams.Listener listener = closeLater(streams.listen(address));
