@@ -3,9 +3,11 @@ package io.quorate.internal.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.spi.MalformedException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class RemoteCodecTest {
@@ -29,6 +31,26 @@ class RemoteCodecTest {
         RemoteAnswer recoveries = recoveries((1 << 20) / 39);
         assertThat(sent(commands)).isEqualTo(commands);
         assertThat(sent(recoveries)).isEqualTo(recoveries);
+    }
+
+    @Test
+    void aChangedAnswerAboutUploadsIsReadOrRefusedAsMalformed() {
+        Random random = new Random(1);
+        int refused = 0;
+        for (int round = 0; round < 2_000; round++) {
+            byte[] bytes = RemoteCodec.ANSWERS.encode(
+                    round % 2 == 0 ? new RemoteAnswer.Largest(0, 1 << 20) : new RemoteAnswer.Receipt(0));
+            bytes[random.nextInt(bytes.length)] = (byte) random.nextInt(256);
+            try {
+                if (RemoteCodec.ANSWERS.decode(ByteBuffer.wrap(bytes)) instanceof RemoteAnswer.Largest largest) {
+                    assertThat(largest.bytes()).isNotNegative();
+                }
+            } catch (IllegalArgumentException e) {
+                assertThat(e).hasCauseInstanceOf(MalformedException.class);
+                refused++;
+            }
+        }
+        assertThat(refused).isBetween(1, 1_999);
     }
 
     @Test
