@@ -1,7 +1,5 @@
 package io.quorate.client.internal;
 
-import io.quorate.internal.messages.RemoteLimits;
-import java.util.List;
 import io.quorate.api.Command;
 import io.quorate.api.Session;
 import io.quorate.api.SessionToken;
@@ -12,7 +10,9 @@ import io.quorate.internal.messages.FailedAnswers;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Failure;
 import io.quorate.internal.messages.RemoteAnswer.Value;
+import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.SessionAnswers;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
@@ -198,7 +198,8 @@ final class RemoteSession<S> extends CommandStream implements Session<S> {
          * it has a number, and the commands behind it must not fare worse if it learns that limit later.
          */
         private void closeGap() {
-            List<Entry<?>> later = open().stream().filter(one -> one.sequence > sequence).toList();
+            List<Entry<?>> later =
+                    open().stream().filter(one -> one.sequence > sequence).toList();
             if (isLarge && !mayBeApplied() && later.stream().allMatch(RemoteSession.this::mayGetAnotherNumber)) {
                 later.forEach(one -> one.sequence--);
                 sequence += later.size();

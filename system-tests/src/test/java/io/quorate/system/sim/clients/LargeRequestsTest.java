@@ -1,10 +1,7 @@
 package io.quorate.system.sim.clients;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.quorate.coordination.Lease;
-import io.quorate.coordination.Coordination;
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
@@ -14,6 +11,8 @@ import io.quorate.api.Outcome;
 import io.quorate.api.Query;
 import io.quorate.api.Session;
 import io.quorate.api.StateMachine;
+import io.quorate.coordination.Coordination;
+import io.quorate.coordination.Lease;
 import io.quorate.internal.lanes.Renewal;
 import io.quorate.internal.messages.ClientFrame;
 import io.quorate.internal.messages.RemoteCodec;
@@ -30,6 +29,7 @@ import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,7 +78,9 @@ class LargeRequestsTest {
     private static final StateMachine<Tally> MACHINE = StateMachine.of(Tally::new)
             .command(1, Put.class)
             .command(2, Renew.class)
-            .query(3, Measure.class).query(4, Never.class).with(5, Coordination.MACHINE);
+            .query(3, Measure.class)
+            .query(4, Never.class)
+            .with(5, Coordination.MACHINE);
 
     private SimCluster cluster;
     private SimClient<Tally> process;
