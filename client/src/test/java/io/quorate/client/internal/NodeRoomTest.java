@@ -56,7 +56,8 @@ class NodeRoomTest {
         List<Long> sent = new ArrayList<>();
         for (int left = count; left > 0; left--) {
             sent.clear();
-            Supplier<Optional<ByteBuffer>> frames = () -> link.frame(() -> link.hasRoomForCommand() ? call : null);
+            Supplier<Optional<ByteBuffer>> frames =
+                    () -> link.frame(() -> link.hasRoomForCommand() ? call : null, piece -> {});
             for (Optional<ByteBuffer> frame = frames.get(); frame.isPresent(); frame = frames.get()) {
                 ClientFrame.read(frame.get()).forEach(part -> take(part, sent));
             }
@@ -106,7 +107,7 @@ class NodeRoomTest {
         far(20, call, 8);
         Deque<RemoteCall> one = new ArrayDeque<>(List.of(call));
         List<Long> sent = new ArrayList<>();
-        ClientFrame.read(link.frame(one::poll).orElseThrow()).forEach(part -> take(part, sent));
+        ClientFrame.read(link.frame(one::poll, piece -> {}).orElseThrow()).forEach(part -> take(part, sent));
         link.take(new RemoteAnswer.Failure(sent.get(0), RemoteAnswer.Cause.AHEAD, ""));
         assertThat(far(1, call, 8)).isEqualTo(RemoteLimits.OPEN_REQUESTS);
     }
@@ -139,7 +140,7 @@ class NodeRoomTest {
         Call call = new Call(Count.class, 16);
         far(20, call, 8);
         while (link.hasRoomForCommand()) {
-            link.frame(() -> link.hasRoomForCommand() ? call : null);
+            link.frame(() -> link.hasRoomForCommand() ? call : null, piece -> {});
         }
         assertThat(link.hasRoomForWork()).isTrue();
     }

@@ -51,6 +51,9 @@ class NullsTest {
         @interface Nullable {}
     }
 
+    @Retention(RetentionPolicy.RUNTIME)
+    @interface Other {}
+
     record Box<T extends @Nullable Object>(T value, List<T> more) {}
 
     private static final List<String> WITH_NULL = singletonList(null);
@@ -64,7 +67,7 @@ class NullsTest {
                 @OnParameter.Nullable String d,
                 @OnField.Nullable String e,
                 @OnComponent.Nullable String f,
-                @Deprecated String plain) {}
+                @Other String plain) {}
 
         assertThat(Nulls.find(new All(null, null, null, null, null, null, ""))).isEmpty();
         assertThat(Nulls.find(new All("", "", "", "", "", "", null))).contains("component plain of All");
