@@ -27,19 +27,19 @@ class HalfAliveSeedsTest {
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void theAutopilotReachesTheBestToleranceAndTheMetricIsTrue(String protocol) {
-        search(protocol, setup -> new HalfAliveRun(setup).run());
+        search(protocol, SEEDS, setup -> new HalfAliveRun(setup).run());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void restartsWithLogsInMemoryLeaveExactlyOneCluster(String protocol) {
-        search(protocol, setup -> new RestartsInMemory(setup).run());
+        search(protocol, Level.seeds(2, 5, 300), setup -> new RestartsInMemory(setup).run());
     }
 
-    private static void search(String protocol, Function<SimSetup, String> run) {
+    private static void search(String protocol, int seeds, Function<SimSetup, String> run) {
         ProtocolFactory factory = Quorate.with().protocol(protocol);
-        List<String> results = runSeeds(seed -> SimSetup.of(factory, seed), FROM, SEEDS, run);
-        assertThat(results).hasSize(SEEDS);
+        List<String> results = runSeeds(seed -> SimSetup.of(factory, seed), FROM, seeds, run);
+        assertThat(results).hasSize(seeds);
         List<String> findings = results.stream().filter(text -> !text.isEmpty()).toList();
         assertThat(findings.size())
                 .as(() -> "failed seeds of " + protocol + "\n"
