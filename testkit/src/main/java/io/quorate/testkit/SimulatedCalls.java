@@ -236,14 +236,17 @@ final class SimulatedCalls {
             running = through(Client.class, () -> part);
         } else if (result instanceof Change change) {
             running = through(Change.class, () -> change);
-        } else if (result instanceof Outcome.Dropped<?> dropped
-                && dropped.reason().contains(SIZE_LIMIT)) {
+        } else if (result instanceof Outcome.Dropped<?> dropped && exceedsSetting(dropped.reason())) {
             running = new Outcome.Dropped<>(dropped.reason() + SIZE_ADVICE);
-        } else if (result instanceof Session.Answer.Refused<?> refused
-                && refused.reason().contains(SIZE_LIMIT)) {
+        } else if (result instanceof Session.Answer.Refused<?> refused && exceedsSetting(refused.reason())) {
             running = new Session.Answer.Refused<>(refused.reason() + SIZE_ADVICE);
         }
         return running;
+    }
+
+    /** No setting lifts the limit of a remote client. */
+    private static boolean exceedsSetting(String reason) {
+        return reason.contains(SIZE_LIMIT) && !reason.contains("whatever " + SIZE_LIMIT);
     }
 
     private CompletableFuture<Object> following(CompletionStage<?> stage) {

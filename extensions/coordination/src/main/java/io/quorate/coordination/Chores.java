@@ -32,12 +32,14 @@ final class Chores {
         return all.stream().allMatch(Grants.class::isInstance);
     }
 
-    /** Adds a chore. It may be present already. */
-    void add(Chore chore) {
-        if (!drained.isDone()) {
+    /** Adds a chore. It may be present already. Returns false if no chore gets a step any more. */
+    boolean add(Chore chore) {
+        boolean isOpen = !drained.isDone();
+        if (isOpen) {
             all.add(chore);
             wake(chore);
         }
+        return isOpen;
     }
 
     /** Asks for an early step. Never throws. */

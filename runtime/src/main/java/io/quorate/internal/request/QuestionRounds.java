@@ -21,8 +21,6 @@ final class QuestionRounds {
     private static final int SHARE = 5;
     /** The size of a bucket. A few questions never empty it, so they are asked without delay. */
     private static final long BURST_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** The most that one question is charged, because the whole process may have stood still. */
-    private static final long MOST_COST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private static final Comparator<Round> FULLEST_FIRST = Comparator.comparingLong(round -> -round.budgetNanos);
 
@@ -38,9 +36,26 @@ final class QuestionRounds {
 
         long beganInTick = -1;
         long budgetNanos = BURST_NANOS;
+        /** The length and the end of the last question that took more than a bucket. */
+        long overrunNanos;
+
+        long overrunEnded;
 
         Round(Kind kind) {
             isPatient = kind.isPatient;
+        }
+
+        /** Returns the cost of a question. A long one counts only if that recurs, because the whole process may have stood still. */
+        long charge(long began, long ended) {
+            long taken = ended - began;
+            if (taken <= BURST_NANOS) {
+                return taken;
+            }
+            long repeated = Math.min(taken, overrunNanos);
+            boolean recurs = began - overrunEnded <= 2 * SHARE * repeated;
+            overrunNanos = taken;
+            overrunEnded = ended;
+            return recurs ? repeated : 0;
         }
     }
 
@@ -112,7 +127,7 @@ final class QuestionRounds {
         while (round.budgetNanos > 0 && (round.rest.hasNext() || begin(round, tick))) {
             round.rest.next().run();
             long now = nanos.getAsLong();
-            round.budgetNanos -= Math.min(now - last, MOST_COST_NANOS);
+            round.budgetNanos -= round.charge(last, now);
             last = now;
         }
     }

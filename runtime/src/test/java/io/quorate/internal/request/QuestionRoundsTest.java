@@ -25,11 +25,12 @@ class QuestionRoundsTest {
     private final OpenQuestions questions = new OpenQuestions(100_000, applier, () -> micros * 1_000);
     private long state;
     private long asked;
+    private long queryMicros = QUERY_MICROS;
 
     private CompletableFuture<Long> watch(Class<?> type, boolean isRemote, long least) {
         CompletableFuture<Long> answer = new CompletableFuture<>();
         Supplier<Optional<Long>> question = () -> {
-            micros += QUERY_MICROS;
+            micros += queryMicros;
             asked++;
             return Optional.of(state).filter(now -> now >= least);
         };
@@ -117,6 +118,29 @@ class QuestionRoundsTest {
             assertThat(local).allMatch(CompletableFuture::isDone);
             assertThat(remote).allMatch(CompletableFuture::isDone);
         }
+    }
+
+    @Test
+    void aWatchThatTakesASecondKeepsToItsShare() {
+        watch(String.class, false, Long.MAX_VALUE);
+        queryMicros = SECOND_MICROS;
+        while (micros < 60 * SECOND_MICROS) {
+            write(TICK_MICROS);
+        }
+
+        assertThat(asked).isBetween(10L, 16L);
+    }
+
+    @Test
+    void aPauseOfTheProcessWithinAWatchDelaysNoLaterAnswer() {
+        CompletableFuture<Long> answer = watch(String.class, false, 2);
+        queryMicros = SECOND_MICROS;
+        write(100);
+        queryMicros = QUERY_MICROS;
+
+        write(100);
+
+        assertThat(answer).isDone();
     }
 
     @Test
