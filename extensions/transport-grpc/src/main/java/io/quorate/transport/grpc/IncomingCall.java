@@ -69,6 +69,9 @@ final class IncomingCall extends CallChannel {
 
     @Override
     void finish() {
+        if (hasEnded.isDone()) {
+            return; // The status OK could overtake the reset by which gRPC tells the caller of a failure.
+        }
         var unused = hasEnded.completeOnTimeout(false, LINGER_MILLIS, TimeUnit.MILLISECONDS)
                 .thenAccept(inTime -> {
                     if (!inTime) {
@@ -113,8 +116,8 @@ final class IncomingCall extends CallChannel {
         /** Also follows if gRPC or an interceptor has closed the call. */
         @Override
         public void onComplete() {
-            onHalfClose();
             hasEnded.complete(true);
+            onHalfClose();
         }
     }
 }
