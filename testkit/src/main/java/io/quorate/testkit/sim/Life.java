@@ -27,6 +27,7 @@ final class Life extends RandomScenario {
     final LifePlan plan;
     final SimMachines machines;
     final LifeService service;
+    final LifeDistance distance;
     final LifeReach reach = new LifeReach();
     final HealthyMajority majority = new HealthyMajority(this);
     final LifeChanges changes;
@@ -45,8 +46,9 @@ final class Life extends RandomScenario {
     private final String replay;
     private Configuration genesis;
 
-    Life(SimSetup swarm, LifePlan plan, LifeService.Maker maker, String replay) {
-        super(Randomness.of(swarm.seed(), "life"), new SimCluster(world(swarm, plan, maker)));
+    Life(SimSetup swarm, LifePlan plan, LifeDistance distance, LifeService.Maker maker, String replay) {
+        super(Randomness.of(swarm.seed(), "life"), new SimCluster(world(distance.fit(swarm), plan, maker)));
+        this.distance = distance;
         this.plan = plan;
         this.replay = replay;
         this.choices = random;
@@ -55,6 +57,7 @@ final class Life extends RandomScenario {
         service = maker.service().apply(this);
         releases = new LifeReleases(this, maker.releases());
         autopilot = new LifeAutopilot(this);
+        distance.moveAMachine(this);
     }
 
     private static SimWorld world(SimSetup swarm, LifePlan plan, LifeService.Maker maker) {
@@ -89,15 +92,8 @@ final class Life extends RandomScenario {
                 usual.waitingReads());
     }
 
-    /** Makes the links unequal in a quarter of all seeds: one machine is distant, whichever role it gets. */
-    void varyDistances() {
-        Randomness distances = Randomness.of(setup().seed(), "distances of a life");
-        if (distances.chance(0.25)) {
-            SimNode distant = distances.any(machines.all());
-            long millis = distances.between(10, 80);
-            tell("the round trip to " + distant.place + " takes " + millis + " ms");
-            cluster.world.network.roundTrip(distant.place, millis);
-        }
+    boolean hasDistantVerdicts() {
+        return distance.isLong() && plan.has(Ingredient.FAILING_COMMANDS);
     }
 
     @Override

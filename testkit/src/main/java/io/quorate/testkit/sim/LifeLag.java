@@ -47,12 +47,17 @@ final class LifeLag {
     void slowDown() {
         int factor = (int) random.between(2, random.any(List.of(5, 50)));
         long slowMicros = random.between(1_200, 5_000) * COMMAND_PAUSE_MILLIS;
-        cluster.world.heavyMicros = (int) Math.min(HEAVIEST_MICROS, slowMicros / factor);
+        cluster.world.heavyMicros = (int) Math.min(heaviestMicros(), slowMicros / factor);
         tell("is " + factor + " times slower with commands of " + cluster.world.heavyMicros + " us");
         ledger.slowDown(factor);
         watch(random.chance(life.plan.has(Ingredient.AUTOPILOT) ? 0.5 : 0.1) ? LONG_MILLIS : USERS_MILLIS);
         ledger.slowDown(1);
         cluster.world.heavyMicros = 0;
+    }
+
+    /** Commands that wait for a distant verdict reach only half their usual throughput, as docs/reference/limits.md says. */
+    private long heaviestMicros() {
+        return life.hasDistantVerdicts() ? HEAVIEST_MICROS / 2 : HEAVIEST_MICROS;
     }
 
     /** The process also pauses, as in a garbage collection. Many of the pauses are just too short for an election. */

@@ -304,11 +304,10 @@ public final class LifeSearch {
         SimSetup setup = SimSetup.swarm(protocols.get(0), seed)
                 .withLater(0, protocols.stream().skip(1).toArray(ProtocolFactory[]::new));
         String items = plan.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
-        Life life = new Life(setup, plan, maker, replay.apply(seed, items));
-        if (preset.possible().contains(Ingredient.FAULTS)) { // The contract for protocols does not demand long links.
-            life.varyDistances();
-        }
-        return life;
+        // The contract for protocols does not demand long links.
+        LifeDistance distance =
+                preset.possible().contains(Ingredient.FAULTS) ? LifeDistance.of(seed) : LifeDistance.NONE;
+        return new Life(setup, plan, distance, maker, replay.apply(seed, items));
     }
 
     /** Repeats a failed seed with fewer and fewer items. */

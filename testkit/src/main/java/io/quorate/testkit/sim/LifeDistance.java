@@ -1,0 +1,57 @@
+package io.quorate.testkit.sim;
+
+import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.spi.support.Randomness;
+
+/**
+ * Makes the links of a {@link Life} unequal in a quarter of all seeds: one machine is distant, whichever role it gets.
+ *
+ * @param millis the round trip to that machine; 0 if all are near
+ */
+record LifeDistance(long millis) {
+    static final LifeDistance NONE = new LifeDistance(0);
+
+    private static final int LEAST_MESSAGE_BYTES = 4 << 10;
+    private static final long LEAST_ENTRIES_PER_SNAPSHOT = 20;
+    /** The users write about this many entries while a distant node downloads a snapshot. */
+    private static final long ENTRIES_PER_DOWNLOAD = 200;
+
+    static LifeDistance of(long seed) {
+        Randomness random = Randomness.of(seed, "distances of a life");
+        return random.chance(0.25) ? new LifeDistance(random.between(10, 80)) : NONE;
+    }
+
+    boolean isLong() {
+        return millis > 0;
+    }
+
+    /**
+     * Raises the tiniest limits of a swarm, with which a long link could not carry the load. A node that catches up gets one message per
+     * round trip, a verdict covers no entry after the next snapshot, and a download must end before the log has moved on.
+     */
+    SimSetup fit(SimSetup swarm) {
+        if (!isLong()) {
+            return swarm;
+        }
+        SnapshotPolicy tiny = swarm.snapshots();
+        SnapshotPolicy policy = new SnapshotPolicy(
+                Math.max(tiny.entries(), LEAST_ENTRIES_PER_SNAPSHOT),
+                Math.max(tiny.bytes(), LEAST_MESSAGE_BYTES),
+                tiny.step(),
+                tiny.margin(),
+                tiny.marginBytes(),
+                tiny.maxEntries() + ENTRIES_PER_DOWNLOAD,
+                tiny.maxBytes());
+        return swarm.withSnapshots(policy, swarm.transfers())
+                .withMessages(Math.max(swarm.limits().messageBytes(), LEAST_MESSAGE_BYTES));
+    }
+
+    void moveAMachine(Life life) {
+        if (isLong()) {
+            SimNode distant =
+                    Randomness.of(life.setup().seed(), "the distant machine").any(life.machines.all());
+            life.tell("the round trip to " + distant.place + " takes " + millis + " ms");
+            life.cluster.world.network.roundTrip(distant.place, millis);
+        }
+    }
+}
