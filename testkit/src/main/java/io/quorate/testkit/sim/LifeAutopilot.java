@@ -31,6 +31,9 @@ final class LifeAutopilot {
     /** The machines whose names have passed to others. They count as lost, although they may return. */
     private final List<SimNode> survivors = new ArrayList<>();
 
+    /** The members whose directories were lost in the present churn. */
+    private final List<Member> replaced = new ArrayList<>();
+
     private int names;
     private boolean isChurning;
 
@@ -59,7 +62,6 @@ final class LifeAutopilot {
         };
     }
 
-    /** The voters never fall by more than one. */
     boolean churn() {
         Randomness random = life.choices;
         grow(wanted + (int) random.below(3));
@@ -73,10 +75,21 @@ final class LifeAutopilot {
         machines.heal(machines.all());
         survivors.clear();
         isChurning = false;
-        life.check(
-                life.decided().stream().skip(grown).allMatch(one -> one.voters().size() >= wanted - 1),
-                () -> "voters were given up");
+        List<Configuration> decided = life.decided();
+        for (int i = grown; i < decided.size(); i++) {
+            life.check(keepsVoters(decided.get(i - 1), decided.get(i)), () -> "voters were given up");
+        }
+        replaced.clear();
         return true;
+    }
+
+    /** The voters fall by more than one only if a second lost directory makes room for its successor, while the first gap is still open. */
+    private boolean keepsVoters(Configuration before, Configuration after) {
+        int gap = wanted - after.voters().size();
+        return gap <= 1
+                || (gap <= Math.min(replaced.size(), wanted / 2)
+                        && before.voters().stream()
+                                .allMatch(voter -> after.isVoter(voter.id()) || replaced.contains(voter)));
     }
 
     /** Gives the autopilot what it needs: machines, and majorities as quorums. */
@@ -202,6 +215,9 @@ final class LifeAutopilot {
         if (now.isJoint() || now.voters().size() < wanted || lost >= wanted / 2 || survivors.contains(machine)) {
             return;
         }
+        now.members().stream()
+                .filter(member -> machines.of(member).equals(Optional.of(machine)))
+                .forEach(replaced::add);
         boolean survives = random.chance(0.25);
         if (survives) {
             survivors.add(machine);
