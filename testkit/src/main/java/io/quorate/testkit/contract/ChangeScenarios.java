@@ -131,7 +131,8 @@ public abstract class ChangeScenarios extends ClusterScenarios {
     public void aNodeWithABusyDiskIsMadeAVoter(long seed) {
         form(seed);
         join("n4");
-        cluster.begin(new Fault(0, Fault.Kind.SLOW_DISK, PATIENCE, List.of("n4"), 100));
+        // A write takes about 30 ms, and a rare one up to a second. With longer ones, the disk would count as failed.
+        cluster.begin(new Fault(0, Fault.Kind.SLOW_DISK, PATIENCE, List.of("n4"), 25));
         long begin = cluster.nowMillis();
         for (int i = 0; i < PATIENCE; i++) {
             cluster.at(begin + i, () -> cluster.leader().ifPresent(leader -> cluster.propose(leader, command())));
