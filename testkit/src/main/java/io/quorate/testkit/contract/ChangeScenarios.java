@@ -131,15 +131,15 @@ public abstract class ChangeScenarios extends ClusterScenarios {
     public void aNodeWithABusyDiskIsMadeAVoter(long seed) {
         form(seed);
         join("n4");
-        // A write takes about 30 ms, and a rare one up to a second. With longer ones, the disk would count as failed.
-        cluster.begin(new Fault(0, Fault.Kind.SLOW_DISK, PATIENCE, List.of("n4"), 25));
+        cluster.begin(new Fault(0, Fault.Kind.SLOW_DISK, PATIENCE, List.of("n4"), 100));
         long begin = cluster.nowMillis();
         for (int i = 0; i < PATIENCE; i++) {
             cluster.at(begin + i, () -> cluster.leader().ifPresent(leader -> cluster.propose(leader, command())));
         }
         Configuration votes = done(reconfigure(leader(), now -> now.withVoters("n1", "n2", "n3", "n4")));
         assertThat(ids(votes)).containsExactly("n1", "n2", "n3", "n4");
-        assertThat(cluster.nowMillis() - begin).isLessThan(5 * SECOND);
+        // One write in fifty takes up to four seconds, and two of these can fall into one change.
+        assertThat(cluster.nowMillis() - begin).isLessThan(9 * SECOND);
     }
 
     /** Fault 37: a machine is lost. A new machine replaces it, with a new name. */
