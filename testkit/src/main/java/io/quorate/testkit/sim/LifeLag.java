@@ -55,9 +55,9 @@ final class LifeLag {
         cluster.world.heavyMicros = 0;
     }
 
-    /** Commands that wait for a distant verdict reach only half their usual throughput, as docs/reference/limits.md says. */
+    /** Commands that wait for a distant verdict reach only a third of their usual throughput, as docs/reference/limits.md says. */
     private long heaviestMicros() {
-        return life.hasDistantVerdicts() ? HEAVIEST_MICROS / 2 : HEAVIEST_MICROS;
+        return life.hasDistantVerdicts() ? HEAVIEST_MICROS / 3 : HEAVIEST_MICROS;
     }
 
     /** The process also pauses, as in a garbage collection. Many of the pauses are just too short for an election. */

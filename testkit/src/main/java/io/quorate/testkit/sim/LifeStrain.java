@@ -102,10 +102,8 @@ final class LifeStrain {
         return true;
     }
 
-    /** A distant verdict covers several slow commands. To undo a failure after them can take so long that the leader hands over. */
     private boolean mayChangeLeader() {
         return life.plan.has(Ingredient.AUTOPILOT)
-                || life.hasDistantVerdicts()
                 || life.plan.has(Ingredient.SLOW_QUERIES)
                 || !life.machines.absent().isEmpty();
     }

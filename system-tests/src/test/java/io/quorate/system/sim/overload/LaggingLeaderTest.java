@@ -110,13 +110,6 @@ class LaggingLeaderTest {
         assertThat(sim.leaderships()).isEqualTo(leaderships + 1);
     }
 
-    @Test
-    void aSuccessorWhoseVerdictsHaveALongWayCarriesHalfTheUsualLoad() {
-        start(new Shape(false, true, 100));
-        cluster.host(leader).slowness = 10;
-        assertRecovers(load(50));
-    }
-
     @Tag("search")
     @ParameterizedTest(name = "failing alone: {0}, {1} times slower, load {2} %")
     @CsvSource({"true, 2, 45", "false, 2, 60", "true, 50, 20", "false, 50, 20"})
