@@ -15,8 +15,8 @@
  *       comes, {@code Rewind} undoes the whole trial.
  *   <li>All other entries are applied as the verdicts say. A failure is skipped without a call. An exception at a success degrades
  *       the replica.
- *   <li>A leader that is late asks the followers to try the entry, too ({@code LateVerdicts}), and hands over to one that has
- *       ({@code LaggingLeader}).
+ *   <li>A leader that is in a long entry first gives its verdict on the entries before it. It then asks the followers to try that
+ *       entry, too ({@code LateVerdicts}), and hands over to one that has ({@code LaggingLeader}).
  *   <li>Nobody has seen an open entry, so the leader may also let it fail for an operator ({@code OpenEntrySkips}), or refuse it because
  *       its caller's failures take too much time ({@code FailureShares}).
  * </ol>

@@ -409,6 +409,10 @@ final class VerdictModel implements Exploration.Model<VerdictState> {
                 Delay delay = trial.endsWith(DOUBTFUL) ? Delay.DOUBT : Delay.MESSAGE;
                 add(delay, state.leader(), "appends failed", () -> append(FAILED, trial.last()));
             }
+            int before = trial.last() - 1;
+            if (!waits && before > leader.log().judged()) {
+                add(Delay.MESSAGE, state.leader(), "judges before a long entry", () -> append(WORKED, before));
+            }
         }
 
         private VerdictState append(char kind, Object subject) {

@@ -6,12 +6,14 @@ import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
+import io.quorate.api.Command;
 import io.quorate.api.Outcome;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.internal.setup.MemberSettings;
 import io.quorate.system.sim.autopilot.Fleet;
 import io.quorate.system.sim.failing.Shop;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
+import io.quorate.system.sim.overload.UnevenCluster.Jam;
 import io.quorate.system.sim.overload.UnevenCluster.Print;
 import io.quorate.system.sim.overload.UnevenCluster.Work;
 import io.quorate.testkit.sim.SimCluster;
@@ -76,6 +78,15 @@ class LaggingLeaderTest {
     private void failEvery(long millis, String node, Print command) {
         var unused = cluster.replica(node).propose(command);
         sim.at(sim.nowMillis() + millis, () -> failEvery(millis, node, command));
+    }
+
+    /** Sends a command directly after a cheap one, so that one trial has both. */
+    private CompletableFuture<Outcome<Integer>> afterACheapOne(Command<Shop, Integer> command) {
+        for (int i = 0; i < 3; i++) {
+            result(cluster.replica(follower).propose(new Work(0))); // The first trials of a leader are short.
+        }
+        var unused = cluster.replica(follower).propose(new Work(0));
+        return cluster.replica(follower).propose(command);
     }
 
     private <T> T result(CompletableFuture<Outcome<T>> future) {
@@ -190,6 +201,15 @@ class LaggingLeaderTest {
     }
 
     @Test
+    void aLeaderThatHangsInTheMiddleOfATrialHandsOver() {
+        start(FAILING_ALONE);
+        cluster.host(leader).slowness = 1_000;
+        CompletableFuture<?> answer = afterACheapOne(new Work(10_000));
+        sim.runFor(2_000);
+        assertThat(answer).isCompletedWithValueMatching(Outcome.Decided.class::isInstance);
+    }
+
+    @Test
     @Tag("search")
     void aPreferredNodeGetsTheLeadBackOnlyWhenItIsFastAgain() {
         start(
@@ -240,12 +260,32 @@ class LaggingLeaderTest {
         assertLeaderHasStayed();
     }
 
+    @ParameterizedTest(name = "stored: {0}, a round trip takes {1} ms, the command {2} ms")
+    @CsvSource({"false, 0, 1200", "true, 40, 3000"})
+    void theLeaderStaysInALongCommandThatFollowsACheapOne(boolean isStored, int roundTrip, int millis) {
+        start(new Shape(isStored, true, roundTrip));
+        result(afterACheapOne(new Work(1_000 * millis)));
+        assertLeaderHasStayed();
+    }
+
+    @Test
+    void theLeaderTriesALongCommandThatThrowsOnlyOnce() {
+        start(FAILING_ALONE);
+        CompletableFuture<?> failed = afterACheapOne(new Jam(1_200_000));
+        sim.runFor(4_000);
+        assertThat(failed).isCompletedExceptionally();
+        assertThat(cluster.host(leader).jams).isEqualTo(1);
+        assertThat(cluster.nodesIn(State.SERVING)).isEqualTo(sim.names());
+        assertLeaderHasStayed();
+    }
+
     @Tag("search")
-    @ParameterizedTest(name = "failing alone: {0}")
-    @ValueSource(booleans = {true, false})
-    void theLeaderStaysUnderAnOverloadWithCheapAndCostlyCommands(boolean failsAlone) {
+    @ParameterizedTest(name = "failing alone: {0}, a cheap command takes {1} ms")
+    @CsvSource({"true, 75", "true, 30", "false, 75"})
+    void theLeaderStaysUnderAnOverloadWithCheapAndCostlyCommands(boolean failsAlone, int millis) {
         start(new Shape(true, failsAlone, 40));
-        Calls cheap = load(150);
+        Calls cheap = new Calls(sim)
+                .every(1_000L * millis * 2 / 3, () -> cluster.replica(follower).propose(new Work(1_000 * millis)));
         new Calls(sim).every(2_000_000, () -> cluster.replica(leader).propose(new Work(1_200_000)));
         sim.runFor(60_000);
         assertThat(cheap.losses()).isPresent();

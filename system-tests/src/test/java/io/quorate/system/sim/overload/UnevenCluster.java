@@ -42,6 +42,7 @@ final class UnevenCluster implements AutoCloseable {
         long loadMicros;
         boolean isHeapFull;
         boolean isCorrected;
+        int jams;
         private BooleanSupplier leads = () -> false;
 
         private Shop runs(Shop shop) {
@@ -71,6 +72,16 @@ final class UnevenCluster implements AutoCloseable {
                 throw new NoClassDefFoundError("Printer");
             }
             throw new IllegalStateException("no printer");
+        }
+    }
+
+    /** Throws after some time, on each node. */
+    record Jam(int micros) implements Command<Shop, Integer> {
+        @Override
+        public Integer apply(Shop shop, Context context) {
+            HOSTS.get(shop).jams++;
+            spend(shop, micros);
+            throw new IllegalStateException("paper jam");
         }
     }
 
@@ -110,6 +121,7 @@ final class UnevenCluster implements AutoCloseable {
                 .command(1, Shop.Put.class)
                 .command(2, Work.class)
                 .command(3, Print.class)
+                .command(5, Jam.class)
                 .query(4, Shop.Lines.class);
     }
 
