@@ -268,6 +268,21 @@ class LaggingLeaderTest {
         assertLeaderHasStayed();
     }
 
+    /** The followers apply the cheap commands while the leader is in a long one, so they seem to need less time for an entry. */
+    @ParameterizedTest(name = "{0} ms, then {1} cheap commands")
+    @CsvSource({"1200, 100", "6000, 20"})
+    void theLeaderStaysWhenLongCommandsAlternateWithCheapOnes(int millis, int cheap) {
+        start(FAILING_ALONE);
+        result(afterACheapOne(new Work(0)));
+        for (int round = 0; round < 3; round++) {
+            new Calls(sim)
+                    .burst(1, () -> cluster.replica(follower).propose(new Work(1_000 * millis)))
+                    .burst(cheap, () -> cluster.replica(follower).propose(new Work(0)));
+        }
+        sim.runFor(3L * millis + 2_000);
+        assertLeaderHasStayed();
+    }
+
     @Test
     void theLeaderTriesALongCommandThatThrowsOnlyOnce() {
         start(FAILING_ALONE);
