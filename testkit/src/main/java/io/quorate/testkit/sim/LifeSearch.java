@@ -304,9 +304,11 @@ public final class LifeSearch {
         SimSetup setup = SimSetup.swarm(protocols.get(0), seed)
                 .withLater(0, protocols.stream().skip(1).toArray(ProtocolFactory[]::new));
         String items = plan.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
-        // The contract for protocols does not demand long links.
-        LifeDistance distance =
-                preset.possible().contains(Ingredient.FAULTS) ? LifeDistance.of(seed) : LifeDistance.NONE;
+        // The contract for protocols does not demand long links, and their limits fit only the load of the simulator's
+        // application.
+        boolean mayBeDistant = preset.possible().contains(Ingredient.FAULTS)
+                && maker.application().isEmpty();
+        LifeDistance distance = mayBeDistant ? LifeDistance.of(seed) : LifeDistance.NONE;
         return new Life(setup, plan, distance, maker, replay.apply(seed, items));
     }
 
