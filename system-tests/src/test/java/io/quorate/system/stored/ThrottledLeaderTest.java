@@ -45,10 +45,16 @@ class ThrottledLeaderTest {
     private static final int ORDER_EVERY_MILLIS = 10;
     private static final long ORDER_NANOS = 1_500_000;
 
-    /** The pauses are far too short for an election. */
+    /** The pauses are far too short for an ordinary election. */
     private static final int STOPPED_MILLIS = 180;
 
     private static final int RUNNING_MILLIS = 20;
+
+    /** Setting a timeout switches off the early failover, which replaces a leader that stays silent through two pauses. */
+    private static final String SETTINGS = """
+            clients.allow.anonymous = [Order]
+            leader-election-ble.heartbeat-timeout = 450ms
+            protocol-raft.election-timeout = 750ms""";
 
     /** The number of new orders that show that the cluster serves. */
     private static final int PROOF = 500;
@@ -91,7 +97,7 @@ class ThrottledLeaderTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aThrottledLeaderHandsOverAndSaysWhy(String protocol, @TempDir Path directory) throws Exception {
         Linux.assume("signals");
-        BankFiles files = new BankFiles(directory.resolve("orders"), protocol, 3, "clients.allow.anonymous = [Order]");
+        BankFiles files = new BankFiles(directory.resolve("orders"), protocol, 3, SETTINGS);
         try (BankProcesses processes = new BankProcesses(
                 Database.SQLITE,
                 files,
