@@ -152,7 +152,8 @@ final class BankProcesses implements AutoCloseable {
         }
     }
 
-    private String outputs() throws IOException {
+    /** Returns the health of each node, and the end of its log. */
+    String outputs() throws IOException {
         StringBuilder text = new StringBuilder();
         for (String node : files.nodes()) {
             List<String> lines = Files.readAllLines(output(node), ISO_8859_1);

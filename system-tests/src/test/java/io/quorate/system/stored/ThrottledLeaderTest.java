@@ -44,17 +44,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ThrottledLeaderTest {
     private static final int ORDER_EVERY_MILLIS = 10;
     private static final long ORDER_NANOS = 1_500_000;
-
-    /** The pauses are far too short for an ordinary election. */
     private static final int STOPPED_MILLIS = 180;
-
     private static final int RUNNING_MILLIS = 20;
 
-    /** Setting a timeout switches off the early failover, which replaces a leader that stays silent through two pauses. */
+    /**
+     * Leaves the handover as the only way to move the lead. The throttling stretches a garbage collection of 50 ms to half a second of
+     * silence, after which the default timeouts allow an election.
+     */
     private static final String SETTINGS = """
             clients.allow.anonymous = [Order]
-            leader-election-ble.heartbeat-timeout = 450ms
-            protocol-raft.election-timeout = 750ms""";
+            leader-election-ble.heartbeat-timeout = 3s
+            protocol-raft.election-timeout = 3s""";
 
     /** The number of new orders that show that the cluster serves. */
     private static final int PROOF = 500;
@@ -118,6 +118,7 @@ class ThrottledLeaderTest {
                 awaitService(protocol + ", beside the throttled node");
 
                 assertThat(Files.readString(cluster.output(leader), ISO_8859_1))
+                        .as("%s", cluster.outputs())
                         .containsPattern("to lead, because this replica (lags|waits for its state machine)");
             } finally {
                 threads.shutdownNow();
