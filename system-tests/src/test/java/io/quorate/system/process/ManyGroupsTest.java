@@ -37,7 +37,7 @@ class ManyGroupsTest {
     }
 
     @Test
-    @Timeout(300)
+    @Timeout(600)
     void sixtyFourGroupsOnThreeProcessesStartServeAndIdle(@TempDir Path directory) {
         int exitCode = Main.commandLine(BenchCommand.class)
                 .setOut(new PrintWriter(out))

@@ -46,6 +46,11 @@ public final class GroupProcesses implements Closeable {
         }
     }
 
+    /** Waits until all replicas serve. Until then, a process that still starts can take the processor from the leaders of the others. */
+    public void awaitService() throws IOException {
+        ask(GroupsProcess.AWAIT_SERVICE);
+    }
+
     /** Waits until each process has committed a command in every group. */
     public Map<String, List<Double>> commit() throws IOException {
         return ask(GroupsProcess.COMMIT);

@@ -34,11 +34,12 @@ import java.util.stream.Stream;
  * Its answer is a line with figures, such as {@code threads=5;leaders=2}. The process ends with its input.
  */
 public final class GroupsProcess {
+    static final String AWAIT_SERVICE = "await-service";
     static final String COMMIT = "commit";
     static final String IDLE = "idle ";
     static final String HOLDINGS = "holdings";
 
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final double MIB = 1 << 20;
 
     private final List<Replica<HashMachine>> replicas = new ArrayList<>();
@@ -94,6 +95,7 @@ public final class GroupsProcess {
         for (String request = requests.readLine(); request != null; request = requests.readLine()) {
             System.out.println(
                     switch (request) {
+                        case AWAIT_SERVICE -> awaitService();
                         case COMMIT -> commit();
                         case HOLDINGS -> holdings();
                         default -> idle(Duration.parse(request.substring(IDLE.length())));
@@ -101,8 +103,7 @@ public final class GroupsProcess {
         }
     }
 
-    /** Waits until every replica serves, and commits a command through each. */
-    private String commit() {
+    private String awaitService() {
         long end = System.nanoTime() + PATIENCE.toNanos();
         for (Replica<HashMachine> replica : replicas) {
             while (!replica.status().canServe()) {
@@ -112,6 +113,12 @@ public final class GroupsProcess {
                 Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(20));
             }
         }
+        return "groups that serve=" + replicas.size();
+    }
+
+    /** Waits until every replica serves, and commits a command through each. */
+    private String commit() {
+        awaitService();
         replicas.stream()
                 .map(replica -> replica.propose(HashMachine.Hashed.of(new byte[128])))
                 .toList()

@@ -81,6 +81,7 @@ final class GroupsCommand implements Callable<Integer> {
     private void measureProcesses(GroupProcesses three) throws IOException {
         long begin = System.nanoTime();
         three.start(Jvm.java(PROCESS_HEAP), groups);
+        three.awaitService();
         three.commit();
         out().printf(
                         Locale.ROOT,
