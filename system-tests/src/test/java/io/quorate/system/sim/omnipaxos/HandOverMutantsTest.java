@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Shows that the change scripts detect defects in the hand-over between epochs, and copies that count. */
 class HandOverMutantsTest {
-    private static final int SEEDS = 200;
+    /** As many as {@link OmniPaxosScriptsTest} runs at the deep level. */
+    private static final int SEEDS = 500;
+
     private static final Path SOURCES = Repository.sources("runtime");
 
     static Stream<Mutant> mutants() {
