@@ -108,6 +108,14 @@ class ClientServerTest extends ConfCase {
         }
     }
 
+    record Page(short kibibytes) implements Command<Notes, byte[]> {
+        @Override
+        public byte[] apply(Notes notes, Context context) {
+            notes.letters++;
+            return new byte[kibibytes << 10];
+        }
+    }
+
     record Longer(long letters) implements Query<Notes, Optional<Long>> {
         @Override
         public Optional<Long> ask(Notes notes) {
@@ -121,6 +129,7 @@ class ClientServerTest extends ConfCase {
             .query(3, Blank.class)
             .query(4, Longer.class)
             .command(5, Stamp.class, Stamp.CODEC)
+            .command(6, Page.class)
             .version(2);
     private static final RequestFormats FORMATS = RequestFormats.of(MACHINE);
     private static final Note NOTE = new Note("text", Map.of("a", List.of("b", "c")), null);
@@ -135,7 +144,7 @@ class ClientServerTest extends ConfCase {
                 node = reception;
             }
         }));
-        String rights = "clients.allow { writer = [Note, Stamp, Blank, Longer, subscribe], reader = [Blank],"
+        String rights = "clients.allow { writer = [Note, Stamp, Page, Blank, Longer, subscribe], reader = [Blank],"
                 + " anonymous = [] }";
         replica = builder().start(file(withLines(rights, String.join("\n", lines))), MACHINE);
         while (!replica.status().canServe()) {
@@ -407,6 +416,27 @@ class ClientServerTest extends ConfCase {
         assertThat(LongStream.rangeClosed(1, 200)
                         .mapToObj(id -> client.answerTo(id).join()))
                 .hasOnlyElementsOfType(Value.class);
+        awaitReleasedMemory();
+    }
+
+    /** A command cannot wait for its client, as a query does. */
+    @Test
+    void theResultsForAClientThatDoesNotReadTakeAtMostHalfOfTheBudget() {
+        serve("limits.pending-bytes = 8MiB");
+        FakeClient client = admitted("writer");
+        long session = session(client);
+        client.reads = false;
+        client.send(many(20, number -> new Propose(10 + number, session, number, 0, bytes(new Page((short) 300)))));
+        assertThat(admitted("writer").ask(new Watch(1, 0, bytes(new Longer(19)))))
+                .isInstanceOf(Value.class);
+        settle();
+        assertThat(bufferedBytes()).isBetween(1_500_000.0, 2_200_000.0);
+
+        client.reads = true;
+        assertThat(client.answerTo(10 + 1).join()).isInstanceOf(Value.class);
+        assertThat(client.answerTo(10 + 20).join())
+                .isInstanceOfSatisfying(
+                        Failure.class, failure -> assertThat(failure.cause()).isEqualTo(Cause.UNCERTAIN));
         awaitReleasedMemory();
     }
 

@@ -178,6 +178,27 @@ class LeaderVerdictTest {
         assertViews(sim.names(), "created", "first", "decided", "replaced");
     }
 
+    /** The failure undoes the trial of the command before it. A second trial of that command could contradict its verdict. */
+    @Test
+    void aCommandThatHasItsVerdictIsNotTriedAgain() {
+        List<String> tried = new ArrayList<>();
+        cluster.upgrade(
+                third,
+                Shop.plain(Release.BUGGY, isStored, tried::add).failingAlone().command(4, Print.class));
+        cluster.untilAllServe();
+        lead(third);
+        List.of("a", "b").forEach(name -> put(leader, name)); // Each success doubles the length of a trial.
+        tried.clear();
+
+        var unused = propose(leader, "good");
+        CompletableFuture<Outcome<Integer>> failed = propose(leader, "bug");
+        put(leader, "after");
+
+        failure(failed);
+        assertThat(tried).containsExactly("good", "after");
+        assertViews(sim.names(), "created", "first", "a", "b", "good", "after");
+    }
+
     @Test
     void aCorrectedFollowerSkipsWhatFailsOnTheLeader() {
         cluster.upgrade(third, machine(Release.FIXED));
