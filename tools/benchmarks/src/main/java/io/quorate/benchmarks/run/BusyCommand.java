@@ -54,8 +54,8 @@ final class BusyCommand implements Callable<Integer> {
         List<String> protocols = Candidates.protocols();
         UsageException.check(protocols.contains(protocol), Candidates.unknown("protocol", protocol, protocols));
         Duration round = Duration.ofMillis((long) (seconds * 1000));
-        var settings =
-                new StoredTrial.Settings(Database.SQLITE, MEGABYTES, protocol, 1, round, COMMANDS_PER_SECOND, LIMIT, 1);
+        var settings = new StoredTrial.Settings(
+                Database.SQLITE, MEGABYTES, protocol, 1, round, COMMANDS_PER_SECOND, LIMIT, 1, Duration.ZERO);
         Path place =
                 Files.createTempDirectory(Files.createDirectories(directory).toAbsolutePath(), "busy");
         PrintWriter out = new PrintWriter(spec.commandLine().getOut(), true);

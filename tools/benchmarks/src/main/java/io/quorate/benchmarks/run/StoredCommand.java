@@ -58,6 +58,12 @@ final class StoredCommand implements Callable<Integer> {
     @Option(names = "--seconds", description = "Seconds for a round of throughput; 12 by default.", defaultValue = "12")
     private double seconds;
 
+    @Option(
+            names = "--max-warmup",
+            description = "Seconds for which the replicas repeat a round while the JIT compiler is busy; 0 by default.",
+            defaultValue = "0")
+    private int maxWarmUp;
+
     @Option(names = "--rounds", description = "Rounds of throughput, and kills; 3 by default.", defaultValue = "3")
     private int rounds;
 
@@ -94,6 +100,8 @@ final class StoredCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         List.of(sizes, List.of(rounds, alone, rate, limit)).forEach(Mistakes::checkMeasurable);
         Mistakes.checkSeconds(seconds);
+        UsageException.check(
+                maxWarmUp >= 0 && maxWarmUp <= 3600, "--max-warmup must be from 0 to 3600, not " + maxWarmUp);
         List<String> protocols = Candidates.protocols();
         UsageException.check(protocols.contains(protocol), Candidates.unknown("protocol", protocol, protocols));
         Files.createDirectories(directory);
@@ -102,7 +110,15 @@ final class StoredCommand implements Callable<Integer> {
         for (int size : sizes) {
             for (Database store : stores) {
                 isComplete &= measure(new StoredTrial.Settings(
-                        store, size, protocol, rounds, round, rate, Duration.ofSeconds(limit), alone));
+                        store,
+                        size,
+                        protocol,
+                        rounds,
+                        round,
+                        rate,
+                        Duration.ofSeconds(limit),
+                        alone,
+                        Duration.ofSeconds(maxWarmUp)));
             }
         }
         spec.commandLine().getOut().println("\n" + String.join("\n", results));

@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 
 /** Measures one cluster with one database of one size. Prints its progress, and returns each result as a line of text. */
 public final class StoredTrial implements AutoCloseable {
@@ -38,6 +39,7 @@ public final class StoredTrial implements AutoCloseable {
      * @param rate the commands per second in all steps that do not measure the throughput
      * @param limit the longest time for one operation
      * @param leastAlone the least number of commands that each database applies alone in a round
+     * @param maxWarmUp the longest time for which the replicas repeat a round that is not warm
      */
     public record Settings(
             Database database,
@@ -47,7 +49,8 @@ public final class StoredTrial implements AutoCloseable {
             Duration round,
             int rate,
             Duration limit,
-            int leastAlone) {
+            int leastAlone,
+            Duration maxWarmUp) {
         /**
          * Returns the number of commands for each database alone. A short run would leave its compactions to the replicas. The
          * number is also the seed of the rows, so it differs between the rounds, or a round would find its rows in the cache.
@@ -145,7 +148,10 @@ public final class StoredTrial implements AutoCloseable {
         double[] ratios = new double[replicated.length];
         double[] jit = new double[replicated.length];
         for (int round = 0; round < ratios.length; round++) {
-            Rate together = withJit(() -> propose(settings.round()));
+            Rate together = untilWarm(
+                    () -> withJit(() -> propose(settings.round())),
+                    round == 0 ? Duration.ZERO : settings.maxWarmUp(),
+                    System::nanoTime);
             cluster.askAll(Request.CLOSE, 0);
             long commands = settings.commandsAlone(together.perSecond, round);
             Rate apart = withJit(() -> applyAlone(commands));
@@ -172,7 +178,22 @@ public final class StoredTrial implements AutoCloseable {
                 WarmUp.label(Arrays.stream(jit).skip(1).max().orElseThrow()));
     }
 
-    private record Rate(double perSecond, double jitPercent) {}
+    record Rate(double perSecond, double jitPercent) {}
+
+    interface Round {
+        Rate measure() throws IOException;
+    }
+
+    /** Repeats a round until it is warm or the time is up. Each opening of the replicas makes the JIT compiler work again. */
+    static Rate untilWarm(Round round, Duration cap, LongSupplier clock) throws IOException {
+        long end = clock.getAsLong() + cap.toNanos();
+        Rate rate = round.measure();
+        while (!WarmUp.isWarm(rate.jitPercent) && clock.getAsLong() - end < 0) {
+            System.out.println(text("    again: %,.0f replicated (%s)", rate.perSecond, WarmUp.label(rate.jitPercent)));
+            rate = round.measure();
+        }
+        return rate;
+    }
 
     private interface Throughput {
         double measure() throws IOException;
