@@ -28,6 +28,7 @@ public final class Baseline {
             0.3.0 b4f11a9c
             0.4.0 221d31fc
             0.5.0 924d4a83
+            0.6.0 7dca1bca
             """;
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
