@@ -22,8 +22,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
+@Isolated("SLF4J returns substitute loggers while another class initializes it")
 class ClusterFormationTest {
     private static final UUID DIRECTORY = new UUID(1, 2);
 
