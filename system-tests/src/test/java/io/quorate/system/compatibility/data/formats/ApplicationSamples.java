@@ -3,6 +3,7 @@ package io.quorate.system.compatibility.data.formats;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Command;
+import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.examples.kv.KvCommand;
@@ -10,6 +11,7 @@ import io.quorate.examples.kv.KvTransaction;
 import io.quorate.examples.kv.Reply;
 import io.quorate.internal.format.Application;
 import io.quorate.internal.format.CommandFormat;
+import io.quorate.internal.format.QueryFormat;
 import io.quorate.internal.shape.Shape;
 import io.quorate.spi.EntryBlock;
 import java.io.ByteArrayInputStream;
@@ -32,7 +34,7 @@ final class ApplicationSamples {
     private ApplicationSamples() {}
 
     static Stream<Sample<?>> all() {
-        return Stream.of(generated(), everyday(), shapes(), coordination(), kv())
+        return Stream.of(generated(), everyday(), shapes(), coordination(), coordinationQueries(), kv())
                 .flatMap(List::stream);
     }
 
@@ -91,6 +93,37 @@ final class ApplicationSamples {
         Object standing = Optional.of(Internals.create(COORDINATION + "Standing", place, 7));
         samples.add(result("coordination/result", Coordination.MACHINE, commands.get("enter"), standing));
         return samples;
+    }
+
+    /** Remote clients of one release send these queries to nodes of another. */
+    private static List<Sample<?>> coordinationQueries() {
+        Object key = Internals.create(COORDINATION + "Key", "map", "key");
+        Object item = Optional.of(Internals.create(COORDINATION + "Item", 301, ByteBuffer.wrap(new byte[] {1, 2})));
+        return Stream.of(
+                        queryAndAnswer("get", Internals.create(COORDINATION + "Get", key), item),
+                        queryAndAnswer(
+                                "key-change",
+                                Internals.create(COORDINATION + "KeyChange", key, 300),
+                                Optional.of(item)))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Sample<?>> queryAndAnswer(String name, Object request, Object answer) {
+        QueryFormat format = new Application<>(Coordination.MACHINE).queries();
+        Query<?, ?> query = (Query<?, ?>) request;
+        int maxBytes = 1_000;
+        return List.of(
+                Sample.<Query<?, ?>>of(
+                        "coordination/query-" + name,
+                        query,
+                        value -> format.encode(value, maxBytes),
+                        bytes -> format.decode(ByteBuffer.wrap(bytes))),
+                Sample.of(
+                        "coordination/answer-" + name,
+                        answer,
+                        value -> format.encodeAnswer(query, value, maxBytes),
+                        bytes -> format.decodeAnswer(query, ByteBuffer.wrap(bytes))));
     }
 
     private static Command<?, ?> command(String name, Object... args) {
