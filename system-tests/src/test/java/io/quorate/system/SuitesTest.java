@@ -45,6 +45,8 @@ class SuitesTest {
                 ".ci/install",
                 "quorate",
                 "tools/scripts/applications",
+                "tools/scripts/first-use",
+                "tools/scripts/newer-jdk",
                 "tools/scripts/windows",
                 "tools/scripts/site")) {
             write(script, "#!/bin/sh\n");
@@ -114,6 +116,15 @@ class SuitesTest {
         }
         assertThat(find("-Dcompatibility.release=(\\S+)", output))
                 .isEqualTo(Baseline.all().stream().map(Baseline::name).toList());
+    }
+
+    @Test
+    void lintFailsIfTheNewerJdkCannotCompile() throws IOException {
+        write(".quorate/bin/mvn", "#!/bin/sh\ncase $JAVA_HOME:$* in /newer:*'test-compile -Pgate'*) exit 1;; esac\n");
+        assertThat(ci("lint").run().exitCode()).isZero();
+
+        write("tools/scripts/newer-jdk", "#!/bin/sh\necho /newer\n");
+        assertThat(ci("lint").run().output()).containsPattern("lint +FAILED");
     }
 
     @Test

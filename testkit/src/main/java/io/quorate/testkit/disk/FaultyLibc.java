@@ -49,7 +49,10 @@ public final class FaultyLibc {
         try (InputStream text = FaultyLibc.class.getResourceAsStream(SOURCE)) {
             Files.copy(text, source);
         }
-        try (Child gcc = Child.command("gcc", "-shared", "-fPIC", "-Wall", "-Werror", "-o", library.toString())
+        // Only Quorate's own gate sets this property. A new compiler's warning must not fail the tests of a user's
+        // plugin.
+        String warnings = Boolean.getBoolean("faults.required") ? "-Werror" : "-Wno-error";
+        try (Child gcc = Child.command("gcc", "-shared", "-fPIC", "-Wall", warnings, "-o", library.toString())
                 .add(source.toString(), "-ldl", "-lpthread")
                 .converse()) {
             String errors = gcc.answers().lines().collect(Collectors.joining("\n"));
