@@ -3,6 +3,7 @@ package io.quorate.examples.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.cli.ExitCode;
+import io.quorate.cli.Main;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.junit.jupiter.api.Tag;
@@ -77,12 +78,33 @@ class AllCommandsTest {
         "migrate --state -1, --state is 0 to",
         "shards --groups 0, --groups is 1 to 64",
         "frobnicate, Unmatched argument",
+        "help amdin, did you mean 'admin'?",
+        "help admin staus, did you mean 'status'?",
+        "help demo now, has no command 'now'",
     })
     void aMistakeOnTheCommandLineIsRefused(String command, String why) {
         Answer answer = quorate(command.split(" "));
         assertThat(answer.exitCode()).isEqualTo(ExitCode.UNUSABLE);
         assertThat(answer.out()).isEmpty();
         assertThat(answer.err()).startsWith("quorate: ").contains(why).doesNotContain("Usage:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "sim", "help", "admin", "admin status", "log verify"})
+    void theHelpCommandShowsTheSameAsTheOption(String command) {
+        Answer answer = quorate(("help " + command).split(" "));
+        assertThat(answer.out()).startsWith("Usage: quorate " + command);
+        assertThat(answer).isEqualTo(quorate((command + " --help").trim().split(" ")));
+    }
+
+    @Test
+    void theCommandListSeparatesExamplesFromCommandsForOperators() {
+        assertThat(quorate("help").out())
+                .containsSubsequence("for operators:", "  admin ", "  serve ", "Examples", "  demo ");
+        assertThat(Main.commandLine().getUsageMessage())
+                .contains("for operators:")
+                .doesNotContain("Examples");
+        assertThat(quorate("help", "admin").out()).doesNotContain("Examples and");
     }
 
     @Test
