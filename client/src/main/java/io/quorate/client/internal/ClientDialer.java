@@ -11,21 +11,21 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
-/** Connects one client to nodes with the transport {@code tcp}. Only one thread at a time may use it. */
+/** Connects one client to nodes with the transport {@code tcp}. Thread-safe. */
 public final class ClientDialer implements Dialer {
     static final String OLD_RELEASE = "it runs a release of Quorate that serves no clients; upgrade all nodes";
 
     private static final GuardedLogger LOG = new GuardedLogger(ClientDialer.class);
 
     /** The attempts for each name. They begin at random, and choose among its addresses in turn. */
-    private final Map<String, Integer> attempts = new HashMap<>();
+    private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
 
-    private Optional<Credentials> credentials;
+    private volatile Optional<Credentials> credentials;
     private String lastProblem = "";
 
     /** Creates a dialer without TLS. */
@@ -59,7 +59,7 @@ public final class ClientDialer implements Dialer {
     }
 
     /** Keeps the present certificate if the files are unusable, because somebody may be writing them. */
-    private void renew() {
+    private synchronized void renew() {
         try {
             if (credentials.isPresent()) {
                 credentials = Optional.of(credentials.get().renewed().orElse(credentials.get()));

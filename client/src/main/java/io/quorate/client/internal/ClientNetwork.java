@@ -11,6 +11,11 @@ public interface ClientNetwork {
     /** Opens a second connection, and ends it at once. {@link ClientCore#knocked} follows. */
     void knock(NodeLink link);
 
+    /** Knocks at a node that may be dead, while the client dials others. Those should not have to wait for it. */
+    default void knockInBackground(NodeLink link) {
+        knock(link);
+    }
+
     /** Asks for calls of {@link ClientCore#poll}: one soon, and more while the link {@linkplain NodeLink#hasMore has more}. */
     void wake(NodeLink link);
 

@@ -6,6 +6,7 @@ import io.quorate.internal.lanes.ClientLanes;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.plugin.Dialer.Conversation;
+import io.quorate.spi.stream.StreamDialer;
 import io.quorate.spi.support.Randomness;
 import io.quorate.spi.support.Ticks;
 import java.io.IOException;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
  * Runs a core on the connections of a {@link Dialer}. The reader dials and reads, and the writer sends, so that no caller
@@ -30,17 +32,26 @@ public final class DialerNetwork implements ClientNetwork {
     /** The wait for answers if nothing can be sent meanwhile. */
     private static final Duration SHORT_WAIT = Duration.ofMillis(2);
 
+    private static final Duration HANDSHAKE_MARGIN = Duration.ofMillis(50);
     private static final int CLOSE_SECONDS = 10;
 
     private final Dialer dialer;
+    /** True for the built-in dialers. Any other dialer need not be thread-safe. */
+    private final boolean dialsInParallel;
+
     private final ClientLanes lanes = new ClientLanes("quorate-client");
     private final ClientCore core;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     /** The connection that the core has dialled last. Guarded by its lock. */
     private Line line;
 
+    private volatile boolean knocksInBackground;
+    /** The duration of the last successful dial, unless dials run in parallel. */
+    private volatile Duration handshake = Duration.ZERO;
+
     private DialerNetwork(RequestFormats formats, List<String> seeds, Duration deadline, Dialer dialer) {
         this.dialer = dialer;
+        this.dialsInParallel = dialer instanceof ClientDialer || dialer instanceof StreamDialer;
         ClientCore.Setup setup = new ClientCore.Setup(
                 seeds,
                 (int) (deadline.toMillis() / Ticks.MILLIS),
@@ -62,7 +73,10 @@ public final class DialerNetwork implements ClientNetwork {
     @Override
     public void dial(NodeLink link) {
         line = new Line(link);
-        lanes.reader().execute(line::connect);
+        // The core may give up this attempt for the node at which it knocks, so the reader must stay free.
+        if (!knocksInBackground || !startThread(line::connect)) {
+            lanes.reader().execute(line::connect);
+        }
     }
 
     @Override
@@ -79,25 +93,55 @@ public final class DialerNetwork implements ClientNetwork {
 
     @Override
     public void knock(NodeLink link) {
-        try {
-            lanes.subscribers().execute(() -> core.knocked(link, admits(link)));
-        } catch (OutOfMemoryError e) { // The system allows no more threads.
-            lanes.writer().execute(() -> core.knocked(link, false));
+        knock(link, link.patience(), () -> {});
+    }
+
+    /** If dials must take turns, a dead node holds up the others, so it gets only the time that a handshake needs. */
+    @Override
+    public void knockInBackground(NodeLink link) {
+        knocksInBackground = dialsInParallel;
+        Duration patience =
+                dialsInParallel ? link.patience() : handshake.multipliedBy(2).plus(HANDSHAKE_MARGIN);
+        knock(link, patience, () -> knocksInBackground = false);
+    }
+
+    private void knock(NodeLink link, Duration patience, Runnable atEnd) {
+        Consumer<Boolean> report = isAdmitted -> {
+            atEnd.run();
+            core.knocked(link, isAdmitted);
+        };
+        if (!startThread(() -> report.accept(admits(link.address(), patience)))) {
+            lanes.writer().execute(() -> report.accept(false));
         }
     }
 
-    private boolean admits(NodeLink link) {
+    private boolean startThread(Runnable task) {
         try {
-            open(link).close();
+            lanes.subscribers().execute(task);
+            return true;
+        } catch (OutOfMemoryError e) { // The system allows no more threads.
+            return false;
+        }
+    }
+
+    private boolean admits(String address, Duration patience) {
+        try {
+            open(address, patience).close();
             return true;
         } catch (IOException | RuntimeException e) {
             return false;
         }
     }
 
-    /** A dialer need not be thread-safe. */
-    private synchronized Conversation open(NodeLink link) throws IOException {
-        return dialer.dial(link.address(), link.patience());
+    private Conversation open(String address, Duration patience) throws IOException {
+        return dialsInParallel ? dialer.dial(address, patience) : openInTurn(address, patience);
+    }
+
+    private synchronized Conversation openInTurn(String address, Duration patience) throws IOException {
+        long began = System.nanoTime();
+        Conversation opened = dialer.dial(address, patience);
+        handshake = Duration.ofNanos(System.nanoTime() - began);
+        return opened;
     }
 
     private void close() {
@@ -136,8 +180,12 @@ public final class DialerNetwork implements ClientNetwork {
         void connect() {
             try {
                 if (!isOver) {
-                    conversation = open(link);
+                    conversation = open(link.address(), link.patience());
                     isDuplex = conversation.isDuplex();
+                    if (isOver && !lanes.isReader()) { // The reader may have found nothing to close.
+                        conversation.close();
+                        return;
+                    }
                     core.opened(link);
                     lanes.reader().execute(this::exchange);
                 }

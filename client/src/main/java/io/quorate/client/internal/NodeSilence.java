@@ -8,6 +8,9 @@ import java.util.Optional;
  * Lets a client with an open command or query leave a silent node early, but only for a node that has just admitted a second connection.
  * So the client stays if its own link is the cause. Each such knock doubles the timeout for ten minutes, so that the clients of a busy
  * cluster neither wander from node to node, nor burden the nodes with handshakes.
+ *
+ * <p>The silent node may only have paused, and may be the only one that serves. If the other node does not serve, the client therefore
+ * knocks at the silent one while it continues its search, and returns as soon as that node answers.
  */
 final class NodeSilence {
     private static final int PING_TICKS = Ticks.ofMillis(120);
@@ -24,6 +27,9 @@ final class NodeSilence {
 
     /** The knock of the present silence; null if it has had none. */
     private NodeLink knock;
+
+    /** The knock at the node that the client has left; null unless one is under way. */
+    private NodeLink knockBack;
 
     private Optional<String> found = Optional.empty();
     private int knocks;
@@ -68,10 +74,24 @@ final class NodeSilence {
         return knocks < MOST_KNOCKS && silentTicks == (PING_TICKS + roundTrip) << knocks;
     }
 
-    /** Notes the end of a knock. */
-    void knocked(NodeLink link, boolean isAdmitted) {
+    /** Notes that the client is about to dial the next node. */
+    void searches() {
+        if (knockBack == null) {
+            choice.leftOut().ifPresent(address -> {
+                knockBack = new NodeLink(address, choice.patience());
+                network.knockInBackground(knockBack);
+            });
+        }
+    }
+
+    /** Notes the end of a knock. Returns true if the node that the client has left answers again, and comes next. */
+    boolean knocked(NodeLink link, boolean isAdmitted) {
         if (link.equals(knock) && isAdmitted) {
             found = Optional.of(link.address());
+        } else if (link.equals(knockBack)) {
+            knockBack = null;
+            return isAdmitted && choice.recall(link.address());
         }
+        return false;
     }
 }

@@ -54,6 +54,23 @@ class NodeChoiceTest {
     }
 
     @Test
+    void aSilentNodeThatAnswersAgainComesNextAndNoOtherNodeLosesItsTurn() {
+        choice.members(List.of("c:1"));
+        String silent = choice.next();
+        choice.flee("c:1");
+        assertThat(choice.leftOut()).isEmpty();
+        next(1);
+        assertThat(choice.leftOut()).contains(silent);
+        String interrupted = choice.next();
+
+        assertThat(choice.recall(silent)).isTrue();
+        choice.interrupt();
+
+        assertThat(next(3)).containsExactly(silent, interrupted, "c:1");
+        assertThat(choice.recall(silent)).isFalse();
+    }
+
+    @Test
     void clientsSpreadOverTheSeeds() {
         assertThat(LongStream.range(0, 20).mapToObj(seed -> new NodeChoice(SEEDS, new Randomness(seed)).next()))
                 .containsAll(SEEDS);
