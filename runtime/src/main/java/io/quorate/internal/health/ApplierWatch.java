@@ -49,12 +49,25 @@ final class ApplierWatch {
     Optional<String> problem(boolean isMigrating) {
         return !isBusy()
                 ? Optional.empty()
-                : Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with "
-                        + (entry == 0
+                : busyWith((entry == 0
                                 ? "a read or a snapshot"
                                 : (isMigrating ? "the migration" : "the command") + " at log index " + entry)
                         + ". This replica answers no clients until that ends. If it does not end, a thread dump (jstack)"
                         + " shows the code, in the thread whose name ends with -applier. Correct it, and start this node"
                         + " again");
+    }
+
+    /** Describes the problem while the state returns to an earlier index; empty if there is none. */
+    Optional<String> longUndo() {
+        return !isBusy()
+                ? Optional.empty()
+                : busyWith(
+                        "an undo: it reloads its last snapshot or commit, and replays the later commands"
+                                + (entry == 0 ? "" : ", now at log index " + entry)
+                                + ". This replica answers no clients until that ends. Wait, because a restart repeats this work");
+    }
+
+    private Optional<String> busyWith(String work) {
+        return Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with " + work);
     }
 }

@@ -71,7 +71,8 @@ final class LeaderSilence implements Component {
     /**
      * Notes the state at the end of a turn. A request that arrives during a nap must not count for the ticks of that nap.
      *
-     * @param watched the leader; empty if there is none, if this replica leads, or if the user has chosen the timeouts
+     * @param watched the leader; empty if there is none, if this replica leads, if the user has chosen the timeouts, or if a false
+     *     alarm could make the leader reload its state
      * @param lastIndex the end of the log
      */
     void follow(Optional<NodeId> watched, long lastIndex, boolean requestsWait) {

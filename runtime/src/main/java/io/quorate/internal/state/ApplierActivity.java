@@ -11,6 +11,7 @@ public final class ApplierActivity {
 
     private volatile boolean isMigrating;
     private volatile boolean isLoading;
+    private volatile boolean isUndoing;
     private volatile boolean isStopped;
     private volatile boolean isHurried;
     private volatile boolean isInterrupted;
@@ -33,6 +34,11 @@ public final class ApplierActivity {
     /** True while a snapshot is loaded. */
     public boolean isLoading() {
         return isLoading;
+    }
+
+    /** True while the state returns to an earlier index. */
+    public boolean isUndoing() {
+        return isUndoing;
     }
 
     /** Skips all entries after the present one, because the replica is closed. */
@@ -78,6 +84,10 @@ public final class ApplierActivity {
 
     void loading(boolean begins) {
         isLoading = begins;
+    }
+
+    void undoing(boolean begins) {
+        isUndoing = begins;
     }
 
     boolean isHurried() {

@@ -206,6 +206,11 @@ public final class Committer {
         return positions.isInPieces();
     }
 
+    /** Returns the size of the sessions, timers and parts in the last commit. Any thread may call this. */
+    public long positionBytes() {
+        return positions.bytes();
+    }
+
     /** Returns the bytes that each commit writes whatever has changed, because the store has no pieces; otherwise 0. */
     public long fixedBytes() {
         return positions.fixedBytes();

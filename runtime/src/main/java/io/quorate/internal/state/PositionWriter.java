@@ -23,7 +23,7 @@ final class PositionWriter {
     private final Store<?> store;
     private final Optional<PositionPieces> pieces;
     private final int pieceBytes;
-    private Form form = Form.array(0);
+    private volatile Form form = Form.array(0);
 
     /**
      * The form of a position.
@@ -141,6 +141,12 @@ final class PositionWriter {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         state.head(mark).write(bytes);
         return bytes.toByteArray();
+    }
+
+    /** Returns the bytes that {@link #resume} would read. Any thread may call this. */
+    long bytes() {
+        Form now = form;
+        return now.bytes + now.changedBytes;
     }
 
     boolean isInPieces() {

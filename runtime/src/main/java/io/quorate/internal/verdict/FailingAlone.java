@@ -32,6 +32,11 @@ public interface FailingAlone extends Component {
         return false;
     }
 
+    /** True if the leader may have a trial open, and would have to reload a state in memory to undo it. */
+    default boolean risksSlowUndo() {
+        return false;
+    }
+
     /** True if this replica has waited for a verdict for long. */
     default boolean lacksVerdict() {
         return false;

@@ -23,6 +23,16 @@ public final class VerdictMessages {
                 thrown.getCause());
     }
 
+    /** Logs the undo of a trial that has worked, but whose verdict is different or has not come. */
+    public static void logUndo(Surroundings replica, long first, long last) {
+        LOG.info(
+                "{} undoes the unconfirmed entries {} to {}, usually because the leader has changed. It answers no clients"
+                        + " until it has reloaded its last snapshot or commit, and replayed the later commands",
+                replica.me().node(),
+                first,
+                last);
+    }
+
     /** Returns the refusal of {@code admin skip} for an entry at which this replica does not wait. */
     public static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
         return new IllegalStateException("this node does not wait for a verdict on index " + index
