@@ -9,7 +9,6 @@ import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
 import io.quorate.ble.BleFactory;
 import io.quorate.ble.BleSettings;
-import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.omnipaxos.OmniPaxosFactory;
 import io.quorate.omnipaxos.OmniPaxosSettings;
 import io.quorate.raft.RaftFactory;
@@ -20,12 +19,12 @@ import io.quorate.system.sim.overload.BusyCluster;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
 import io.quorate.system.sim.overload.BusyCluster.Touch;
 import io.quorate.system.sim.overload.BusyCluster.Work;
+import io.quorate.system.sim.overload.ShortPause;
 import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import io.quorate.testkit.internal.variant.Variant;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
 import io.quorate.testkit.sim.SimClient;
-import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -108,7 +107,10 @@ class SilentLeaderTest {
     void aSilentLeaderCostsHalfASecond(String protocol, int nodes, boolean isRemote, boolean failsAlone) {
         long[] outages = LongStream.rangeClosed(1, SEEDS)
                 .map(seed -> outage(
-                        setup(protocol, seed).withNodes(nodes), new Shape(false, failsAlone, 0), isRemote, any -> {}))
+                        setup(protocol, seed).withNodes(nodes),
+                        new Shape(failsAlone, failsAlone, 0),
+                        isRemote,
+                        any -> {}))
                 .sorted()
                 .toArray();
 
@@ -186,21 +188,42 @@ class SilentLeaderTest {
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aClientFindsTheSuccessorEvenIfFollowersDoNotForward(String protocol) {
-        SimSetup setup = setup(protocol, 1);
-        ReplicaLimits usual = setup.limits();
-        SimSetup direct = SimInternals.withLimits(
-                setup,
-                new ReplicaLimits(
-                        false,
-                        usual.deadlineTicks(),
-                        usual.pendingBytes(),
-                        usual.commandBytes(),
-                        usual.messageBytes(),
-                        usual.tailBytes(),
-                        usual.inboxBytes(),
-                        usual.waitingReads()));
+        SimSetup direct = ShortPause.withoutForwarding(setup(protocol, 1));
 
         assertThat(outage(direct, Shape.PLAIN, true, any -> {})).isLessThan(800);
+    }
+
+    /** The election timeout is long, so the leader stays the only node that serves. */
+    @ParameterizedTest
+    @CsvSource({
+        "3, 0, 450, false",
+        "5, 0, 800, false",
+        "3, 0, 1300, false",
+        "3, 40, 700, false",
+        "5, 180, 1400, false",
+        "3, 0, 600, true"
+    })
+    void aClientReturnsToItsPausedLeaderIfFollowersDoNotForward(
+            int nodes, int roundTripMillis, int millis, boolean hasDeadFollower) {
+        ProtocolFactory patient =
+                ConfiguredProtocol.of("raft", new Variant(Map.of("protocol-raft.election-timeout", "3s")));
+        for (long seed = 1; seed <= 3; seed++) {
+            SimSetup setup = SimSetup.of(patient, seed).withNodes(nodes);
+            ShortPause pause = new ShortPause(new Shape(false, false, roundTripMillis), false, hasDeadFollower, millis);
+
+            assertThat(pause.losses(setup)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aShortPauseReloadsNoStateAndADeadLeaderIsStillReplaced(String protocol) {
+        Shape shape = new Shape(false, true, 0);
+        for (long seed = 1; seed <= 3; seed++) {
+            assertThat(new ShortPause(shape, true, false, 550).losses(setup(protocol, seed)))
+                    .isEmpty();
+            assertThat(outage(setup(protocol, seed), shape, true, any -> {})).isBetween(700L, 1_600L);
+        }
     }
 
     /** The leader of a quiet group sends hardly any frames, but that is no part of its silence. */

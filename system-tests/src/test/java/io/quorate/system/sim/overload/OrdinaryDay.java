@@ -12,7 +12,7 @@ import java.util.Optional;
 /**
  * One run with a load that real {@link Hardware} can usually carry. It finds false alarms of flow control by a control run, in which
  * flow control is wide open. If the control answers everything within half its deadline, and keeps its leader and its lease, then
- * the real run must answer everything and keep both, too.
+ * the real run must answer everything and keep both, too. The same kind of cluster must also bear a {@link ShortPause}.
  */
 final class OrdinaryDay {
     private static final int MILLIS = 12_000;
@@ -22,13 +22,15 @@ final class OrdinaryDay {
     record Verdict(boolean isFalseAlarm, boolean isExcused, String story) {}
 
     private final Randomness random;
+    private final Shape shape;
     private final BusyCluster cluster;
     private final List<String> story = new ArrayList<>();
     private final List<String> losses = new ArrayList<>();
     private final List<Crowd> crowds = new ArrayList<>();
     private long slowestMillis;
 
-    private OrdinaryDay(Randomness random, BusyCluster cluster) {
+    private OrdinaryDay(Randomness random, Shape shape, BusyCluster cluster) {
+        this.shape = shape;
         this.random = random;
         this.cluster = cluster;
     }
@@ -36,6 +38,13 @@ final class OrdinaryDay {
     /** A day without a loss passes whatever its control does, so only the other days are run twice. */
     static Verdict judge(SimSetup setup) {
         OrdinaryDay real = run(setup, true);
+        Randomness random = Randomness.of(setup.seed(), "short pause");
+        ShortPause pause = new ShortPause(real.shape, random.chance(0.5), false, (int) random.between(380, 600));
+        List<String> afterPause =
+                pause.losses(setup.withNodes(real.cluster.sim.names().size()));
+        if (!afterPause.isEmpty()) {
+            return new Verdict(true, false, "seed " + setup.seed() + ": " + pause + "\n    " + afterPause);
+        }
         if (real.losses.isEmpty()) {
             return new Verdict(false, false, "");
         }
@@ -53,7 +62,7 @@ final class OrdinaryDay {
         Shape shape = new Shape(random.chance(0.3), random.chance(0.3), random.chance(0.3) ? 40 : 0);
         try (BusyCluster cluster = new BusyCluster(
                 setup.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.flowControl(hasFlowControl))) {
-            OrdinaryDay day = new OrdinaryDay(random, cluster);
+            OrdinaryDay day = new OrdinaryDay(random, shape, cluster);
             day.story.add(shape + ", leader " + cluster.leader());
             day.play();
             return day;
