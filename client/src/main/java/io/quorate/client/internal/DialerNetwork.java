@@ -13,8 +13,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -32,7 +34,7 @@ public final class DialerNetwork implements ClientNetwork {
     /** The wait for answers if nothing can be sent meanwhile. */
     private static final Duration SHORT_WAIT = Duration.ofMillis(2);
 
-    private static final Duration HANDSHAKE_MARGIN = Duration.ofMillis(50);
+    private static final Duration HANDSHAKE_MARGIN = Duration.ofMillis(150);
     private static final int CLOSE_SECONDS = 10;
 
     private final Dialer dialer;
@@ -46,8 +48,8 @@ public final class DialerNetwork implements ClientNetwork {
     private Line line;
 
     private volatile boolean knocksInBackground;
-    /** The duration of the last successful dial, unless dials run in parallel. */
-    private volatile Duration handshake = Duration.ZERO;
+    /** The duration of the last successful dial of each address, unless dials run in parallel. */
+    private final Map<String, Duration> handshakes = new ConcurrentHashMap<>();
 
     private DialerNetwork(RequestFormats formats, List<String> seeds, Duration deadline, Dialer dialer) {
         this.dialer = dialer;
@@ -96,12 +98,12 @@ public final class DialerNetwork implements ClientNetwork {
         knock(link, link.patience(), () -> {});
     }
 
-    /** If dials must take turns, a dead node holds up the others, so it gets only the time that a handshake needs. */
+    /** If dials must take turns, a dead node holds up the others, so it gets only the time that its handshake needs. */
     @Override
     public void knockInBackground(NodeLink link) {
         knocksInBackground = dialsInParallel;
-        Duration patience =
-                dialsInParallel ? link.patience() : handshake.multipliedBy(2).plus(HANDSHAKE_MARGIN);
+        Duration handshake = handshakes.getOrDefault(link.address(), Duration.ZERO);
+        Duration patience = dialsInParallel ? link.patience() : handshake.plus(HANDSHAKE_MARGIN);
         knock(link, patience, () -> knocksInBackground = false);
     }
 
@@ -140,7 +142,7 @@ public final class DialerNetwork implements ClientNetwork {
     private synchronized Conversation openInTurn(String address, Duration patience) throws IOException {
         long began = System.nanoTime();
         Conversation opened = dialer.dial(address, patience);
-        handshake = Duration.ofNanos(System.nanoTime() - began);
+        handshakes.put(address, Duration.ofNanos(System.nanoTime() - began));
         return opened;
     }
 
