@@ -123,6 +123,12 @@ class LauncherTest {
     }
 
     @Test
+    void helpReachesACommandThatIsAScript() throws IOException {
+        script("tools/scripts/test", "echo \"test got $*\"");
+        assertThat(run("./quorate help test").output()).contains("test got --help");
+    }
+
+    @Test
     void anAccentedPathIsRefusedInAnAsciiLocale() throws IOException {
         // The shell makes the name, because this JVM may itself run in such a locale.
         assertRefused("name=$'caf\\303\\251'; ln -s . $name; $name/quorate demo", "LC_ALL=C.UTF-8");

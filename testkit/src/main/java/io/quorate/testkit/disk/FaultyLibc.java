@@ -51,7 +51,7 @@ public final class FaultyLibc {
         }
         // Only Quorate's own gate sets this property. A new compiler's warning must not fail the tests of a user's
         // plugin.
-        String warnings = Boolean.getBoolean("faults.required") ? "-Werror" : "-Wno-error";
+        String warnings = Boolean.getBoolean("linux.required") ? "-Werror" : "-Wno-error";
         try (Child gcc = Child.command("gcc", "-shared", "-fPIC", "-Wall", warnings, "-o", library.toString())
                 .add(source.toString(), "-ldl", "-lpthread")
                 .converse()) {

@@ -11,11 +11,13 @@ import org.slf4j.LoggerFactory;
 public final class LoggingStart implements BeforeAllCallback {
     private static final String PARAMETER = "quorate.start-logging";
 
+    /** SLF4J holds this lock while it initializes itself. */
+    private static final Object INITIALIZATION = LoggerFactory.class;
+
     @Override
     public void beforeAll(ExtensionContext testClass) {
         if (testClass.getConfigurationParameter(PARAMETER, Boolean::parseBoolean).orElse(false)) {
-            // SLF4J holds this lock during its initialization.
-            synchronized (LoggerFactory.class) {
+            synchronized (INITIALIZATION) {
                 LoggerFactory.getILoggerFactory();
             }
         }
