@@ -37,23 +37,26 @@ public final class DialerNetwork implements ClientNetwork {
     private static final Duration HANDSHAKE_MARGIN = Duration.ofMillis(150);
     private static final int CLOSE_SECONDS = 10;
 
+    final ClientCore core;
+
     private final Dialer dialer;
     /** True for the built-in dialers. Any other dialer need not be thread-safe. */
     private final boolean dialsInParallel;
 
     private final ClientLanes lanes = new ClientLanes("quorate-client");
-    private final ClientCore core;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     /** The connection that the core has dialled last. Guarded by its lock. */
     private Line line;
 
-    private volatile boolean knocksInBackground;
+    /** Guarded by the lock of the core. */
+    private boolean knocksInBackground;
     /** The duration of the last successful dial of each address, unless dials run in parallel. */
     private final Map<String, Duration> handshakes = new ConcurrentHashMap<>();
 
-    private DialerNetwork(RequestFormats formats, List<String> seeds, Duration deadline, Dialer dialer) {
+    DialerNetwork(
+            RequestFormats formats, List<String> seeds, Duration deadline, Dialer dialer, boolean dialsInParallel) {
         this.dialer = dialer;
-        this.dialsInParallel = dialer instanceof ClientDialer || dialer instanceof StreamDialer;
+        this.dialsInParallel = dialsInParallel;
         ClientCore.Setup setup = new ClientCore.Setup(
                 seeds,
                 (int) (deadline.toMillis() / Ticks.MILLIS),
@@ -66,7 +69,8 @@ public final class DialerNetwork implements ClientNetwork {
     /** Creates a client, which begins to connect. */
     public static <S> RemoteClient<S> start(
             StateMachine<S> machine, List<String> seeds, Duration deadline, Dialer dialer) {
-        DialerNetwork network = new DialerNetwork(RequestFormats.of(machine), seeds, deadline, dialer);
+        boolean isBuiltIn = dialer instanceof ClientDialer || dialer instanceof StreamDialer;
+        DialerNetwork network = new DialerNetwork(RequestFormats.of(machine), seeds, deadline, dialer, isBuiltIn);
         network.core.start();
         network.lanes.start(network.core::tick);
         return new RemoteClient<>(machine, network.core, network::close);
@@ -109,8 +113,10 @@ public final class DialerNetwork implements ClientNetwork {
 
     private void knock(NodeLink link, Duration patience, Runnable atEnd) {
         Consumer<Boolean> report = isAdmitted -> {
-            atEnd.run();
-            core.knocked(link, isAdmitted);
+            synchronized (core) { // No dial may come in between, because the report can make the core give it up.
+                atEnd.run();
+                core.knocked(link, isAdmitted);
+            }
         };
         if (!startThread(() -> report.accept(admits(link.address(), patience)))) {
             lanes.writer().execute(() -> report.accept(false));
@@ -146,7 +152,7 @@ public final class DialerNetwork implements ClientNetwork {
         return opened;
     }
 
-    private void close() {
+    void close() {
         if (isClosed.compareAndSet(false, true)) {
             CountDownLatch completed = new CountDownLatch(2);
             CompletionStage<Void> hungUp = core.close();
