@@ -124,6 +124,7 @@ class LauncherTest {
 
     @Test
     void helpReachesACommandThatIsAScript() throws IOException {
+        installMaven("3.6.3");
         script("tools/scripts/test", "echo \"test got $*\"");
         assertThat(run("./quorate help test").output()).contains("test got --help");
     }
