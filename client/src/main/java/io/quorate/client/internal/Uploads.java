@@ -31,7 +31,7 @@ final class Uploads {
         }
     }
 
-    private record Unconfirmed(int bytes, long sentAt) {}
+    private record Unconfirmed(int bytes, long sentAt, boolean isAlone) {}
 
     private final Deque<Upload> waiting = new ArrayDeque<>();
     private final Deque<Unconfirmed> unconfirmed = new ArrayDeque<>();
@@ -69,7 +69,7 @@ final class Uploads {
             waiting.remove();
         }
         limit.sent(first.offset - from);
-        unconfirmed.add(new Unconfirmed(first.offset - from, now));
+        unconfirmed.add(new Unconfirmed(first.offset - from, now, unconfirmed.isEmpty()));
         return new RemoteRequest.Piece(
                 first.id,
                 first.frame.length,
@@ -81,8 +81,13 @@ final class Uploads {
     void confirmed() {
         Unconfirmed piece = unconfirmed.poll();
         if (piece != null) {
+            long micros = (now - piece.sentAt) * Ticks.MILLIS * 1_000;
+            if (limit.isProbing() && piece.isAlone) {
+                limit.lengthen(micros);
+            }
+            limit.measured(piece.bytes, micros);
+            limit.probe(limit.isStuck()); // The path may have become longer, which a single piece shows.
             limit.ended(piece.bytes);
-            limit.measured(piece.bytes, (now - piece.sentAt) * Ticks.MILLIS * 1_000);
         }
     }
 

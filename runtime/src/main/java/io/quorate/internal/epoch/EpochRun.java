@@ -300,7 +300,8 @@ public final class EpochRun {
      * @param cutOff true if this node cannot use its leader, or leads without a quorum; then commands and reads wait
      */
     public void route(Status status, boolean cutOff) {
-        requests.route(cutOff ? KnownLeader.NONE : requests.leadership().updated(status), status);
+        requests.route(
+                cutOff ? KnownLeader.NONE : requests.leadership().updated(status), status, executor.appendedBytes());
     }
 
     private static boolean isSame(Optional<Member> before, Optional<Member> now) {

@@ -102,6 +102,10 @@ final class ReadyExecutor {
         return log.writer().usualWriteNanos();
     }
 
+    long appendedBytes() {
+        return log.cache().appendedBytes();
+    }
+
     void carryOut(Ready ready) {
         LogWrite write = ready.writes().isEmpty() ? LogWriter.NOTHING : updateCache(ready.writes());
         if (!ready.writes().isEmpty() || !ready.sendWhenDurable().isEmpty()) {

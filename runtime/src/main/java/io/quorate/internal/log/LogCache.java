@@ -32,6 +32,7 @@ public final class LogCache {
     private final LogCachePages pages = new LogCachePages();
     private final IndexDeque<EntryBlock> blocks = new IndexDeque<>();
     private long bytes;
+    private long appendedBytes;
     private volatile long mostBytes;
     private long last;
     private long applied;
@@ -60,8 +61,14 @@ public final class LogCache {
                 first == last + 1, () -> "cannot append index " + first + " to a cache that ends at index " + last);
         blocks.add(first, block);
         bytes += block.size();
+        appendedBytes += block.size();
         mostBytes = Math.max(mostBytes, bytes());
         last += block.count();
+    }
+
+    /** Returns the size of all entries that were appended since the start. */
+    public long appendedBytes() {
+        return appendedBytes;
     }
 
     /**

@@ -29,7 +29,7 @@ class BytesUnderWayTest {
     private boolean turn(long delivered, long decided) {
         Status status =
                 new Status(Role.LEADER, Optional.empty(), Ballot.BOTTOM, Ballot.BOTTOM, THREE, last, decided, decided);
-        return bytes.turn(status, delivered, sequence);
+        return bytes.turn(status, delivered, sequence, 0);
     }
 
     private void send(int count, long size) {

@@ -3,12 +3,13 @@ package io.quorate.system.sim.overload;
 import static io.quorate.testkit.sim.SimInternals.node;
 import static io.quorate.testkit.sim.SimInternals.world;
 
+import io.quorate.api.NodeId;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.SimCluster;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Gives the nodes of a simulation the disks and processors of real machines. They depend on the seed alone, not on the workload. */
+/** Gives the nodes of a simulation the disks, processors and paths of real machines. They depend on the seed alone, not on the workload. */
 final class Hardware {
     private static final List<Integer> SYNC_MILLIS = List.of(1, 3, 10, 40, 100, 150, 200);
     private static final int STEP_MILLIS = 100;
@@ -66,6 +67,15 @@ final class Hardware {
             slowest = Math.max(slowest, slowness * (isThrottled ? STEP_MILLIS / (STEP_MILLIS - THROTTLED_MILLIS) : 1));
         }
         return slowest;
+    }
+
+    /** Lets the round trips of one node, or of all nodes, grow within some time, as after a route change. */
+    void lengthenPaths(int millis) {
+        List<String> nodes = random.chance(0.7) ? sim.names() : List.of(random.any(sim.names()));
+        long roundTrip = random.between(120, 220);
+        long at = random.between(millis / 12, millis / 6);
+        story.add("round trips of " + roundTrip + " ms after " + at + " ms on " + nodes);
+        after(at, () -> nodes.forEach(name -> world(sim).roundTrip(NodeId.of(name), roundTrip)));
     }
 
     private void after(long millis, Runnable change) {

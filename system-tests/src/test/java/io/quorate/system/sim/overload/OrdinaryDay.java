@@ -28,6 +28,7 @@ final class OrdinaryDay {
     private final List<String> losses = new ArrayList<>();
     private final List<Crowd> crowds = new ArrayList<>();
     private long slowestMillis;
+    private boolean writesDocuments;
 
     private OrdinaryDay(Randomness random, Shape shape, BusyCluster cluster) {
         this.shape = shape;
@@ -64,22 +65,27 @@ final class OrdinaryDay {
                 setup.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.flowControl(hasFlowControl))) {
             OrdinaryDay day = new OrdinaryDay(random, shape, cluster);
             day.story.add(shape + ", leader " + cluster.leader());
-            day.play();
+            day.play(shape);
             return day;
         }
     }
 
-    private void play() {
+    private void play(Shape shape) {
         Optional<Lease> lease = random.chance(0.5) ? Optional.of(lease()) : Optional.empty();
         int leaderships = cluster.sim.leaderships();
         Hardware hardware = new Hardware(cluster.sim).varyDisks(MILLIS);
         double slowness = hardware.varyProcessors(MILLIS);
-        story.add(hardware.toString());
         String node = random.any(cluster.sim.names());
         write(random.chance(0.3) ? cluster.sim.names() : List.of(node), slowness);
         if (random.chance(0.6)) {
             read(random.any(cluster.sim.others(node)), slowness);
         }
+        // A verdict doubles the round trips. With slow syncs, answers then become a second slower, which is a stated
+        // limit.
+        if (!shape.failsAlone() && random.chance(writesDocuments ? 0.6 : 0.1)) {
+            hardware.lengthenPaths(MILLIS);
+        }
+        story.add(hardware.toString());
         List<Crowd.Tally> tallies = crowds.stream().map(Crowd::count).toList();
         cluster.sim.runFor(MILLIS);
         crowds.forEach(Crowd::finish);
@@ -121,6 +127,7 @@ final class OrdinaryDay {
                 capacity /= slowness;
             }
             case "documents" -> {
+                writesDocuments = true;
                 long bytesPerSecond = 125_000L * random.any(List.of(50, 100));
                 cluster.sim
                         .traffic()
