@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -15,6 +16,7 @@ class ByteLimitTest {
     private record Frame(ByteLimit source, long sentAt, double arrivesAt) {}
 
     private final Queue<Frame> link = new ArrayDeque<>();
+    private ObjLongConsumer<ByteLimit> measure = (source, micros) -> source.measured(FRAME_BYTES, micros);
     private double freeAt;
     private long now;
     private long longestMillis;
@@ -30,7 +32,7 @@ class ByteLimitTest {
             while (!link.isEmpty() && link.peek().arrivesAt <= now) {
                 Frame frame = link.remove();
                 frame.source.ended(FRAME_BYTES);
-                frame.source.measured(FRAME_BYTES, 1_000 * (now - frame.sentAt));
+                measure.accept(frame.source, 1_000 * (now - frame.sentAt));
                 longestMillis = Math.max(longestMillis, now - frame.sentAt);
                 deliveredBytes += FRAME_BYTES;
             }
@@ -86,5 +88,18 @@ class ByteLimitTest {
         limit.reroute();
         assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES);
         assertThat(limit.distanceMicros()).isZero();
+    }
+
+    @Test
+    void lenientSourcesDrainTheirQueueWhenTheLinkBecomesSlow() {
+        measure = (source, micros) -> source.measuredLeniently(FRAME_BYTES, micros);
+        List<ByteLimit> sources =
+                Stream.generate(ByteLimitTest::source).limit(5).toList();
+        run(2_000, sources, 1, 37_500);
+        run(3_000, sources, 1, 3_750);
+        longestMillis = 0;
+        run(20_000, sources, 1, 3_750);
+        assertThat(longestMillis).isLessThan(200);
+        assertThat(deliveredBytes).isGreaterThan(19_000 * 3_750);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.system.sim.overload;
 
+import static io.quorate.testkit.sim.SimInternals.node;
 import static io.quorate.testkit.sim.SimInternals.world;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -124,6 +125,23 @@ class LongerPathTest {
             assertThat((double) calls.count(Outcome.Decided.class) * bytes * (voters - 1) / (25 * bytesPerSecond))
                     .as("the used part of the link")
                     .isGreaterThan(0.85);
+        }
+    }
+
+    /** Commands queue at the node until it has measured its path again, so their answers are late for a while. */
+    @ParameterizedTest(name = "{0}, {1} voters, {2}, {3} bytes, syncs of {4} ms")
+    @CsvSource({
+        "raft, 5, remote follower, 8000, 40",
+        "raft, 3, remote leader, 60000, 100",
+        "omnipaxos, 5, remote leader, 25000, 100"
+    })
+    void aRemoteLoadThatNeedsVerdictsIsDecidedWhenTheRoundTripGrows(
+            String protocol, int voters, String place, int bytes, int syncMillis) {
+        SimSetup setup = SimSetup.of(Quorate.with().protocol(protocol), 1).withNodes(voters);
+        try (BusyCluster cluster = new BusyCluster(setup, new Shape(false, true, 0))) {
+            cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(1_000L * syncMillis));
+            assertAllDecided(
+                    cluster, clients(cluster, place), bytes, () -> moveAway(cluster, cluster.sim.names(), 200));
         }
     }
 }

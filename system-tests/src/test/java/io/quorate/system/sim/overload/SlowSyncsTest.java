@@ -119,6 +119,20 @@ class SlowSyncsTest {
         }
     }
 
+    @Tag("search")
+    @Test
+    void aRemoteLoadIsDecidedWhenItsAnswersBecomeASecondSlower() {
+        try (BusyCluster cluster = start("raft")) {
+            Client<Shop> client = cluster.client(cluster.follower(), true);
+            Upload value = new Upload(0, new byte[25_000]);
+            Calls calls = new Calls(cluster.sim).every(20_000, () -> client.propose(value));
+            cluster.sim.runFor(2_000);
+            cluster.sim.names().forEach(name -> node(cluster.sim, name).syncMicros(700_000));
+            cluster.sim.runFor(20_000);
+            assertThat(calls.finish().losses()).isEmpty();
+        }
+    }
+
     @Test
     void aRemoteClientGetsUsedToSyncsOfMoreThanHalfASecond() {
         try (BusyCluster cluster = start("raft")) {
