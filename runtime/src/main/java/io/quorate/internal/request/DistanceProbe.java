@@ -27,6 +27,7 @@ final class DistanceProbe {
     /** The beginning of the present probe or rest. */
     private long since;
 
+    private long deliveredAt;
     private long appendedBefore;
     private double microsPerByte;
     private long shortest;
@@ -49,7 +50,9 @@ final class DistanceProbe {
     void delivered(long micros, long appended, long otherBytes) {
         boolean isDue = now - micros >= dueAt;
         boolean isIdle = limit.cost(limit.room()) > 0.5;
-        if (!limit.isStarvedBy(micros) || (isDue && isIdle)) {
+        boolean hasPaused = now - micros - deliveredAt > PATIENCE_MICROS; // The log's rate must not include a pause.
+        deliveredAt = now;
+        if (hasPaused || !limit.isStarvedBy(micros) || (isDue && isIdle)) {
             rest(PATIENT_ROUND_TRIPS * limit.distanceMicros(), appended);
         } else if (limit.isProbing()) {
             sample(micros, appended, otherBytes);
@@ -59,6 +62,13 @@ final class DistanceProbe {
             since = now;
             shortest = micros;
             leastQueueMicros = micros;
+        }
+    }
+
+    /** Ends a probe without a result, because the commands of its flight have ended and may never be delivered. */
+    void abandon(long appended) {
+        if (limit.isProbing()) {
+            rest(0, appended);
         }
     }
 

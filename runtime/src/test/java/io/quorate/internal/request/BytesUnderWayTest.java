@@ -141,4 +141,16 @@ class BytesUnderWayTest {
         bytes.forwarded(ByteLimit.LEAST_BYTES, 1, 1);
         assertThat(bytes.roomAfter(1)).isZero();
     }
+
+    @Test
+    void aProbeDoesNotWaitForACommandThatWasRefused() {
+        limit.probe(true);
+        open.add(new PendingCommand(new byte[1], 1));
+        send(1, 100);
+        turn(1, 1);
+        assertThat(limit.room()).isZero();
+        open.settleAll("refused");
+        turn(1, 1);
+        assertThat(limit.room()).isEqualTo(ByteLimit.LEAST_BYTES - 100);
+    }
 }

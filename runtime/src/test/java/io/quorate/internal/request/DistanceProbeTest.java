@@ -110,4 +110,16 @@ class DistanceProbeTest {
         add(1_400_000, 150, sharedLog);
         assertThat(run(30_000, 150)).isGreaterThan(0.85);
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 5, 600})
+    void aPathThatHasBecomeLongerDuringAPauseIsMeasuredByTheFirstProbe(int idleSeconds) {
+        List<ByteLimit> limits =
+                List.of(add(80_000, 1, sharedLog), add(80_000, 1, sharedLog), add(80_000, 1, sharedLog));
+        for (int tick = 0; tick < 100 * idleSeconds; tick++) {
+            nodes.forEach(node -> node.probe.tick());
+        }
+        run(3_000, 200);
+        assertThat(limits).extracting(ByteLimit::distanceMicros).allMatch(micros -> micros > 150_000);
+    }
 }
