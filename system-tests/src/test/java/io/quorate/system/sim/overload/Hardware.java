@@ -7,7 +7,10 @@ import io.quorate.api.NodeId;
 import io.quorate.spi.support.Randomness;
 import io.quorate.testkit.sim.SimCluster;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Gives the nodes of a simulation the disks, processors and paths of real machines. They depend on the seed alone, not on the workload. */
 final class Hardware {
@@ -22,6 +25,7 @@ final class Hardware {
     private final SimCluster sim;
     private final Randomness random;
     private final List<String> story = new ArrayList<>();
+    private final Map<String, Double> lastingSlowness = new HashMap<>();
 
     Hardware(SimCluster sim) {
         this.sim = sim;
@@ -52,7 +56,6 @@ final class Hardware {
     double varyProcessors(int millis) {
         boolean isCold = random.chance(0.3);
         double quota = random.any(List.of(0.0, 0.0, 0.0, 0.0, 0.4, 1.0));
-        double slowest = 1;
         for (String name : sim.names()) {
             double slowness = random.any(List.of(1.0, 1.0, 1.2, 1.4, 2.0));
             boolean isThrottled = random.chance(quota);
@@ -64,9 +67,13 @@ final class Hardware {
             for (long at = random.below(STEP_MILLIS); isThrottled && at < millis; at += STEP_MILLIS) {
                 after(at, () -> node(sim, name).pause(1_000L * THROTTLED_MILLIS));
             }
-            slowest = Math.max(slowest, slowness * (isThrottled ? STEP_MILLIS / (STEP_MILLIS - THROTTLED_MILLIS) : 1));
+            lastingSlowness.put(name, slowness * (isThrottled ? STEP_MILLIS / (STEP_MILLIS - THROTTLED_MILLIS) : 1));
         }
-        return slowest;
+        return Collections.max(lastingSlowness.values());
+    }
+
+    boolean isFaster(String node, String other) {
+        return lastingSlowness.get(node) < lastingSlowness.get(other);
     }
 
     /** Lets the round trips of one node, or of all nodes, grow within some time, as after a route change. */

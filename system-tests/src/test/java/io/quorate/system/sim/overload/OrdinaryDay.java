@@ -3,6 +3,7 @@ package io.quorate.system.sim.overload;
 import io.quorate.coordination.Lease;
 import io.quorate.spi.support.Randomness;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
+import io.quorate.testkit.model.WatchedFactory;
 import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -13,6 +14,9 @@ import java.util.Optional;
  * One run with a load that real {@link Hardware} can usually carry. It finds false alarms of flow control by a control run, in which
  * flow control is wide open. If the control answers everything within half its deadline, and keeps its leader and its lease, then
  * the real run must answer everything and keep both, too. The same kind of cluster must also bear a {@link ShortPause}.
+ *
+ * <p>An import of slow commands can make a slower leader lag, with or without flow control. That leader is meant to transfer its role to
+ * a faster node, and chance decides whether it does so within the run. One such transfer is therefore not a loss in either run.
  */
 final class OrdinaryDay {
     private static final int MILLIS = 12_000;
@@ -29,6 +33,7 @@ final class OrdinaryDay {
     private final List<Crowd> crowds = new ArrayList<>();
     private long slowestMillis;
     private boolean writesDocuments;
+    private boolean importsCommands;
 
     private OrdinaryDay(Randomness random, Shape shape, BusyCluster cluster) {
         this.shape = shape;
@@ -61,18 +66,22 @@ final class OrdinaryDay {
     private static OrdinaryDay run(SimSetup setup, boolean hasFlowControl) {
         Randomness random = Randomness.of(setup.seed(), "ordinary day");
         Shape shape = new Shape(random.chance(0.3), random.chance(0.3), random.chance(0.3) ? 40 : 0);
+        Transfers transfers = new Transfers();
+        SimSetup watched = SimSetup.of(new WatchedFactory(setup.factory(), () -> transfers), setup.seed());
+        watched = setup.recording() ? watched.recorded() : watched;
         try (BusyCluster cluster = new BusyCluster(
-                setup.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.flowControl(hasFlowControl))) {
+                watched.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.flowControl(hasFlowControl))) {
             OrdinaryDay day = new OrdinaryDay(random, shape, cluster);
             day.story.add(shape + ", leader " + cluster.leader());
-            day.play(shape);
+            day.play(transfers);
             return day;
         }
     }
 
-    private void play(Shape shape) {
+    private void play(Transfers transfers) {
         Optional<Lease> lease = random.chance(0.5) ? Optional.of(lease()) : Optional.empty();
         int leaderships = cluster.sim.leaderships();
+        String leader = cluster.leader();
         Hardware hardware = new Hardware(cluster.sim).varyDisks(MILLIS);
         double slowness = hardware.varyProcessors(MILLIS);
         String node = random.any(cluster.sim.names());
@@ -80,9 +89,7 @@ final class OrdinaryDay {
         if (random.chance(0.6)) {
             read(random.any(cluster.sim.others(node)), slowness);
         }
-        // A verdict doubles the round trips. With slow syncs, answers then become a second slower, which is a stated
-        // limit.
-        if (!shape.failsAlone() && random.chance(writesDocuments ? 0.6 : 0.1)) {
+        if (random.chance(writesDocuments ? 0.6 : 0.1)) {
             hardware.lengthenPaths(MILLIS);
         }
         story.add(hardware.toString());
@@ -95,7 +102,9 @@ final class OrdinaryDay {
             lostIf(tally.answered == 0 || tally.unknown + tally.refused > 0, tally.toString());
         }
         lostIf(lease.isPresent() && !lease.get().held(), "the lease is lost");
-        lostIf(cluster.sim.leaderships() != leaderships, "the leader has changed");
+        String successor = cluster.sim.leader().orElse(leader);
+        boolean isRelieved = importsCommands && transfers.wasAsked(successor) && hardware.isFaster(successor, leader);
+        lostIf(cluster.sim.leaderships() != leaderships + (isRelieved ? 1 : 0), "the leader has changed");
     }
 
     private void lostIf(boolean isLost, String loss) {
@@ -147,6 +156,7 @@ final class OrdinaryDay {
                 writers.offer(load * capacity);
             }
             case "import" -> {
+                importsCommands = content.equals("commands");
                 int millis = random.any(List.of(200, 500, 1_000));
                 story.add(millis + " ms of work open");
                 writers.keepOpen(millis * capacity);
