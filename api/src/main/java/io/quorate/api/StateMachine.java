@@ -153,7 +153,7 @@ public final class StateMachine<S> {
      * changed is never closed, and the framework also creates empty states only to examine them. So a state should acquire
      * resources when it first needs them.
      *
-     * @param empty creates an empty state
+     * @param empty creates an empty state, with new objects for everything that commands change: not injected or static ones
      * @param <S> the type of the state
      * @return the description
      */
@@ -352,6 +352,10 @@ public final class StateMachine<S> {
     /**
      * Promises that the application replaces values that contain arrays, buffers, collections, or classes with a codec or a
      * mapping, and never changes them in place. Then a generated snapshot does not delay commands. Without such values, no promise is needed.
+     *
+     * <p><strong>The promise covers every such value in the state</strong>, including a list within a record. A command that breaks
+     * it corrupts snapshots and backups, because they can then contain a change that a restart applies again. {@code
+     * StateMachineCheck} tests the promise, and a node warns if it notices such a change.
      *
      * @return a description with this promise
      */

@@ -11,6 +11,8 @@ import io.quorate.api.StateMachine;
 import io.quorate.api.Store;
 import io.quorate.internal.shape.Shape;
 import io.quorate.spi.MalformedException;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -22,6 +24,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
@@ -56,6 +59,10 @@ public final class Application<S> {
     private S state;
     /** Present if the state must be closed. */
     private Optional<HeldState> held = Optional.empty();
+    /** Both are present if the format of snapshots is generated. */
+    private Optional<StateFields> generated = Optional.empty();
+
+    private Optional<StateSurvey> survey = Optional.empty();
     /** True after the first command. Snapshots lack unused parts, so that a release without these parts can read them. */
     private boolean isUsed;
     /** The versions of this part, each with the first version of the application that uses it. */
@@ -104,6 +111,10 @@ public final class Application<S> {
     private SnapshotFormat<S> generatedFormat() {
         StateFields fields = new StateFields(machine, problems);
         shape.add(fields);
+        if (problems.isEmpty()) {
+            fields.rememberInitialValues();
+        }
+        generated = Optional.of(fields);
         return new StateFormat<>(machine, fields);
     }
 
@@ -129,7 +140,43 @@ public final class Application<S> {
     /** Calls the hooks of the first states, whose fields may have content from the beginning. */
     private void prepare() {
         hooks.run(state);
+        generated.ifPresent(fields -> {
+            hooks.warnOfIgnoredMarks(state.getClass(), fields.formats().used(), problems);
+            survey = Optional.of(new StateSurvey(fields, state, !hooks.isEmpty(), this::reloaded));
+        });
         parts.values().forEach(Application::prepare);
+    }
+
+    /** Returns what a snapshot of the application's own state would restore. */
+    private S reloaded() {
+        try {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            snapshots.orElseThrow().save(state, bytes);
+            S copy = snapshots.orElseThrow().load(new ByteArrayInputStream(bytes.toByteArray()));
+            hooks.run(copy);
+            return copy;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Starts the {@link StateSurvey} of the application and its parts. Call this before the first command. */
+    public void reportMistakes(Consumer<StateMistake> listener) {
+        survey.ifPresent(it -> it.start(state, listener));
+        parts.values().forEach(part -> part.reportMistakes(listener));
+    }
+
+    /** Lets the survey examine the whole state of the application itself, for tests. Returns the places of each shared object. */
+    public List<Set<String>> surveyEverything() {
+        return survey.map(it -> it.lookAtEverything(state)).orElse(List.of());
+    }
+
+    /** Beside a store, each commit contains the parts, so a refusal would stop the replica. */
+    private void checkSnapshot() {
+        if (stored.isEmpty()) {
+            survey.ifPresent(it -> it.checkSnapshot(state));
+            parts.values().forEach(Application::checkSnapshot);
+        }
     }
 
     /** Describes the types of the application and its parts, for the comparison with other releases. */
@@ -206,8 +253,13 @@ public final class Application<S> {
             }
         }
         held.ifPresent(HeldState::touch);
-        return ((Command<S, ?>) command)
+        boolean isSurveyed = survey.isPresent() && survey.get().beforeCommand(state, command.getClass());
+        Object result = ((Command<S, ?>) command)
                 .apply(stored.isPresent() ? stored.get().store().state() : state, context);
+        if (isSurveyed) {
+            survey.get().afterCommand(state);
+        }
+        return result;
     }
 
     /** True if the commands of a version fail alone. */
@@ -371,6 +423,7 @@ public final class Application<S> {
      * @throws IOException see {@link SnapshotFormat#save}
      */
     public void save(OutputStream out) throws IOException {
+        checkSnapshot();
         present().save(out);
     }
 
@@ -388,6 +441,7 @@ public final class Application<S> {
      * @return see {@link SnapshotFormat#freeze}; empty if the application or one of its parts offers none
      */
     public Optional<Frozen> freeze() {
+        checkSnapshot();
         SortedMap<Integer, Frozen> others = new TreeMap<>();
         SortedMap<Integer, Application<?>> used = usedParts();
         used.forEach((number, part) -> part.freeze().ifPresent(view -> others.put(number, view)));
@@ -498,6 +552,7 @@ public final class Application<S> {
         hold(Objects.requireNonNull(snapshots.orElseThrow().load(in), "the snapshot format has returned no state"));
         held.ifPresent(HeldState::touch);
         hooks.run(state);
+        survey.ifPresent(it -> it.loaded(state));
         return state;
     }
 }

@@ -110,7 +110,8 @@ record BasicFormat<T>(BiConsumer<T, WireOutput> writer, Function<WireInput, T> r
                 value -> 0,
                 codec::encode,
                 bytes -> Objects.requireNonNull(
-                        codec.decode(ByteBuffer.wrap(bytes).asReadOnlyBuffer()), "the codec has returned null"));
+                        codec.decode(ByteBuffer.wrap(bytes).asReadOnlyBuffer()), "the codec has returned null"),
+                true);
     }
 
     /** Reads a number between {@code min} and {@code -min - 1}. */
@@ -163,10 +164,17 @@ record BasicFormat<T>(BiConsumer<T, WireOutput> writer, Function<WireInput, T> r
 
     /** Writes bytes. {@code least} returns a lower bound of their number, and allocates nothing. */
     private record Bytes(
-            ToIntFunction<Object> least, Function<Object, byte[]> encoder, Function<byte[], Object> decoder)
+            ToIntFunction<Object> least,
+            Function<Object, byte[]> encoder,
+            Function<byte[], Object> decoder,
+            boolean isCustom)
             implements PartsFormat {
         /** UTF-8 never contains this byte. */
         private static final byte UTF_16 = -1;
+
+        Bytes(ToIntFunction<Object> least, Function<Object, byte[]> encoder, Function<byte[], Object> decoder) {
+            this(least, encoder, decoder, false);
+        }
 
         static byte[] copy(Object buffer) {
             return Codec.bytes().decode(((ByteBuffer) buffer).duplicate());

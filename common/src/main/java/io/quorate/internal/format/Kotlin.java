@@ -60,7 +60,7 @@ final class Kotlin {
     }
 
     /** The common mutable collections of the JDK are {@code Cloneable}, and the immutable ones are not. */
-    private static boolean isEmptyAndMutable(Object value) {
+    static boolean isEmptyAndMutable(Object value) {
         return (value instanceof Collection || value instanceof Map)
                 && (value instanceof Cloneable || Groups.isGroup(value.getClass()) || isArrayDeque(value.getClass()))
                 && Groups.items(value).isEmpty();

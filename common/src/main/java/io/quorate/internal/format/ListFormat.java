@@ -22,7 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * @param creator creates a group from its values
  * @param isOfState true if a group must keep an {@link OwnOrder}, because later commands continue to use it
  */
-record ListFormat(Class<?> type, ValueFormat item, Groups.Creator creator, boolean isOfState) implements PartsFormat {
+record ListFormat(Class<?> type, ValueFormat item, Groups.Creator creator, boolean isOfState)
+        implements PartsFormat, CompositeFormat {
     private static final GuardedLogger LOG = new GuardedLogger(ListFormat.class);
     private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
 
@@ -82,6 +83,15 @@ record ListFormat(Class<?> type, ValueFormat item, Groups.Creator creator, boole
         }
         encoded.sort(Arrays::compareUnsigned);
         encoded.forEach(out::raw);
+    }
+
+    @Override
+    public void visitParts(Object value, Visitor visitor) {
+        for (Object one : Groups.items(value)) {
+            if (!visitor.visit(item, one)) {
+                return;
+            }
+        }
     }
 
     @Override

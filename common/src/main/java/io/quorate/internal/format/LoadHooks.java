@@ -7,6 +7,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The methods of a state that are marked with {@link AfterLoad}. */
 final class LoadHooks {
@@ -24,6 +25,32 @@ final class LoadHooks {
             } else if (!marked.isEmpty() && !isOverridden(marked.get(0))) {
                 methods.add(0, Reflection.open(marked.get(0)));
             }
+        }
+    }
+
+    boolean isEmpty() {
+        return methods.isEmpty();
+    }
+
+    /** Warns of marks in interfaces of the state and in its values. A method of the state itself may call such methods. */
+    void warnOfIgnoredMarks(Class<?> state, Stream<Class<?>> values, TypeProblems problems) {
+        if (methods.isEmpty()) {
+            Stream<Class<?>> interfaces =
+                    Reflection.lineage(state).stream().flatMap(type -> Arrays.stream(type.getInterfaces()));
+            Stream.concat(interfaces, values)
+                    .distinct()
+                    .filter(LoadHooks::hasMark)
+                    .forEach(type -> problems.warn("@AfterLoad has no effect in " + type.getName()
+                            + ". Mark a method of the state " + state.getName() + ", and let it call that method"));
+        }
+    }
+
+    private static boolean hasMark(Class<?> type) {
+        try {
+            return Arrays.stream(type.getDeclaredMethods())
+                    .anyMatch(method -> method.isAnnotationPresent(AfterLoad.class));
+        } catch (LinkageError e) {
+            return false; // A library's class may name an optional dependency.
         }
     }
 

@@ -7,23 +7,28 @@ import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The format of a record: its components in their order. Empty ones at the end are not written. So older releases can
  * read a record that does not use its new components, and a command has the same bytes when a newer release repeats it.
  */
-final class RecordFormat implements PartsFormat {
+final class RecordFormat implements PartsFormat, CompositeFormat {
     private static final MethodType READ = MethodType.methodType(Object.class, Object.class);
     private static final MethodType CREATE = MethodType.methodType(Object.class, Object[].class);
 
     private final String name;
     private final MethodHandle constructor;
     private final List<MethodHandle> readers = new ArrayList<>();
+    /** Empty if the record's package is not open. */
+    private final List<Field> fields = new ArrayList<>();
+
     private final List<ValueFormat> formats = new ArrayList<>();
     private final List<String> places = new ArrayList<>();
     /** The version of the application that has added each component. */
@@ -63,6 +68,7 @@ final class RecordFormat implements PartsFormat {
     void add(RecordComponent component, int version, ValueFormat format) {
         Method accessor = Reflection.open(component.getAccessor());
         readers.add(access(() -> MethodHandles.lookup().unreflect(accessor).asType(READ)));
+        Optional.of(Formats.fieldOf(component)).filter(Reflection::tryOpen).ifPresent(fields::add);
         formats.add(format);
         places.add("component " + component.getName() + " of " + name);
         since.add(version);
@@ -80,6 +86,17 @@ final class RecordFormat implements PartsFormat {
         for (int i = 0; i < count; i++) {
             ValueFormat.need(1, out);
             formats.get(i).write(component(i, value), out, below);
+        }
+    }
+
+    /** Prefers fields to accessors, which may return copies. */
+    @Override
+    public void visitParts(Object value, Visitor visitor) {
+        for (int i = 0; i < formats.size(); i++) {
+            Object part = fields.isEmpty() ? component(i, value) : Reflection.get(fields.get(i), value);
+            if (!visitor.visit(formats.get(i), part)) {
+                return;
+            }
         }
     }
 

@@ -92,7 +92,7 @@ final class StateFormat<S> implements SnapshotFormat<S> {
         WireOutput block = new WireOutput(ValueFormat.MOST_BYTES);
         for (Slot slot : fields.all()) {
             Object value = values.apply(slot);
-            if (slot.isFirst(value)) {
+            if (fields.initial(slot).isOmitted(value)) {
                 continue;
             }
             block.text(slot.name());

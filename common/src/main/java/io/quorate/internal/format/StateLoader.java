@@ -38,6 +38,9 @@ final class StateLoader {
             if (slot.get(state) instanceof ByteBuffer buffer && buffer.position() == 0) {
                 buffer.mark();
             }
+            if (fields.needsSurvey(slot)) {
+                fields.initial(slot).restore(state);
+            }
         }
     }
 

@@ -6,15 +6,22 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /** Tells a developer what to write instead of a type that has no format. */
 final class TypeAdvice {
+    static final String FOR_LOCKS =
+            "declare a lock as transient (@Transient in Kotlin), or remove it, because only one thread uses the state";
+
     private TypeAdvice() {}
 
     /** Returns the end of a sentence that begins with "PLACE has the type NAME, ". */
     static String of(Class<?> type) {
         if (type.isRecord() || type.isEnum() || Kotlin.singleton(type).isPresent()) {
             return "which has no number: add .value(NUMBER, " + literal(type) + ") to the state machine";
+        }
+        if (type.getPackageName().equals("java.util.concurrent.locks") || type == Semaphore.class) {
+            return "which holds no data: " + FOR_LOCKS;
         }
         return ofKotlin(type).orElseGet(() -> ofClass(type));
     }

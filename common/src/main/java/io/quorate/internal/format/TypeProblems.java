@@ -25,6 +25,10 @@ final class TypeProblems {
         warnings.add(text);
     }
 
+    boolean isEmpty() {
+        return problems.isEmpty();
+    }
+
     List<String> warnings() {
         return List.copyOf(warnings);
     }

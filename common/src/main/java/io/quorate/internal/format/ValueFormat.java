@@ -104,6 +104,11 @@ interface ValueFormat {
         return 1;
     }
 
+    /** True if a codec or a mapping of the application writes the values. */
+    default boolean isCustom() {
+        return false;
+    }
+
     /** Returns the value of a component that older data does not contain. */
     default Object absent() {
         return null;

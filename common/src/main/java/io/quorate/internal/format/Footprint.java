@@ -1,0 +1,117 @@
+package io.quorate.internal.format;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The size of an object with everything that it refers to, and a hash of its content. It stops at a size limit, skips transient
+ * fields, and reads the application's objects by reflection instead of calling them.
+ */
+final class Footprint {
+    /** An object counts as 1, and so do {@link #ELEMENTS_PER_UNIT} characters or primitive values. */
+    private static final int MAX_SIZE = 256;
+
+    private static final int ELEMENTS_PER_UNIT = 64;
+
+    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
+        @Override
+        protected List<Field> computeValue(Class<?> type) {
+            return Reflection.lineage(type).stream()
+                    .filter(one -> !isOfJdk(one))
+                    .flatMap(one -> Arrays.stream(one.getDeclaredFields()))
+                    .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                    .filter(Reflection::tryOpen)
+                    .toList();
+        }
+    };
+
+    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
+    private int size;
+    private int hash;
+
+    Footprint(Object value) {
+        add(value);
+    }
+
+    /** Returns the size of the part that was read. */
+    int size() {
+        return Math.min(size, MAX_SIZE);
+    }
+
+    boolean isComplete() {
+        return size <= MAX_SIZE;
+    }
+
+    int hash() {
+        return hash;
+    }
+
+    private static boolean isOfJdk(Class<?> type) {
+        return type.getName().startsWith("java.");
+    }
+
+    private void add(Object value) {
+        size += 1 + length(value) / ELEMENTS_PER_UNIT;
+        hash *= 31;
+        if (value == null || !isComplete()) {
+            return;
+        }
+        if (value instanceof Object[] array) {
+            addAll(Arrays.asList(array));
+        } else if (value.getClass().isArray()) {
+            hash += Arrays.deepHashCode(new Object[] {value});
+        } else if (value instanceof Enum || value instanceof ByteBuffer || Formats.isBuiltIn(value.getClass())) {
+            hash += value.hashCode();
+        } else if (seen.add(value)) {
+            addContent(value);
+        }
+    }
+
+    private void addContent(Object value) {
+        List<Field> fields = FIELDS.get(value.getClass());
+        fields.forEach(field -> add(Reflection.get(field, value)));
+        if (isJdkGroup(value)) {
+            addAll(Groups.items(value));
+        } else if (fields.isEmpty() && value instanceof Map.Entry<?, ?> entry) {
+            add(entry.getKey());
+            add(entry.getValue());
+        } else if (fields.isEmpty() && value instanceof Number counter) {
+            hash += counter.intValue();
+        }
+    }
+
+    /** True for the JDK's collections, whose fields are closed, and for subclasses that inherit their content. */
+    private static boolean isJdkGroup(Object value) {
+        return (value instanceof Collection || value instanceof Map || value instanceof Optional)
+                && (isOfJdk(value.getClass()) || value instanceof Cloneable);
+    }
+
+    private void addAll(Collection<?> items) {
+        for (Iterator<?> next = items.iterator(); isComplete() && next.hasNext(); ) {
+            add(next.next());
+        }
+    }
+
+    private static int length(Object value) {
+        if (value instanceof String || value instanceof StringBuilder) {
+            return ((CharSequence) value).length();
+        } else if (value instanceof ByteBuffer buffer) {
+            return buffer.capacity();
+        } else if (value instanceof BitSet bits) {
+            return bits.size() / Long.SIZE;
+        }
+        return value != null && value.getClass().isArray() ? Array.getLength(value) : 0;
+    }
+}

@@ -1,0 +1,73 @@
+package io.quorate.internal.format;
+
+import io.quorate.internal.format.StateFields.Slot;
+import io.quorate.spi.wire.WireInput;
+import io.quorate.spi.wire.WireOutput;
+import java.lang.ref.WeakReference;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * The encoded value of a field from before the first command. Snapshots omit a field that has this value. An empty state cannot
+ * serve for that comparison, because it may share an injected or static object with the state that commands change.
+ */
+final class InitialBytes {
+    /** A replica that restarts within this process gets such objects again, but the next process gets unchanged ones. */
+    private static final List<Original> OF_CHANGED_OBJECTS = new CopyOnWriteArrayList<>();
+
+    private record Original(WeakReference<Object> object, ByteBuffer bytes) {}
+
+    private final Slot slot;
+    private final byte[] bytes;
+    private boolean hasChanged;
+
+    InitialBytes(Slot slot) {
+        this.slot = slot;
+        this.bytes = OF_CHANGED_OBJECTS.stream()
+                .filter(original -> slot.first() != null && original.object.refersTo(slot.first()))
+                .map(original -> original.bytes.array())
+                .findFirst()
+                .orElseGet(() -> encode(slot.first()));
+    }
+
+    private byte[] encode(Object value) {
+        WireOutput out = new WireOutput(ValueFormat.MOST_BYTES);
+        for (Object item : slot.items(value)) {
+            slot.format().write(item, out, ValueFormat.BUILT);
+        }
+        return out.toBytes();
+    }
+
+    int size() {
+        return bytes.length;
+    }
+
+    /** True if a snapshot may omit the field with this value. Any thread may call this. */
+    boolean isOmitted(Object value) {
+        return slot.isGroup() ? bytes.length == 0 && Groups.items(value).isEmpty() : matches(value);
+    }
+
+    private boolean matches(Object value) {
+        return Arrays.equals(bytes, encode(value));
+    }
+
+    /** True if the field has changed in an empty state that no command was applied to. */
+    boolean hasChangedInEmptyState() {
+        if (!hasChanged && !matches(slot.first())) {
+            hasChanged = true;
+            OF_CHANGED_OBJECTS.removeIf(
+                    original -> original.object.refersTo(null) || original.object.refersTo(slot.first()));
+            OF_CHANGED_OBJECTS.add(new Original(new WeakReference<>(slot.first()), ByteBuffer.wrap(bytes)));
+        }
+        return hasChanged;
+    }
+
+    /** Gives a new state the value that a snapshot has omitted, unless it has that value anyway. */
+    void restore(Object state) {
+        if (!slot.isGroup() && hasChangedInEmptyState()) {
+            Reflection.set(slot.field(), state, slot.format().read(new WireInput(bytes), ValueFormat.BUILT));
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.quorate.internal.format;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * A field that the compiler has added to a state, for a Kotlin delegate or a captured collection. Snapshots omit it. That is
+ * harmless if it never changes, if it is a view of stored fields, or if an {@code @AfterLoad} method rebuilds it.
+ */
+final class SyntheticField {
+    private enum Fate {
+        UNKNOWN,
+        RESTORED,
+        LOST
+    }
+
+    private final Field field;
+    private final boolean isCollection;
+    private final boolean isFromOutside;
+    private final int initialContent;
+    private Fate fate = Fate.UNKNOWN;
+
+    private SyntheticField(Field field, Object state, Object otherState, boolean hasHooks) {
+        Object value = Reflection.get(field, state);
+        this.field = field;
+        this.isCollection = isCollection(value);
+        this.isFromOutside = value == Reflection.get(field, otherState);
+        this.initialContent = content(state);
+        if (isDelegate(field) && !hasHooks && !isFromOutside && Kotlin.isEmptyAndMutable(value)) {
+            fate = Fate.LOST;
+        }
+    }
+
+    /** Finds the fields that may hold data, given two empty states. Those that coverage tools add are not among them. */
+    static List<SyntheticField> of(Object state, Object otherState, boolean hasHooks) {
+        List<Field> fields = Reflection.lineage(state.getClass()).stream()
+                .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
+                .filter(field -> !Modifier.isStatic(field.getModifiers()) && Reflection.tryOpen(field))
+                .toList();
+        List<Object> declared = fields.stream()
+                .filter(field -> !field.isSynthetic())
+                .map(field -> Reflection.get(field, state))
+                .toList();
+        return fields.stream()
+                .filter(field -> field.isSynthetic() && !Modifier.isTransient(field.getModifiers()))
+                .filter(field -> declared.stream().noneMatch(value -> value == Reflection.get(field, state)))
+                .filter(field -> mayHoldData(field, Reflection.get(field, state)))
+                .map(field -> new SyntheticField(field, state, otherState, hasHooks))
+                .toList();
+    }
+
+    /** A delegate that is large from the beginning is a service, such as a logger. */
+    private static boolean mayHoldData(Field field, Object value) {
+        return isCollection(value) || (isDelegate(field) && new Footprint(value).isComplete());
+    }
+
+    private static boolean isDelegate(Field field) {
+        return field.getName().startsWith("$$delegate_");
+    }
+
+    private static boolean isCollection(Object value) {
+        return value instanceof Collection || value instanceof Map;
+    }
+
+    private int content(Object state) {
+        Object value = Reflection.get(field, state);
+        return 31 * new Footprint(value).hash()
+                + (isCollection ? Groups.items(value).size() : 0);
+    }
+
+    /** Learns from a state that was just loaded. */
+    void loaded(Object state) {
+        if (fate == Fate.UNKNOWN && !isFromOutside && content(state) != initialContent) {
+            fate = Fate.RESTORED;
+        }
+    }
+
+    /**
+     * True if snapshots lose the field's data.
+     *
+     * @param reloaded passes the state through a snapshot. It is called once, when the field first changes
+     */
+    boolean isLost(Object state, Supplier<?> reloaded) {
+        if (fate == Fate.UNKNOWN && content(state) != initialContent) {
+            fate = isFromOutside || content(reloaded.get()) == initialContent ? Fate.LOST : Fate.RESTORED;
+        }
+        return fate == Fate.LOST;
+    }
+
+    /** True if the field is a collection of the state that has changed. Other objects may be mere caches or statistics. */
+    boolean hasItemsToLose(Object state) {
+        return isCollection && (isDelegate(field) || !isFromOutside) && content(state) != initialContent;
+    }
+
+    StateMistake mistake() {
+        String place = StateFields.placeOf(field);
+        return isDelegate(field) ? StateMistake.delegate(place) : StateMistake.capturedVariable(place);
+    }
+}
