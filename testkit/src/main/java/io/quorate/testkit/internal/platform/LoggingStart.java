@@ -16,7 +16,9 @@ public final class LoggingStart implements BeforeAllCallback {
 
     @Override
     public void beforeAll(ExtensionContext testClass) {
-        if (testClass.getConfigurationParameter(PARAMETER, Boolean::parseBoolean).orElse(false)) {
+        if (testClass
+                .getConfigurationParameter(PARAMETER, Boolean::parseBoolean)
+                .orElse(false)) {
             synchronized (INITIALIZATION) {
                 LoggerFactory.getILoggerFactory();
             }

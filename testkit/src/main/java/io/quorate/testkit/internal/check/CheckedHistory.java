@@ -1,4 +1,4 @@
-package io.quorate.testkit;
+package io.quorate.testkit.internal.check;
 
 import io.quorate.api.Command;
 import io.quorate.api.StateMachine;
@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * One way in which a cluster may meet the commands of a {@link StateMachineCheck}.
+ * One way in which a cluster may meet the commands of a {@code StateMachineCheck}.
  *
  * @param version the version in which it begins, with an empty state
  * @param before the positions of the commands that it applies in that version

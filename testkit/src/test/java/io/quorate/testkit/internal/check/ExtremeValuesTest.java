@@ -1,4 +1,4 @@
-package io.quorate.testkit;
+package io.quorate.testkit.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.StateMachine;
+import io.quorate.testkit.StateMachineCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

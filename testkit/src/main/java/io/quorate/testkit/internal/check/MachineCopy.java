@@ -1,4 +1,4 @@
-package io.quorate.testkit;
+package io.quorate.testkit.internal.check;
 
 import io.quorate.api.Command;
 import io.quorate.api.Context;
@@ -9,10 +9,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -56,6 +56,10 @@ final class MachineCopy<S> implements Context, AutoCloseable {
         }
     }
 
+    /** A certain mistake that the survey has found at an index. */
+    record Finding(String text, long index) {}
+
+    final StateMachine<S> machine;
     final Application<S> application;
 
     /** True if the migration of version 1 has asked for the date, which a replica does not know there. */
@@ -67,15 +71,64 @@ final class MachineCopy<S> implements Context, AutoCloseable {
     private Entry now = Entry.BEGINNING;
     private int version = 1;
     private Object result;
+    private byte[] encodedResult = {};
+    private Optional<Finding> mistake = Optional.empty();
     private boolean wasAskedForDate;
 
     MachineCopy(StateMachine<S> machine) {
+        this.machine = machine;
         application = new Application<>(machine);
         store = application.stored().map(ScratchStore::new);
     }
 
+    /** Examines the state as a node does. Call this before the first command. */
+    void startSurvey() {
+        application.reportMistakes(found -> {
+            if (found.isCertain() && mistake.isEmpty()) {
+                mistake = Optional.of(
+                        new Finding("A snapshot cannot restore this state: " + found.text() + ".", now.index));
+            }
+        });
+    }
+
+    /** Returns the first finding so far. */
+    Optional<Finding> knownMistake() {
+        return mistake;
+    }
+
+    /** Examines the whole state, and returns the first finding. */
+    Optional<Finding> mistake() {
+        application.surveyEverything();
+        return mistake;
+    }
+
+    /** True if {@link #reset} works: the state is in memory, and its supplier creates new objects. */
+    boolean canReset() {
+        try {
+            application.checkEmptyStatesAreNew();
+            return store.isEmpty();
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /** Begins again with an empty state, which is much faster than a new copy. */
+    void reset(int first) {
+        application.empty();
+        timers.clear();
+        lastTimer = 0;
+        now = Entry.BEGINNING;
+        version = 1;
+        prepare(first);
+    }
+
     /** Runs the migration of version 1 on the empty state, and switches to a version before the first command. */
     Effect begin(int first) {
+        prepare(first);
+        return effect();
+    }
+
+    private void prepare(int first) {
         application.enter(1);
         if (!application.migrations(0, 1).isEmpty()) {
             wasAskedForDate = false;
@@ -87,7 +140,6 @@ final class MachineCopy<S> implements Context, AutoCloseable {
             wasAskedTooEarly = wasAskedForDate;
         }
         switchTo(first);
-        return effect();
     }
 
     /** Runs the migrations up to a version, between two commits. */
@@ -129,7 +181,9 @@ final class MachineCopy<S> implements Context, AutoCloseable {
                 store.get().reopen();
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw ofSnapshot(new UncheckedIOException(e));
+        } catch (RuntimeException e) {
+            throw ofSnapshot(e);
         }
         timers.clear();
         timers.putAll(snapshot.timers);
@@ -138,21 +192,37 @@ final class MachineCopy<S> implements Context, AutoCloseable {
     }
 
     Effect apply(Entry entry) {
+        execute(entry);
+        return effect();
+    }
+
+    /** Applies an entry without saving the state, and returns what it throws. */
+    Optional<Throwable> attempt(Entry entry) {
+        try {
+            execute(entry);
+            return Optional.empty();
+        } catch (Throwable e) {
+            return Optional.of(e);
+        }
+    }
+
+    private void execute(Entry entry) {
         now = entry;
         if (entry.command.isEmpty()) {
             result = null;
+            encodedResult = new byte[0];
             switchTo(application.version());
-            return effect();
+            return;
         }
         timers.remove(entry.timer);
         Command<?, ?> command = command(entry);
         result = application.apply(command, this);
         store.ifPresent(ScratchStore::check);
-        return effect(application.commands().encodeResult(command, result));
+        encodedResult = application.commands().encodeResult(command, result);
     }
 
     /** Returns everything that must be equal on all replicas now. */
-    Effect effect(byte... encodedResult) {
+    Effect effect() {
         ByteBuffer state = state();
         ByteBuffer saved = store.isPresent() ? save(false) : state;
         return new Effect(ByteBuffer.wrap(encodedResult), state, new TreeMap<>(timers), lastTimer, version, saved);
@@ -180,9 +250,15 @@ final class MachineCopy<S> implements Context, AutoCloseable {
                 store.get().export(out, isCompared);
             }
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            throw ofSnapshot(new UncheckedIOException(e));
+        } catch (RuntimeException e) {
+            throw ofSnapshot(e);
         }
         return ByteBuffer.wrap(out.toByteArray());
+    }
+
+    private RuntimeException ofSnapshot(RuntimeException failure) {
+        return store.isPresent() ? failure : new SnapshotFailure(failure);
     }
 
     /** True if a value is the state itself. */
@@ -191,30 +267,15 @@ final class MachineCopy<S> implements Context, AutoCloseable {
                 || store.filter(open -> open.isState(value)).isPresent();
     }
 
-    /** Returns the values in the fields of the state, by the name of the field. Those of a store are not its content. */
-    Map<String, Object> fields() {
-        Map<String, Object> fields = new TreeMap<>();
-        if (store.isPresent()) {
-            return fields;
-        }
-        Object state = application.ask(now -> now);
-        for (Class<?> type = state.getClass(); !type.getName().startsWith("java."); type = type.getSuperclass()) {
-            for (Field field : type.getDeclaredFields()) {
-                if (!Modifier.isStatic(field.getModifiers())) {
-                    field.setAccessible(true);
-                    fields.put(field.getName(), read(field, state));
-                }
-            }
+    /** Returns the values in the fields of the state. Those of a store are not its content. */
+    Map<Field, Object> fields() {
+        Map<Field, Object> fields = new LinkedHashMap<>();
+        if (store.isEmpty()) {
+            Object state = application.ask(now -> now);
+            ObjectGraph.instanceFields(state.getClass())
+                    .forEach(field -> fields.put(field, ObjectGraph.read(field, state)));
         }
         return fields;
-    }
-
-    private static Object read(Field field, Object state) {
-        try {
-            return field.get(state);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(field + " cannot be read", e);
-        }
     }
 
     /** Returns the timers that have not fired. */

@@ -1,4 +1,4 @@
-package io.quorate.testkit;
+package io.quorate.testkit.internal.check;
 
 import io.quorate.api.SnapshotFormat.Frozen;
 import io.quorate.internal.format.StoredState;

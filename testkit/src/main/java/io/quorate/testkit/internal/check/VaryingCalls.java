@@ -1,13 +1,15 @@
-package io.quorate.testkit;
+package io.quorate.testkit.internal.check;
 
 import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaFieldAccess.AccessType;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.quorate.testkit.internal.platform.TemporaryDirectory;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Field;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -58,19 +61,35 @@ final class VaryingCalls {
         place(type).ifPresent(url -> places.add(Optional.of(url)));
     }
 
-    private static Optional<URL> place(Class<?> type) {
+    static Optional<URL> place(Class<?> type) {
         return Optional.ofNullable(type.getProtectionDomain().getCodeSource()).map(CodeSource::getLocation);
+    }
+
+    /** True if a class reads its own field, other than to copy or compare an object. */
+    boolean isUsedInternally(Field field) {
+        return withLoaderOf(
+                field.getDeclaringClass(),
+                () -> code(field.getDeclaringClass())
+                        .filter(unit -> !unit.isConstructor()
+                                && !Set.of("equals", "copy").contains(unit.getName()))
+                        .flatMap(unit -> unit.getFieldAccesses().stream())
+                        .anyMatch(access -> access.getAccessType() == AccessType.GET
+                                && access.getName().equals(field.getName())));
     }
 
     /** Searches everything that a replica calls to decode and apply a command. */
     Optional<Finding> in(Class<?> command) {
+        return withLoaderOf(command, () -> search(command));
+    }
+
+    private static <T> T withLoaderOf(Class<?> type, Supplier<T> work) {
         Thread thread = Thread.currentThread();
         ClassLoader callers = thread.getContextClassLoader();
-        thread.setContextClassLoader(command.getClassLoader()); // ArchUnit finds classes only through this loader.
+        thread.setContextClassLoader(type.getClassLoader()); // ArchUnit finds classes only through this loader.
         try {
             return ArchConfiguration.withThreadLocalScope(configuration -> {
                 configuration.setResolveMissingDependenciesFromClassPath(false); // Would read hundreds of classes.
-                return search(command);
+                return work.get();
             });
         } finally {
             thread.setContextClassLoader(callers);

@@ -1,0 +1,49 @@
+package io.quorate.testkit.internal.check;
+
+import io.quorate.api.Command;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.format.Application;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Finds commands that throw for {@link ExtremeValues}. */
+public final class ExtremesCheck {
+    private ExtremesCheck() {}
+
+    /** Implements {@code StateMachineCheck.extremes}. */
+    public static void run(StateMachine<?> machine, List<? extends Command<?, ?>> commands, Consumer<String> warnings) {
+        try (MachineCopy<?> restarted = new MachineCopy<>(machine)) {
+            if (apply(restarted, commands).asksForDateTooEarly()) {
+                warnings.accept(Application.NO_DATE_YET);
+            }
+            for (int i = 0; i < commands.size(); i++) {
+                for (Command<?, ?> extreme : ExtremeValues.of(commands.get(i), restarted.application.commands())) {
+                    List<Command<?, ?>> changed = new ArrayList<>(commands);
+                    changed.set(i, extreme);
+                    changed.add(i, extreme);
+                    survive(
+                            restarted,
+                            changed,
+                            "Command " + (i + 1) + " was replaced by " + Texts.part(extreme.toString(), 0));
+                }
+            }
+        }
+    }
+
+    private static CheckedRun<?> apply(MachineCopy<?> restarted, List<? extends Command<?, ?>> commands) {
+        return new CheckedRun<>(restarted, CheckedHistory.newest(restarted.machine, commands.size()), commands);
+    }
+
+    private static void survive(MachineCopy<?> restarted, List<Command<?, ?>> commands, String change) {
+        try {
+            CheckedRun<?> run = apply(restarted, commands);
+            restarted.restart(run.effect(run.log().size()));
+        } catch (AssertionError | RuntimeException | OutOfMemoryError | StackOverflowError e) {
+            throw new AssertionError(
+                    change + ", and applied twice. Then: " + (e instanceof AssertionError ? e.getMessage() : e)
+                            + "\nIf the value is never valid, refuse it in the constructor of the record.",
+                    e);
+        }
+    }
+}
