@@ -145,8 +145,8 @@ class EpochRunTest {
     private EpochRun second(Protocol core) {
         ProtocolFactory factory = stub(ProtocolFactory.class, method -> RuntimeCodec.CODEC);
         outbox.address(new Frame.Address(1, 0, 1));
-        ReadyExecutor executor =
-                new ReadyExecutor(core, new Epoch(5, SECOND), 5, new LocalLog(null, null, null), outbox);
+        ReadyExecutor executor = new ReadyExecutor(
+                core, new Epoch(5, SECOND), 5, new LocalLog(new LogCache(5, 1_000), null, null), outbox);
         return new EpochRun(hello(N1), new EpochRun.Core(factory, core, 5, 1), executor, requests);
     }
 
