@@ -14,10 +14,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The size of an object with everything that it refers to, and a hash of its content. It stops at a size limit, skips transient
- * fields, and reads the application's objects by reflection instead of calling them.
+ * The size of an object with everything that it refers to, and a hash of its content. It stops at a size limit,
+ * and reads the application's objects by reflection instead of calling them.
  */
 final class Footprint {
     /** An object counts as 1, and so do {@link #ELEMENTS_PER_UNIT} characters or primitive values. */
@@ -31,7 +32,7 @@ final class Footprint {
             return Reflection.lineage(type).stream()
                     .filter(one -> !isOfJdk(one))
                     .flatMap(one -> Arrays.stream(one.getDeclaredFields()))
-                    .filter(field -> (field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0)
+                    .filter(field -> !Modifier.isStatic(field.getModifiers()))
                     .filter(Reflection::tryOpen)
                     .toList();
         }
@@ -81,7 +82,7 @@ final class Footprint {
 
     private void addContent(Object value) {
         List<Field> fields = FIELDS.get(value.getClass());
-        fields.forEach(field -> add(Reflection.get(field, value)));
+        fields.forEach(field -> addField(field, Reflection.get(field, value)));
         if (isJdkGroup(value)) {
             addAll(Groups.items(value));
         } else if (fields.isEmpty() && value instanceof Map.Entry<?, ?> entry) {
@@ -89,6 +90,17 @@ final class Footprint {
             add(entry.getValue());
         } else if (fields.isEmpty() && value instanceof Number counter) {
             hash += counter.intValue();
+        } else if (value instanceof AtomicReference<?> holder) {
+            add(holder.get());
+        }
+    }
+
+    /** A transient field may be a cache, but collection libraries also keep their data there. */
+    private void addField(Field field, Object value) {
+        int before = hash;
+        add(value);
+        if (Modifier.isTransient(field.getModifiers())) {
+            hash = before;
         }
     }
 

@@ -4,7 +4,6 @@ import io.quorate.internal.format.StateFields.Slot;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
 import java.lang.ref.WeakReference;
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -14,22 +13,39 @@ import java.util.concurrent.CopyOnWriteArrayList;
  * serve for that comparison, because it may share an injected or static object with the state that commands change.
  */
 final class InitialBytes {
-    /** A replica that restarts within this process gets such objects again, but the next process gets unchanged ones. */
+    /** A replica that restarts within this process gets the changed objects again, but the next process gets unchanged ones. */
     private static final List<Original> OF_CHANGED_OBJECTS = new CopyOnWriteArrayList<>();
 
-    private record Original(WeakReference<Object> object, ByteBuffer bytes) {}
+    /** An initial value that has changed, with its earlier bytes. */
+    private static final class Original extends WeakReference<Object> {
+        final String place;
+        final byte[] bytes;
+
+        Original(Slot slot, byte[] bytes) {
+            super(slot.first());
+            this.place = slot.place();
+            this.bytes = bytes;
+        }
+    }
 
     private final Slot slot;
     private final byte[] bytes;
+    /** False if the value may wrap an object that an earlier replica has changed. */
+    private final boolean isPristine;
+
     private boolean hasChanged;
 
     InitialBytes(Slot slot) {
+        List<Original> ofField = OF_CHANGED_OBJECTS.stream()
+                .filter(one -> one.place.equals(slot.place()))
+                .toList();
         this.slot = slot;
-        this.bytes = OF_CHANGED_OBJECTS.stream()
-                .filter(original -> slot.first() != null && original.object.refersTo(slot.first()))
-                .map(original -> original.bytes.array())
+        this.bytes = ofField.stream()
+                .filter(one -> slot.first() != null && one.refersTo(slot.first()))
+                .map(one -> one.bytes)
                 .findFirst()
                 .orElseGet(() -> encode(slot.first()));
+        this.isPristine = ofField.isEmpty() || Arrays.equals(ofField.get(0).bytes, bytes);
     }
 
     private byte[] encode(Object value) {
@@ -46,7 +62,7 @@ final class InitialBytes {
 
     /** True if a snapshot may omit the field with this value. Any thread may call this. */
     boolean isOmitted(Object value) {
-        return slot.isGroup() ? bytes.length == 0 && Groups.items(value).isEmpty() : matches(value);
+        return slot.isGroup() ? bytes.length == 0 && Groups.items(value).isEmpty() : isPristine && matches(value);
     }
 
     private boolean matches(Object value) {
@@ -57,9 +73,7 @@ final class InitialBytes {
     boolean hasChangedInEmptyState() {
         if (!hasChanged && !matches(slot.first())) {
             hasChanged = true;
-            OF_CHANGED_OBJECTS.removeIf(
-                    original -> original.object.refersTo(null) || original.object.refersTo(slot.first()));
-            OF_CHANGED_OBJECTS.add(new Original(new WeakReference<>(slot.first()), ByteBuffer.wrap(bytes)));
+            OF_CHANGED_OBJECTS.add(new Original(slot, bytes));
         }
         return hasChanged;
     }

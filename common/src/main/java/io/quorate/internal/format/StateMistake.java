@@ -23,9 +23,12 @@ public record StateMistake(String text, boolean isCertain) {
                         + " class State(private val items: TYPE = ...) : TYPE by items. Add @Transient only if a restart may lose its data");
     }
 
-    static StateMistake capturedVariable(String place) {
-        return certain(place + " holds a captured variable, and commands change it. Snapshots cannot contain its data."
-                + " Declare the collection as a field of the state");
+    /** A collection that all states capture may only be a test's record of events. */
+    static StateMistake capturedVariable(String place, boolean isOfOneState) {
+        return new StateMistake(
+                place + " holds a captured variable, and commands change it. Snapshots cannot contain its data."
+                        + " Declare the collection as a field of the state",
+                isOfOneState);
     }
 
     static StateMistake sharedObject(Set<String> places) {
@@ -33,7 +36,8 @@ public record StateMistake(String text, boolean isCertain) {
                 "commands change an object that is " + (places.size() == 1 ? "twice in " : "in both ")
                         + String.join(" and ", places)
                         + ". A snapshot turns it into two objects, so the same commands can have other effects after a"
-                        + " restart. Give each place its own copy, or keep the object in one place and only its key in the other",
+                        + " restart. Give each place its own copy, or keep the object in one place and only its key in the other."
+                        + " StateMachineCheck shows whether your commands are affected",
                 false);
     }
 

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedSet;
 import java.util.function.Supplier;
 
 /**
@@ -25,13 +26,13 @@ final class SyntheticField {
     private final int initialContent;
     private Fate fate = Fate.UNKNOWN;
 
-    private SyntheticField(Field field, Object state, Object otherState, boolean hasHooks) {
+    private SyntheticField(Field field, Object state, Object otherState, boolean mayBeDerived) {
         Object value = Reflection.get(field, state);
         this.field = field;
         this.isCollection = isCollection(value);
         this.isFromOutside = value == Reflection.get(field, otherState);
         this.initialContent = content(state);
-        if (isDelegate(field) && !hasHooks && !isFromOutside && Kotlin.isEmptyAndMutable(value)) {
+        if (isDelegate(field) && !mayBeDerived && !isFromOutside && Kotlin.isEmptyAndMutable(value)) {
             fate = Fate.LOST;
         }
     }
@@ -46,11 +47,13 @@ final class SyntheticField {
                 .filter(field -> !field.isSynthetic())
                 .map(field -> Reflection.get(field, state))
                 .toList();
+        // The views of a sorted set have the class of an ordinary one.
+        boolean mayBeDerived = hasHooks || declared.stream().anyMatch(SortedSet.class::isInstance);
         return fields.stream()
                 .filter(field -> field.isSynthetic() && !Modifier.isTransient(field.getModifiers()))
                 .filter(field -> declared.stream().noneMatch(value -> value == Reflection.get(field, state)))
                 .filter(field -> mayHoldData(field, Reflection.get(field, state)))
-                .map(field -> new SyntheticField(field, state, otherState, hasHooks))
+                .map(field -> new SyntheticField(field, state, otherState, mayBeDerived))
                 .toList();
     }
 
@@ -87,9 +90,16 @@ final class SyntheticField {
      */
     boolean isLost(Object state, Supplier<?> reloaded) {
         if (fate == Fate.UNKNOWN && content(state) != initialContent) {
-            fate = isFromOutside || content(reloaded.get()) == initialContent ? Fate.LOST : Fate.RESTORED;
+            fate = !isFromOutside && isRestored(state, reloaded.get()) ? Fate.RESTORED : Fate.LOST;
         }
         return fate == Fate.LOST;
+    }
+
+    private boolean isRestored(Object state, Object copy) {
+        return isCollection
+                ? content(copy) == content(state)
+                        || Reflection.get(field, state).equals(Reflection.get(field, copy))
+                : content(copy) != initialContent;
     }
 
     /** True if the field is a collection of the state that has changed. Other objects may be mere caches or statistics. */
@@ -99,6 +109,6 @@ final class SyntheticField {
 
     StateMistake mistake() {
         String place = StateFields.placeOf(field);
-        return isDelegate(field) ? StateMistake.delegate(place) : StateMistake.capturedVariable(place);
+        return isDelegate(field) ? StateMistake.delegate(place) : StateMistake.capturedVariable(place, !isFromOutside);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.internal.format;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,6 +17,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The survey's costs and edge cases. {@code OrdinaryStatesTest} has the mistakes that it must find. */
 class StateSurveyTest {
@@ -23,7 +26,12 @@ class StateSurveyTest {
     private final AtomicInteger mapped = new AtomicInteger();
 
     static final class Bean {
-        final ArrayList<String> names;
+        /** Transient as in Guava's collections, which must not hide its size. */
+        final transient ArrayList<String> names;
+
+        Bean(Bean wrapped) {
+            this.names = wrapped.names;
+        }
 
         Bean(String... names) {
             this.names = new ArrayList<>(List.of(names));
@@ -92,35 +100,36 @@ class StateSurveyTest {
         return next.ask(state -> state.bean.names);
     }
 
-    @Test
-    void aSnapshotContainsAnInjectedObjectEvenAfterARestartWithinTheProcess() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSnapshotContainsAnInjectedObjectEvenAfterARestartWithinTheProcess(boolean isWrapped) {
         Bean bean = new Bean();
-        Application<State> first = start(machine(() -> bean));
+        Application<State> first = start(machine(() -> isWrapped ? new Bean(bean) : bean));
         apply(first, 1, state -> state.bean.names.add("a"));
         assertThat(namesInANewProcess(Snapshots.of(first))).containsExactly("a");
 
-        Application<State> second = start(machine(() -> bean));
+        Application<State> second = start(machine(() -> isWrapped ? new Bean(bean) : bean));
         Snapshots.load(second, Snapshots.of(first));
         assertThat(namesInANewProcess(Snapshots.of(second))).containsExactly("a");
     }
 
     @Test
     void aSnapshotFromBeforeTheChangeOfAnInjectedObjectRestoresItsInitialValue() {
-        Bean bean = new Bean("first");
+        Bean bean = new Bean();
         Application<State> application = start(machine(() -> bean));
         byte[] snapshot = Snapshots.of(application);
         apply(application, 1, state -> state.bean.names.add("later"));
 
         Snapshots.load(application, snapshot);
 
-        assertThat(application.<List<String>>ask(state -> state.bean.names)).containsExactly("first");
+        assertThat(application.<List<String>>ask(state -> state.bean.names)).isEmpty();
     }
 
     @Test
     void aSharedConstantStaysOutOfSnapshotsAndKeepsItsIdentity() {
-        Bean constant = new Bean("constant");
+        Bean constant = new Bean();
         Application<State> application = start(machine(() -> constant));
-        assertThat(Snapshots.of(application)).isEqualTo(Snapshots.of(start(machine(Bean::new))));
+        assertThat(Snapshots.of(application)).asString(UTF_8).doesNotContain("bean");
 
         apply(application, 3, state -> state.all.add(constant));
         Snapshots.load(application, Snapshots.of(application));

@@ -47,7 +47,7 @@ class OrdinaryStatesTest {
         INDEX_NEVER_REBUILT(
                 Registries.of(Registries.NeverRebuilt::new),
                 Registries.of(Registries.Rebuilt::new),
-                "field byHost .* ServicesOn.* @AfterLoad.*: Register.*, a restart",
+                "ServicesOn.* field byHost .* @AfterLoad.*: Register.*, a restart",
                 NO_WARNING),
         INDEX_NEVER_CLEANED(
                 Registries.of(Registries.NeverCleaned::new),
@@ -108,6 +108,16 @@ class OrdinaryStatesTest {
                 JobQueues.with(Flaw.HASH_MAP),
                 JobQueues.with(Flaw.NONE),
                 "field summary .* use a TreeMap.*: Submit.*, Summarize",
+                NO_WARNING),
+        TRANSIENT_TOTAL(
+                Ledgers.neverRebuilt(),
+                Ledgers.rebuilt(),
+                "query Sum.* field total .* @AfterLoad.*: Pay.*, a restart",
+                NO_WARNING),
+        INJECTED_INTO_TRANSIENT_FIELD(
+                Ledgers.injected(),
+                Ledgers.rebuilt(),
+                "query Sum.* field total.* in stored fields.*: ChooseCoin.*, Pay",
                 NO_WARNING),
         SHARED_DEFAULT(
                 Allowlists.sharedDefault(),
@@ -239,6 +249,16 @@ class OrdinaryStatesTest {
 
         StateMachineCheck.run(machine, commands, registry -> registry.hosts.size());
         assertThat(warnings()).isEmpty();
+    }
+
+    @Test
+    void aStaleIndexFailsWithoutAnyQueryUnlessTheGivenReadsAgree() {
+        var machine = Registries.withoutQuery(Registries.NeverCleaned::new);
+        var commands = Registries.of(Registries.NeverCleaned::new).commands();
+
+        assertThatThrownBy(() -> StateMachineCheck.run(machine, commands))
+                .hasMessageContainingAll("field byHost", "pass the reads");
+        StateMachineCheck.run(machine, commands, registry -> registry.hosts.size());
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.quorate.testkit.StateMachineCheck
 import io.quorate.testkit.TestCluster
 import java.util.Collections
 import java.util.TreeMap
+import java.util.TreeSet
 import org.assertj.core.api.Assertions.assertThat
 import org.assertj.core.api.Assertions.assertThatThrownBy
 import org.junit.jupiter.api.DynamicTest.dynamicTest
@@ -59,6 +60,23 @@ class OrdinaryStatesTest {
         @AfterLoad fun rebuild() = history.forEach { set(it, 1) }
     }
 
+    class HalfRebuiltDelegate : Balances, MutableMap<String, Long> by sortedMapOf() {
+        private val history = mutableListOf<String>()
+
+        override fun remember(name: String) {
+            history += name
+            set(name, 1)
+        }
+
+        @AfterLoad fun rebuildOnlyKeys() = history.forEach { set(it, 0) }
+    }
+
+    class SetViewDelegate(private val all: TreeSet<String> = TreeSet()) : Names, Set<String> by all.tailSet("a") {
+        override fun remember(name: String) = all.plusAssign(name)
+
+        override fun recall() = toList()
+    }
+
     class Repository(private val names: MutableList<String> = mutableListOf()) : Names {
         override fun remember(name: String) = names.plusAssign(name)
 
@@ -99,6 +117,7 @@ class OrdinaryStatesTest {
             Row(::AnonymousDelegate, ::PropertyDelegate, "AnonymousDelegate", "Keep it in a property"),
             Row(::WrappedDelegate, ::ViewDelegate, "WrappedDelegate", "Keep it in a property", "Remember("),
             Row(::DelegateBesideHook, ::RebuiltDelegate, "DelegateBesideHook", "Keep it in a property", "Remember("),
+            Row(::HalfRebuiltDelegate, ::SetViewDelegate, "HalfRebuiltDelegate", "Keep it in a property"),
             Row(::RepositoryWithOwnData, ::RepositoryOfProperty, "RepositoryWithOwnData", "Keep it in a property"),
             Row(::ShallowCopies, ::DeepCopies, "twice in field teams", "its own copy", "a restart from a snapshot, Remember("),
         )

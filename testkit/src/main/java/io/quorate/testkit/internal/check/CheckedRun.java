@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
@@ -31,11 +32,22 @@ final class CheckedRun<S> {
     /** The effects of the commands on the first copy, by their index. The empty state has the index 0. */
     private final List<Effect> effects = new ArrayList<>();
 
+    private final Consumer<Supplier<String>> observer;
     private final boolean asksForDateTooEarly;
     private final Optional<MachineCopy.Finding> mistake;
 
     /** Applies the commands, and fails if one of them or a snapshot throws. */
     CheckedRun(MachineCopy<S> restarted, CheckedHistory history, List<? extends Command<?, ?>> commands) {
+        this(restarted, history, commands, name -> {});
+    }
+
+    /** Also gives an observer the name of each command, once that is applied. */
+    CheckedRun(
+            MachineCopy<S> restarted,
+            CheckedHistory history,
+            List<? extends Command<?, ?>> commands,
+            Consumer<Supplier<String>> observer) {
+        this.observer = observer;
         this.machine = restarted.machine;
         this.restarted = restarted;
         try (MachineCopy<S> copy = new MachineCopy<>(machine)) {
@@ -91,6 +103,7 @@ final class CheckedRun<S> {
         Entry entry = new Entry(log.size() + 1L, time, timer, command);
         log.add(entry);
         effects.add(guarded(copy, entry, () -> copy.apply(entry)));
+        observer.accept(() -> name(entry));
     }
 
     /** Turns an exception into a failure of the check. */

@@ -71,9 +71,12 @@ final class Differences {
 
     /** An empty reason means that the caller knows the cause. */
     static String ofTexts(String what, String one, String other, String reason) {
-        boolean isOrder = Arrays.equals(
+        return ofTexts(what, one, other) + (isOnlyOrder(one, other) && !reason.isEmpty() ? ORDER : reason);
+    }
+
+    static boolean isOnlyOrder(String one, String other) {
+        return Arrays.equals(
                 one.chars().sorted().toArray(), other.chars().sorted().toArray());
-        return ofTexts(what, one, other) + (isOrder && !reason.isEmpty() ? ORDER : reason);
     }
 
     /** Shows the first difference between two texts. */

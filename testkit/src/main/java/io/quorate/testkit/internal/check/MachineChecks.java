@@ -1,6 +1,7 @@
 package io.quorate.testkit.internal.check;
 
 import io.quorate.api.Command;
+import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 import io.quorate.internal.format.Application;
 import java.util.List;
@@ -22,21 +23,24 @@ public final class MachineChecks {
             List<Function<? super S, ?>> reads,
             Consumer<String> warnings) {
         try (MachineCopy<S> restarted = new MachineCopy<>(machine)) {
-            VaryingCalls code = searchCode(machine);
-            StaticFields statics = new StaticFields(machine);
-            CheckedRun<S> run = new CheckedRun<>(restarted, CheckedHistory.newest(machine, commands.size()), commands);
+            Class<?> state = machine.store().isEmpty() ? machine.empty().getClass() : Object.class;
+            VisibleContent content = new VisibleContent(searchCode(machine), state);
+            List<Query<?, ?>> queries = SampleQueries.of(machine, commands);
+            OutsideDataCheck<S> outside = new OutsideDataCheck<>(machine, content, queries, reads);
+            CheckedRun<S> run = new CheckedRun<>(
+                    restarted, CheckedHistory.newest(machine, commands.size()), commands, outside::afterCommand);
             if (run.asksForDateTooEarly()) {
                 warnings.accept(Application.NO_DATE_YET);
             }
-            ReplicaCheck replicas = new ReplicaCheck(machine, statics);
+            ReplicaCheck replicas = new ReplicaCheck(machine, outside);
             checkGivenOrder(run, replicas, reads);
+            outside.finish(warnings);
             if (restarted.canReset()) {
                 OtherOrders orders = new OtherOrders(run);
                 checkSequences(run, orders, reads);
                 replicas.checkOtherProcesses(run, orders.sampleTwice());
                 if (machine.snapshots().isEmpty()) {
-                    new RestoredValuesCheck<>(run, code).checkAll(orders, reads.isEmpty() ? warnings : any -> {});
-                    statics.warn(warnings);
+                    new RestoredValuesCheck<>(run, content, queries, !reads.isEmpty()).checkAll(orders, warnings);
                 }
             }
             for (CheckedHistory upgrade :

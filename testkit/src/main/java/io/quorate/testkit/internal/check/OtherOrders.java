@@ -40,13 +40,13 @@ final class OtherOrders {
         return numbered(sample, sample).all();
     }
 
-    /** Returns each beginning of the sample, followed by each command, and by random ones. */
+    /** Returns each beginning of the sample, followed by each of its commands, and by random ones. */
     List<Sequence> sequences() {
         Random random = new Random(1);
         List<Supplier<Sequence>> candidates = new ArrayList<>();
         for (int length = 1; length <= sample.size(); length++) {
             List<Entry> beginning = sample.subList(0, length);
-            sample.forEach(next -> candidates.add(() -> numbered(beginning, List.of(next))));
+            known(length).forEach(next -> candidates.add(() -> numbered(beginning, List.of(next))));
         }
         Collections.shuffle(candidates, random);
         candidates.addAll(Collections.nCopies(RANDOM_SEQUENCES_PER_COMMAND * sample.size(), () -> draw(random)));
@@ -69,15 +69,21 @@ final class OtherOrders {
         return run.effect(entry.index()).state().remaining();
     }
 
-    private Sequence draw(Random random) {
-        List<Entry> before = new ArrayList<>(sample.subList(0, random.nextInt(sample.size() + 1)));
-        before.addAll(drawCommands(random));
-        return numbered(before, drawCommands(random));
+    /** Returns the commands whose predecessors have all run. A later one may need their setup even to terminate. */
+    private List<Entry> known(int applied) {
+        return sample.subList(0, Math.min(sample.size(), applied + 1));
     }
 
-    private List<Entry> drawCommands(Random random) {
-        return random.ints(1L + random.nextInt(MAX_RANDOM_STEPS), 0, sample.size())
-                .mapToObj(sample::get)
+    private Sequence draw(Random random) {
+        int length = random.nextBoolean() ? sample.size() - 1 : random.nextInt(sample.size() + 1);
+        List<Entry> before = new ArrayList<>(sample.subList(0, length));
+        before.addAll(drawFrom(known(length), random));
+        return numbered(before, drawFrom(known(length), random));
+    }
+
+    private static List<Entry> drawFrom(List<Entry> commands, Random random) {
+        return random.ints(1L + random.nextInt(MAX_RANDOM_STEPS), 0, commands.size())
+                .mapToObj(commands::get)
                 .toList();
     }
 

@@ -14,12 +14,12 @@ final class ReplicaCheck {
     private static final int COPIES = 8;
 
     private final StateMachine<?> machine;
-    private final StaticFields statics;
+    private final OutsideDataCheck<?> outside;
     private final List<StateMachine<?>> reloaded = new ArrayList<>();
 
-    ReplicaCheck(StateMachine<?> machine, StaticFields statics) {
+    ReplicaCheck(StateMachine<?> machine, OutsideDataCheck<?> outside) {
         this.machine = machine;
-        this.statics = statics;
+        this.outside = outside;
         for (int i = 1; i < COPIES; i++) {
             ReloadedMachine.of(machine).ifPresent(reloaded::add);
         }
@@ -53,7 +53,7 @@ final class ReplicaCheck {
 
     private String differs(CheckedRun<?> run, Entry entry, Effect one, Effect other) {
         return " has another effect on another replica."
-                + new Differences(run.restarted).between(entry, one, other, Differences.VALUES) + statics.causes();
+                + new Differences(run.restarted).between(entry, one, other, Differences.VALUES) + outside.causes();
     }
 
     /** Compares copies with reloaded classes among themselves, because they need not be exact copies of the application. */
@@ -62,7 +62,7 @@ final class ReplicaCheck {
             return;
         }
         new OtherProcesses(run, false).check(new Sequence(List.of(), entries));
-        if (!statics.causes().isEmpty()) {
+        if (!outside.causes().isEmpty()) {
             SequenceCheck restarts = new OtherProcesses(run, true);
             for (int point = 1; point <= entries.size() / 2; point++) {
                 restarts.check(new Sequence(entries.subList(0, point), entries.subList(point, entries.size())));

@@ -13,31 +13,38 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * Finds losses that only a read would notice: a property that a codec or a mapping drops, and a transient collection that
- * {@code @AfterLoad} builds differently than the commands do. A transient collection that nothing rebuilds may be a cache, so it
- * fails the check only if one of the application's queries then has another answer.
+ * Finds losses that only a read would notice. It compares the answers of {@link SampleQueries}, the properties of values with a codec or
+ * a mapping, and the transient collections that {@code @AfterLoad} builds. Transient data can differ on purpose, as in a cache, so a user
+ * who gives reads thereby says what must be equal.
  */
 final class RestoredValuesCheck<S> extends SequenceCheck {
+    private static final String IF_INTENDED =
+            " If the difference is intended, as in a cache, pass the reads that must agree to the check.";
+
     private final CheckedRun<S> run;
     private final MachineCopy<S> control;
     private final VisibleContent content;
     private final S withoutHooks;
     private final List<Query<?, ?>> queries;
     private final Set<Field> rebuilt = new HashSet<>();
-    private final Set<Field> emptied = new LinkedHashSet<>();
+    private final Set<String> doubts = new LinkedHashSet<>();
+    private final boolean hasReads;
 
-    RestoredValuesCheck(CheckedRun<S> run, VaryingCalls code) {
+    RestoredValuesCheck(CheckedRun<S> run, VisibleContent content, List<Query<?, ?>> queries, boolean hasReads) {
         super(run, Optional.of("a restart from a snapshot"));
         this.run = run;
         this.control = new MachineCopy<>(run.machine);
         this.withoutHooks = run.machine.empty();
-        this.content = new VisibleContent(code, withoutHooks.getClass());
-        this.queries = SampleQueries.of(run);
+        this.content = content;
+        this.queries = queries;
+        this.hasReads = hasReads;
     }
 
-    /** Restarts after each command of the sample and after all commands, and warns of the collections that may be caches. */
+    /** Restarts after each command of the sample and after all commands, and warns of the differences that may be intended. */
     void checkAll(OtherOrders orders, Consumer<String> warnings) {
-        if (control.fields().entrySet().stream().noneMatch(field -> isCompared(field.getKey(), field.getValue()))) {
+        boolean hasTransient =
+                control.fields().keySet().stream().anyMatch(field -> Modifier.isTransient(field.getModifiers()));
+        if (!hasTransient && ReloadedMachine.isExact(run.machine)) {
             return;
         }
         List<Entry> entries = orders.sampleTwice();
@@ -45,18 +52,13 @@ final class RestoredValuesCheck<S> extends SequenceCheck {
             check(new Sequence(entries.subList(0, length), List.of()));
         }
         check(new Sequence(run.log(), List.of()));
-        emptied.forEach(
-                field -> warnings.accept(
-                        "commands fill the transient field " + field.getName() + " of "
-                                + field.getDeclaringClass().getName()
-                                + ", but a restart loses its content. If reads use it, rebuild it in a method with"
-                                + " @AfterLoad. If it is only a cache, pass your reads to the check, which then compares their answers instead"));
+        doubts.forEach(warnings);
     }
 
     /** Generated formats lose nothing. A transient heap may contain outdated elements on purpose. */
     private boolean isCompared(Field field, Object value) {
         return Modifier.isTransient(field.getModifiers())
-                ? ObjectGraph.isGroup(value) && !(value instanceof Queue)
+                ? !hasReads && ObjectGraph.isGroup(value) && !(value instanceof Queue)
                 : !field.isSynthetic() && !ReloadedMachine.isExact(run.machine);
     }
 
@@ -70,10 +72,11 @@ final class RestoredValuesCheck<S> extends SequenceCheck {
         } catch (SnapshotFailure e) {
             return Optional.of(e.explain(running));
         }
-        return running.fields().entrySet().stream()
-                .filter(field -> isCompared(field.getKey(), field.getValue()))
-                .flatMap(field -> compare(field.getKey(), sequence).stream())
-                .findFirst();
+        return compareAnswers(sequence)
+                .or(() -> running.fields().entrySet().stream()
+                        .filter(field -> isCompared(field.getKey(), field.getValue()))
+                        .flatMap(field -> compare(field.getKey(), sequence).stream())
+                        .findFirst());
     }
 
     private Optional<String> compare(Field field, Sequence sequence) {
@@ -95,29 +98,38 @@ final class RestoredValuesCheck<S> extends SequenceCheck {
             return Optional.of(
                     difference
                             + "\nLet the codec or mapping store this property, or declare it transient if a restart may lose it.");
-        } else if (rebuilt.contains(field)) {
-            return Optional.of(
-                    difference
-                            + "\nEach command must leave this transient field exactly as the @AfterLoad method would build it.");
+        } else if (rebuilt.contains(field) && !Differences.isOnlyOrder(before, after)) {
+            return Optional.of(difference
+                    + "\nEach command must leave this transient field exactly as the @AfterLoad method would build it."
+                    + IF_INTENDED);
         }
-        emptied.add(field);
-        return queries.stream()
-                .filter(this::hasAnotherAnswer)
-                .findFirst()
-                .map(query -> difference + "\nThe query " + query
-                        + " then has another answer. Rebuild this transient field in a method with @AfterLoad.");
+        if (queries.isEmpty()) {
+            doubts.add("a restart changes the transient field " + field.getName() + " of "
+                    + field.getDeclaringClass().getName()
+                    + ". If reads use it, rebuild it exactly in a method with @AfterLoad." + IF_INTENDED);
+        }
+        return Optional.empty();
     }
 
-    private boolean hasAnotherAnswer(Query<?, ?> query) {
-        String expected = answer(running, query);
-        return expected.equals(answer(control, query)) && !expected.equals(answer(run.restarted, query));
+    private Optional<String> compareAnswers(Sequence sequence) {
+        for (Query<?, ?> query : queries) {
+            String before = answer(running, query);
+            String after = answer(run.restarted, query);
+            if (!before.equals(after) && replay(control, sequence.before()) && before.equals(answer(control, query))) {
+                if (!hasReads) {
+                    return Optional.of("The query " + query + " has another answer after a restart from a snapshot."
+                            + Differences.ofTexts("The answer", before, after)
+                            + RestartCauses.changed(running, run.restarted) + IF_INTENDED);
+                }
+                doubts.add("the query " + query.getClass().getName()
+                        + " has another answer after a restart from a snapshot."
+                        + " Pass it to the check as a read to find the cause");
+            }
+        }
+        return Optional.empty();
     }
 
     private String answer(MachineCopy<?> copy, Query<?, ?> query) {
-        try {
-            return content.of(copy.application.answer(query));
-        } catch (RuntimeException e) {
-            return e.getClass().getName();
-        }
+        return content.ofAnswer(() -> copy.application.answer(query));
     }
 }

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,6 +46,15 @@ final class VisibleContent {
 
     String of(Object value) {
         return text(value, new ArrayDeque<>());
+    }
+
+    /** Describes the answer to a question, or its exception. */
+    String ofAnswer(Supplier<?> question) {
+        try {
+            return of(question.get());
+        } catch (RuntimeException | AssertionError e) {
+            return e.getClass().getName();
+        }
     }
 
     /** An object within one of its own class is left out, because links among such objects would multiply the work. */
@@ -98,7 +108,7 @@ final class VisibleContent {
         return found;
     }
 
-    private boolean isOfApplication(Class<?> type) {
+    boolean isOfApplication(Class<?> type) {
         Optional<String> place = VaryingCalls.place(type).map(URL::toString);
         return place.equals(home.map(URL::toString))
                 || place.filter(url -> url.endsWith("/")).isPresent();

@@ -1,0 +1,136 @@
+package io.quorate.testkit.internal.check;
+
+import io.quorate.api.Query;
+import io.quorate.api.StateMachine;
+import io.quorate.internal.format.Application;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Watches what all copies of a state share, and snapshots omit: static fields, and injected objects in transient fields. Comparing
+ * copies cannot find data there, but an empty state gives it away when its answers change with the commands of another state.
+ */
+final class OutsideDataCheck<S> {
+    private static final int MAX_LOOKS = 20;
+
+    private final VisibleContent content;
+    private final Map<Field, List<String>> initialContent = new LinkedHashMap<>();
+    private final Map<String, Supplier<?>> questions = new LinkedHashMap<>();
+    private final Map<String, String> initialAnswers = new HashMap<>();
+    private final Set<Field> changed = new LinkedHashSet<>();
+    private final Set<Field> filled = new LinkedHashSet<>();
+    private final List<String> steps = new ArrayList<>();
+    private Optional<S> untouched = Optional.empty();
+    private Optional<String> failure = Optional.empty();
+
+    /** Takes the first look. Call this before any command runs. */
+    OutsideDataCheck(
+            StateMachine<S> machine,
+            VisibleContent content,
+            List<Query<?, ?>> queries,
+            List<Function<? super S, ?>> reads) {
+        this.content = content;
+        if (machine.store().isPresent() || machine.snapshots().isPresent()) {
+            return;
+        }
+        Application<S> empty = new Application<>(machine);
+        S state = empty.ask(same -> same);
+        S other = machine.empty();
+        untouched = Optional.of(state);
+        ObjectGraph.allFields(state.getClass())
+                .filter(field -> isOutside(field, state, other) && mayHoldData(ObjectGraph.read(field, state)))
+                .forEach(field -> initialContent.put(field, contentOf(field)));
+        if (!initialContent.isEmpty()) {
+            queries.forEach(query -> questions.put("the query " + query, () -> empty.answer(query)));
+            reads.forEach(read -> questions.put("read " + (reads.indexOf(read) + 1), () -> empty.ask(read)));
+            questions.forEach((name, question) -> initialAnswers.put(name, content.ofAnswer(question)));
+        }
+    }
+
+    private static boolean isOutside(Field field, Object state, Object other) {
+        if (Modifier.isStatic(field.getModifiers())) {
+            return !field.isSynthetic();
+        }
+        Object value = ObjectGraph.read(field, state);
+        boolean isOmitted = Modifier.isTransient(field.getModifiers()) || field.isSynthetic();
+        return isOmitted && !field.getType().isPrimitive() && value != null && value == ObjectGraph.read(field, other);
+    }
+
+    /** The objects of libraries are services, such as loggers and metrics. */
+    private boolean mayHoldData(Object value) {
+        return value == null || ObjectGraph.isOfJdk(value.getClass()) || content.isOfApplication(value.getClass());
+    }
+
+    private List<String> contentOf(Field field) {
+        try {
+            return ObjectGraph.reachableFrom(ObjectGraph.read(field, untouched.orElseThrow())).stream()
+                    .filter(one -> one instanceof CharSequence
+                            || one instanceof Number
+                            || one instanceof Boolean
+                            || one instanceof Enum)
+                    .map(Object::toString)
+                    .sorted()
+                    .toList();
+        } catch (RuntimeException e) {
+            return List.of(); // Another test may be changing it.
+        }
+    }
+
+    /** Looks again after one of the first commands, because a later one may remove the data again. */
+    void afterCommand(Supplier<String> command) {
+        if (initialContent.isEmpty() || steps.size() >= MAX_LOOKS || failure.isPresent()) {
+            return;
+        }
+        steps.add(command.get());
+        initialContent.forEach((field, initial) -> {
+            List<String> now = contentOf(field);
+            if (!now.equals(initial)) {
+                changed.add(field);
+                if (ObjectGraph.isGroup(ObjectGraph.read(field, untouched.orElseThrow()))) {
+                    filled.add(field);
+                }
+            }
+        });
+        failure = questions.keySet().stream()
+                .filter(name -> !changed.isEmpty()
+                        && !content.ofAnswer(questions.get(name)).equals(initialAnswers.get(name)))
+                .findFirst()
+                .map(name -> "The answer of " + name + " comes from outside the state, so a restart changes it."
+                        + causes() + "\nThis sequence shows it: " + String.join(", ", steps));
+    }
+
+    /** Returns a line for each changed field. */
+    String causes() {
+        return changed.stream().map(field -> "\n" + cause(field)).collect(Collectors.joining());
+    }
+
+    private static String cause(Field field) {
+        return Modifier.isStatic(field.getModifiers())
+                ? "Commands change the static field " + field.getName()
+                        + ", which snapshots omit. Remove static, or copy a default before you store it."
+                : "Commands change an injected object in the field " + field.getName()
+                        + ", which snapshots omit. Keep its data in stored fields.";
+    }
+
+    /** Fails if an answer has changed. Without any question, a changed collection may be data or a cache. */
+    void finish(Consumer<String> warnings) {
+        if (failure.isPresent()) {
+            throw new AssertionError(failure.get());
+        } else if (questions.isEmpty()) {
+            filled.forEach(
+                    field -> warnings.accept(cause(field) + " If it is only a cache, pass your reads to the check."));
+        }
+    }
+}
