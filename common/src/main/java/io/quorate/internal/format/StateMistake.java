@@ -11,8 +11,9 @@ import java.util.Set;
 public record StateMistake(String text, boolean isCertain) {
     static StateMistake outsideObject(String place) {
         return certain(
-                place + " begins with an object that all states in this process share, such as an injected bean or a"
-                        + " static default, and that object has changed. An undo cannot reset it, and after a load from a snapshot,"
+                place
+                        + " is initialized with an object that all states in this process share, such as an injected bean or a"
+                        + " static default, and that object has changed. A failed command cannot be undone in it, and after a load from a snapshot,"
                         + " commands change a copy instead. Let each state create its own object, and read it through the replica");
     }
 

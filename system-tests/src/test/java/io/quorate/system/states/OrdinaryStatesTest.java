@@ -252,6 +252,16 @@ class OrdinaryStatesTest {
     }
 
     @Test
+    void aChangedBeanInATransientFieldGetsAWarningEvenIfNothingReadsIt() throws InterruptedException {
+        Ledgers.Total bean = new Ledgers.Total();
+        var machine = StateMachine.of(() -> new Ledgers.Ledger(bean)).command(1, Ledgers.Pay.class);
+
+        StateMachineCheck.run(machine, List.of(new Ledgers.Pay(3)));
+
+        assertThat(warnings()).singleElement().asString().contains("injected object in the field total");
+    }
+
+    @Test
     void aStaleIndexFailsWithoutAnyQueryUnlessTheGivenReadsAgree() {
         var machine = Registries.withoutQuery(Registries.NeverCleaned::new);
         var commands = Registries.of(Registries.NeverCleaned::new).commands();

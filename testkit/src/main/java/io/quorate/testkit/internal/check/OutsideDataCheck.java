@@ -26,6 +26,7 @@ final class OutsideDataCheck<S> {
     private static final int MAX_LOOKS = 20;
 
     private final VisibleContent content;
+    private final boolean hasReads;
     private final Map<Field, List<String>> initialContent = new LinkedHashMap<>();
     private final Map<String, Supplier<?>> questions = new LinkedHashMap<>();
     private final Map<String, String> initialAnswers = new HashMap<>();
@@ -42,6 +43,7 @@ final class OutsideDataCheck<S> {
             List<Query<?, ?>> queries,
             List<Function<? super S, ?>> reads) {
         this.content = content;
+        this.hasReads = !reads.isEmpty();
         if (machine.store().isPresent() || machine.snapshots().isPresent()) {
             return;
         }
@@ -98,7 +100,8 @@ final class OutsideDataCheck<S> {
             List<String> now = contentOf(field);
             if (!now.equals(initial)) {
                 changed.add(field);
-                if (ObjectGraph.isGroup(ObjectGraph.read(field, untouched.orElseThrow()))) {
+                Object value = ObjectGraph.read(field, untouched.orElseThrow());
+                if (ObjectGraph.isGroup(value) || (value != null && !ObjectGraph.isOfJdk(value.getClass()))) {
                     filled.add(field);
                 }
             }
@@ -124,13 +127,13 @@ final class OutsideDataCheck<S> {
                         + ", which snapshots omit. Keep its data in stored fields.";
     }
 
-    /** Fails if an answer has changed. Without any question, a changed collection may be data or a cache. */
+    /** Fails if an answer has changed. Without reads, it is unknown whether a changed collection or bean holds data. */
     void finish(Consumer<String> warnings) {
         if (failure.isPresent()) {
             throw new AssertionError(failure.get());
-        } else if (questions.isEmpty()) {
-            filled.forEach(
-                    field -> warnings.accept(cause(field) + " If it is only a cache, pass your reads to the check."));
+        } else if (!hasReads) {
+            filled.forEach(field ->
+                    warnings.accept(cause(field) + " If a restart may lose it, pass your reads to the check."));
         }
     }
 }
