@@ -15,6 +15,11 @@ interface Chore {
         return true;
     }
 
+    /** True if this chore only waits for an event, so that virtual time may skip its steps. */
+    default boolean isIdle() {
+        return false;
+    }
+
     /** True if no further step is needed. */
     boolean isDone();
 

@@ -27,9 +27,8 @@ final class Chores {
         thread.repeat(SWEEP_MILLIS, this::sweep, this::isIdle);
     }
 
-    /** The grants always stay, but have work only for the requests among the other chores. */
     private boolean isIdle() {
-        return all.stream().allMatch(Grants.class::isInstance);
+        return all.stream().allMatch(Chore::isIdle);
     }
 
     /** Adds a chore. It may be present already. Returns false if no chore gets a step any more. */

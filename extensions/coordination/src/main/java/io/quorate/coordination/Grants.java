@@ -10,4 +10,10 @@ interface Grants extends Chore {
     void add(String lock, UUID request, Consumer<Grant> listener);
 
     void remove(UUID request);
+
+    /** The grants always stay, but have work only for the requests among the other chores. */
+    @Override
+    default boolean isIdle() {
+        return true;
+    }
 }

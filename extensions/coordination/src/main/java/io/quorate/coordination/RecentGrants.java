@@ -1,6 +1,7 @@
 package io.quorate.coordination;
 
 import io.quorate.api.Context;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -40,6 +41,10 @@ final class RecentGrants {
      */
     long number(long granted) {
         return granted > 0 && offset.isPresent() ? granted + offset.getAsLong() : 0;
+    }
+
+    Optional<Long> offset() {
+        return offset.stream().boxed().findFirst();
     }
 
     void add(Grant grant) {

@@ -39,6 +39,7 @@ import java.util.function.BooleanSupplier;
  *   <li>the log of a history renews and gives up only places that were taken in it, each by its own worker;
  *   <li>no two workers that have noticed the same losses hold one lock;
  *   <li>a subscriber misses no command without {@code behind};
+ *   <li>the watch loops for a key and a prefix never fail, and reach the present entries;
  *   <li>each worker notices each loss, and nothing else as one, and then works again.
  * </ul>
  */
@@ -67,6 +68,7 @@ final class LostHistoryTrial {
     private final Randomness random;
     private final Path backup;
     private final List<ChainUser> users = new ArrayList<>();
+    private final List<WatchLoops> watchers = new ArrayList<>();
     private final Map<Lease, Holding> leases = new LinkedHashMap<>();
     private final Set<ChainUser> served = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
@@ -92,6 +94,8 @@ final class LostHistoryTrial {
             RemoteWorker worker = new RemoteWorker(cluster, process, i, random.between(995, 1_005));
             ChainUser user = new ChainUser(process.client(), worker, steps, violations);
             users.add(user);
+            watchers.add(new WatchLoops(worker, () -> random.below(random.chance(0.2) ? 5_000 : 20), violations));
+            changeMap(worker, watchers.get(i).map);
             write(user);
             compete(user, "a");
             compete(user, "b");
@@ -116,6 +120,20 @@ final class LostHistoryTrial {
                 write(user);
             }
         });
+    }
+
+    private void changeMap(RemoteWorker worker, VersionedMap<String> map) {
+        String key = WatchLoops.PREFIX + random.below(6);
+        CompletionStage<?> change = map.get(key)
+                .thenCompose(read ->
+                        read instanceof Outcome.Decided && read.orThrow().isPresent() && random.chance(0.5)
+                                ? map.remove(key, read.orThrow().get().version())
+                                : map.put(key, "value " + random.nextLong()));
+        change.thenRun(() -> worker.after(random.between(1, 600), () -> {
+            if (isWriting) {
+                changeMap(worker, map);
+            }
+        }));
     }
 
     /** The duration of a lease names its worker in the log. Some leases are closed long after their loss. */
@@ -286,6 +304,11 @@ final class LostHistoryTrial {
             Outcome<Long> state = await(users.get(0).client.query(new ChainUser.Hash()));
             return state instanceof Outcome.Decided<Long> decided
                     && users.stream().allMatch(user -> user.hash == decided.result());
+        });
+        await("watchers with the present entries", () -> {
+            var listed = await(watchers.get(0).map.list(WatchLoops.PREFIX, Optional.empty(), 100));
+            return listed instanceof Outcome.Decided
+                    && watchers.stream().allMatch(loops -> loops.haveReached(listed.orThrow()));
         });
     }
 }

@@ -133,6 +133,19 @@ class WatchesTest {
     }
 
     @Test
+    void aKeyThatHasAlreadyChangedNeedsNoFreeWatch() {
+        Client<CoordinationState> client = cluster.client();
+        occupy(client, CLIENT_WATCHES);
+        Versioned<String> present = put("k", "a");
+
+        assertThat(Coordination.of(client)
+                        .map("settings", Codec.text())
+                        .watch("k", 0)
+                        .join())
+                .contains(present);
+    }
+
+    @Test
     void aWatchFailsWithItsReplica() {
         String node = follower();
         VersionedMap<String> map = map(node);

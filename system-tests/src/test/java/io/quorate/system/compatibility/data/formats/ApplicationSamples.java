@@ -31,6 +31,8 @@ import java.util.stream.Stream;
 final class ApplicationSamples {
     private static final String COORDINATION = "io.quorate.coordination.CoordinationState$";
 
+    private static final String PREFIX = "io.quorate.coordination.PrefixQueries$";
+
     private ApplicationSamples() {}
 
     static Stream<Sample<?>> all() {
@@ -98,8 +100,21 @@ final class ApplicationSamples {
     /** Remote clients of one release send these queries to nodes of another. */
     private static List<Sample<?>> coordinationQueries() {
         Object key = Internals.create(COORDINATION + "Key", "map", "key");
-        Object item = Optional.of(Internals.create(COORDINATION + "Item", 301, ByteBuffer.wrap(new byte[] {1, 2})));
+        Optional<Object> item =
+                Optional.of(Internals.create(COORDINATION + "Item", 301, ByteBuffer.wrap(new byte[] {1, 2})));
+        Object scope = Internals.create(PREFIX + "Scope", Optional.of("map"), "k");
+        Object page = Internals.create(
+                PREFIX + "Page", new LinkedHashMap<>(Map.of("key", item.orElseThrow())), Optional.of(7L));
+        Object changes = Internals.create(PREFIX + "Changes", page, true, 3, Optional.of(new long[] {299}));
         return Stream.of(
+                        queryAndAnswer(
+                                "prefix-page",
+                                Internals.create(PREFIX + "PrefixPage", scope, Optional.of("ka"), 9),
+                                Optional.of(page)),
+                        queryAndAnswer(
+                                "prefix-change",
+                                Internals.create(PREFIX + "PrefixChange", scope, 300, 2, true),
+                                Optional.of(changes)),
                         queryAndAnswer("get", Internals.create(COORDINATION + "Get", key), item),
                         queryAndAnswer(
                                 "key-change",

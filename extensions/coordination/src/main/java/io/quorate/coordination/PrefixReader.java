@@ -1,0 +1,75 @@
+package io.quorate.coordination;
+
+import io.quorate.api.Client;
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.coordination.CoordinationState.Item;
+import io.quorate.coordination.CoordinationState.Withdraw;
+import io.quorate.coordination.PrefixQueries.Page;
+import io.quorate.coordination.PrefixQueries.PrefixPage;
+import io.quorate.coordination.PrefixQueries.Scope;
+import java.util.Collections;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+
+/**
+ * Lists the entries of a scope as the application sees them.
+ *
+ * @param decoder converts an item of a page
+ * @param <E> a value with its version, or a fencing number
+ */
+record PrefixReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E> decoder) {
+    static final String OLD_NODE =
+            ". Nodes before release 0.7.0 cannot list or watch a prefix: if this is one, upgrade all nodes";
+
+    static PrefixReader<Long> ofLocks(Coordination owner, String prefix) {
+        return new PrefixReader<>(
+                owner,
+                new Scope(Optional.empty(), prefix),
+                (item, page) -> item.version() + page.fencingOffset().orElseThrow());
+    }
+
+    CompletableFuture<Outcome<SortedMap<String, E>>> list(Optional<String> after, int limit) {
+        if (limit < 1) {
+            throw new IllegalArgumentException("the limit of a page must be at least 1, not " + limit);
+        }
+        PrefixPage query = new PrefixPage(scope, Objects.requireNonNull(after, "after"), limit);
+        Client<CoordinationState> client = owner.replica();
+        return client.query(query)
+                .thenCompose(outcome -> outcome instanceof Outcome.Decided
+                                && outcome.orThrow().orElseThrow().lacksFencingNumbers(scope)
+                        ? revealFencingNumbers().thenCompose(any -> client.query(query))
+                        : CompletableFuture.completedFuture(outcome))
+                .thenApply(this::decoded);
+    }
+
+    /** Proposes a command without an effect, from which all replicas learn the offset. */
+    CompletableFuture<Outcome<Long>> revealFencingNumbers() {
+        return owner.replica().propose(new Withdraw("", owner.newRequest()));
+    }
+
+    @SuppressWarnings("unchecked") // Only a decided outcome contains a value.
+    private Outcome<SortedMap<String, E>> decoded(Outcome<Optional<Page>> outcome) {
+        if (outcome instanceof Outcome.Decided<Optional<Page>> decided) {
+            Page page = decided.result().orElseThrow();
+            if (page.lacksFencingNumbers(scope)) {
+                return Outcome.Dropped.retryable(
+                        "the node has loaded a snapshot, and learns the fencing numbers from the next renewal");
+            }
+            SortedMap<String, E> entries = new TreeMap<>();
+            page.entries().forEach((name, item) -> entries.put(name, decoder.apply(item, page)));
+            return new Outcome.Decided<>(decided.index(), Collections.unmodifiableSortedMap(entries));
+        } else if (outcome instanceof Outcome.Dropped<?> dropped && !dropped.isRetryable() && mayReachAnOldNode()) {
+            return new Outcome.Dropped<>(dropped.reason() + OLD_NODE);
+        }
+        return (Outcome<SortedMap<String, E>>) (Outcome<?>) outcome;
+    }
+
+    boolean mayReachAnOldNode() {
+        return !(owner.replica() instanceof Replica);
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.coordination;
+
+import io.quorate.coordination.PrefixQueries.Changes;
+import io.quorate.coordination.PrefixQueries.Page;
+import io.quorate.coordination.PrefixQueries.PrefixChange;
+import io.quorate.coordination.PrefixQueries.PrefixPage;
+import io.quorate.coordination.VersionedMap.Versioned;
+import io.quorate.coordination.WatchedEntries.Origin;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/**
+ * Waits until the entries with a prefix differ from the known ones. It downloads the newer entries, oldest first. If it then has more
+ * entries than the cluster, it also asks which versions still exist. The result is exactly the state of the last answer.
+ *
+ * @param <E> a value with its version, or a fencing number
+ */
+final class PrefixWatch<E> extends RetriedWatch<Map<String, E>> {
+    /** Each result costs the node a scan and the client a copy, so a loop pauses for a millisecond per so many entries. */
+    private static final int ENTRIES_PER_MILLI = 20;
+
+    /** A client without the right to write learns the fencing numbers after the next renewal of any lease. */
+    private static final long REFUSED_MILLIS = 1_000;
+
+    private static final int ANY_COUNT = -1;
+
+    private final PrefixReader<E> reader;
+    private final Map<String, E> known;
+    private final BiPredicate<E, E> isSame;
+
+    private SortedMap<String, Versioned<E>> entries = new TreeMap<>();
+    private long newest;
+    private boolean continuesKnown;
+
+    PrefixWatch(PrefixReader<E> reader, Map<String, E> known, BiPredicate<E, E> isSame) {
+        super(reader.owner(), new PrefixPage(reader.scope(), Optional.empty(), 0));
+        this.reader = reader;
+        this.known = known instanceof WatchedEntries ? known : Map.copyOf(known);
+        this.isSame = isSame;
+    }
+
+    @Override
+    void follow() {
+        if (known instanceof WatchedEntries<E> previous && previous.isFrom(reader)) {
+            continuesKnown = true;
+            entries = previous.entries;
+            newest = previous.origin.newest();
+            long elapsed = owner.thread().millis() - previous.origin.millis();
+            afterPause(entries.size() / ENTRIES_PER_MILLI - elapsed, () -> ask(entries.size(), false));
+        } else {
+            downloadAll();
+        }
+    }
+
+    private void downloadAll() {
+        continuesKnown = false;
+        entries = new TreeMap<>();
+        newest = 0;
+        ask(ANY_COUNT, false);
+    }
+
+    private void ask(int count, boolean wantsUnchanged) {
+        after(client.watch(new PrefixChange(reader.scope(), newest, count, wantsUnchanged)), this::received);
+    }
+
+    private void received(Changes changes) {
+        if (changes.newer().lacksFencingNumbers(reader.scope())) {
+            after(
+                    reader.revealFencingNumbers(),
+                    outcome -> afterPause(Refusals.isUnmarked(outcome) ? REFUSED_MILLIS : 0, this::retry));
+            return;
+        }
+        merge(changes);
+        if (!changes.hasMore() && entries.size() < changes.count()) {
+            downloadAll(); // A wrapper around the client has hidden a loss of history.
+        } else if (changes.hasMore() || entries.size() != changes.count()) {
+            ask(ANY_COUNT, !changes.hasMore());
+        } else if (isKnown()) {
+            ask(entries.size(), false);
+        } else {
+            Origin origin = new Origin(
+                    owner, reader.scope(), history(), newest, owner.thread().millis());
+            result.complete(new WatchedEntries<>(entries, origin));
+        }
+    }
+
+    private void merge(Changes changes) {
+        entries = new TreeMap<>(entries); // The previous result must not change.
+        changes.unchanged().ifPresent(versions -> {
+            Arrays.sort(versions);
+            entries.values().removeIf(entry -> Arrays.binarySearch(versions, entry.version()) < 0);
+        });
+        Page page = changes.newer();
+        page.entries().forEach((name, item) -> {
+            entries.put(name, new Versioned<>(item.version(), reader.decoder().apply(item, page)));
+            newest = Math.max(newest, item.version());
+        });
+    }
+
+    private boolean isKnown() {
+        if (known instanceof WatchedEntries<E> previous
+                && previous.origin.history().isLost()) {
+            return false; // The caller needs a result from which its next call can continue.
+        } else if (known instanceof WatchedEntries<E> previous && continuesKnown) {
+            return known.size() == entries.size()
+                    && entries.values().stream().allMatch(entry -> entry.version() <= previous.origin.newest());
+        }
+        return known.keySet().equals(entries.keySet())
+                && entries.entrySet().stream()
+                        .allMatch(entry -> isSame.test(entry.getValue().value(), known.get(entry.getKey())));
+    }
+
+    @Override
+    Throwable refusal(Throwable cause) {
+        return reader.mayReachAnOldNode()
+                ? new IllegalStateException(cause.getMessage() + PrefixReader.OLD_NODE, cause)
+                : cause;
+    }
+}
