@@ -92,9 +92,13 @@ final class RestoredValuesCheck<S> extends SequenceCheck {
                 || !before.equals(content.of(control.fields().get(field)))) {
             return Optional.empty();
         }
+        return judge(field, before, after);
+    }
+
+    private Optional<String> judge(Field field, String before, String after) {
         String difference = "A restart from a snapshot changes the state."
                 + Differences.ofTexts("The field " + field.getName(), before, after);
-        if (!isTransient) {
+        if (!Modifier.isTransient(field.getModifiers())) {
             return Optional.of(
                     difference
                             + "\nLet the codec or mapping store this property, or declare it transient if a restart may lose it.");
