@@ -1,6 +1,5 @@
 package io.quorate.coordination;
 
-import io.quorate.coordination.CoordinationState.Key;
 import io.quorate.internal.lanes.SeenHistory;
 import java.util.LinkedHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +15,7 @@ final class VersionSources {
     /** The supplier lets a delivery take effect exactly if its future completes normally. */
     private record Source(long version, Supplier<SeenHistory<CoordinationState>> history) {}
 
-    private final LinkedHashMap<Key, Source> sources = new LinkedHashMap<>(16, 0.75f, true);
+    private final LinkedHashMap<CoordinationState.Key, Source> sources = new LinkedHashMap<>(16, 0.75f, true);
     private final boolean canLoseHistory;
 
     VersionSources(boolean canLoseHistory) {
@@ -24,7 +23,8 @@ final class VersionSources {
     }
 
     /** Returns the history in which a version was first seen, and remembers the present one for a new version. */
-    SeenHistory<CoordinationState> sourceOf(Key key, long version, SeenHistory<CoordinationState> present) {
+    SeenHistory<CoordinationState> sourceOf(
+            CoordinationState.Key key, long version, SeenHistory<CoordinationState> present) {
         if (!canLoseHistory) {
             return present;
         }
@@ -42,7 +42,11 @@ final class VersionSources {
     }
 
     /** Notes that a watch is about to give the application a version from the present history, unless its timeout comes first. */
-    void delivering(Key key, long version, SeenHistory<CoordinationState> present, CompletableFuture<?> result) {
+    void delivering(
+            CoordinationState.Key key,
+            long version,
+            SeenHistory<CoordinationState> present,
+            CompletableFuture<?> result) {
         SeenHistory<CoordinationState> earlier = sourceOf(key, version, present);
         if (earlier.isLost()) {
             synchronized (sources) {

@@ -102,6 +102,10 @@ final class OrdinaryDay {
             lostIf(tally.answered == 0 || tally.unknown + tally.refused > 0, tally.toString());
         }
         lostIf(lease.isPresent() && !lease.get().held(), "the lease is lost");
+        checkLeader(leader, leaderships, transfers, hardware);
+    }
+
+    private void checkLeader(String leader, int leaderships, Transfers transfers, Hardware hardware) {
         String successor = cluster.sim.leader().orElse(leader);
         boolean isRelieved = importsCommands && transfers.wasAsked(successor) && hardware.isFaster(successor, leader);
         lostIf(cluster.sim.leaderships() != leaderships + (isRelieved ? 1 : 0), "the leader has changed");
