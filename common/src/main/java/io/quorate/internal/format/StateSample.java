@@ -22,10 +22,10 @@ final class StateSample {
     private static final int MAX_DEPTH = 100;
 
     /** An object that must not change. It may leave the state long before the next look. */
-    record Watched(WeakReference<Object> object, ValueFormat format, Fingerprint content, Set<String> places) {
+    record Watched(WeakReference<Object> object, ValueFormat format, ContentHash content, Set<String> places) {
         boolean hasChanged() {
             Object value = object.get();
-            return value != null && new Fingerprint(format, value).differsFrom(content);
+            return value != null && new ContentHash(format, value).differsFrom(content);
         }
     }
 
@@ -130,7 +130,7 @@ final class StateSample {
     }
 
     private Watched watch(ValueFormat format, Object value, Set<String> places) {
-        Fingerprint content = new Fingerprint(format, value);
+        ContentHash content = new ContentHash(format, value);
         workLeft -= content.work();
         return new Watched(new WeakReference<>(value), format, content, places);
     }

@@ -28,7 +28,7 @@ final class PrefixWatch<E> extends RetriedWatch<Map<String, E>> {
 
     private static final int ANY_COUNT = -1;
 
-    private final PrefixReader<E> reader;
+    private final ScopedReader<E> reader;
     private final Map<String, E> known;
     private final BiPredicate<E, E> isSame;
 
@@ -36,7 +36,7 @@ final class PrefixWatch<E> extends RetriedWatch<Map<String, E>> {
     private long newest;
     private boolean continuesKnown;
 
-    PrefixWatch(PrefixReader<E> reader, Map<String, E> known, BiPredicate<E, E> isSame) {
+    PrefixWatch(ScopedReader<E> reader, Map<String, E> known, BiPredicate<E, E> isSame) {
         super(reader.owner(), new PrefixPage(reader.scope(), Optional.empty(), 0));
         this.reader = reader;
         this.known = known instanceof WatchedEntries ? known : Map.copyOf(known);
@@ -117,7 +117,7 @@ final class PrefixWatch<E> extends RetriedWatch<Map<String, E>> {
     @Override
     Throwable refusal(Throwable cause) {
         return reader.mayReachAnOldNode()
-                ? new IllegalStateException(cause.getMessage() + PrefixReader.OLD_NODE, cause)
+                ? new IllegalStateException(cause.getMessage() + ScopedReader.OLD_NODE, cause)
                 : cause;
     }
 }

@@ -34,7 +34,7 @@ final class WatchedEntries<E> extends AbstractMap<String, E> {
     }
 
     /** True if the versions mean the same for this reader. */
-    boolean isFrom(PrefixReader<E> reader) {
+    boolean isFrom(ScopedReader<E> reader) {
         return origin.owner == reader.owner() && origin.scope.equals(reader.scope()) && !origin.history.isLost();
     }
 

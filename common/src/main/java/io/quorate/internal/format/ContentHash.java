@@ -6,7 +6,7 @@ import java.util.Arrays;
  * A hash of the beginning of what a snapshot would store for a value. It ignores what codecs and mappings leave out, such as
  * a cached hash code.
  */
-final class Fingerprint {
+final class ContentHash {
     private static final int MAX_VALUES = 64;
 
     /** The assumed work for one call of a codec, in visited values. */
@@ -17,7 +17,7 @@ final class Fingerprint {
     private int hash;
     private boolean isKnown = true;
 
-    Fingerprint(ValueFormat format, Object value) {
+    ContentHash(ValueFormat format, Object value) {
         try {
             add(format, value);
         } catch (RuntimeException e) {
@@ -31,7 +31,7 @@ final class Fingerprint {
     }
 
     /** False if either value was too large for its codec or mapping to be called, or if that call has thrown. */
-    boolean differsFrom(Fingerprint other) {
+    boolean differsFrom(ContentHash other) {
         return isKnown && other.isKnown && hash != other.hash;
     }
 

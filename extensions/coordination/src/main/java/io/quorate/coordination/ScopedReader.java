@@ -22,12 +22,12 @@ import java.util.function.BiFunction;
  * @param decoder converts an item of a page
  * @param <E> a value with its version, or a fencing number
  */
-record PrefixReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E> decoder) {
+record ScopedReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E> decoder) {
     static final String OLD_NODE =
             ". Nodes before release 0.7.0 cannot list or watch a prefix: if this is one, upgrade all nodes";
 
-    static PrefixReader<Long> ofLocks(Coordination owner, String prefix) {
-        return new PrefixReader<>(
+    static ScopedReader<Long> ofLocks(Coordination owner, String prefix) {
+        return new ScopedReader<>(
                 owner,
                 new Scope(Optional.empty(), prefix),
                 (item, page) -> item.version() + page.fencingOffset().orElseThrow());
