@@ -19,6 +19,8 @@ class PackageOrderTest {
                 .ensureAllClassesAreContainedInArchitecture()
                 .layer("applications")
                 .definedBy(KIT)
+                .layer("check")
+                .definedBy(KIT + ".internal.check")
                 .layer("fake")
                 .definedBy(KIT + ".internal.fake")
                 .layer("contract")
@@ -35,6 +37,8 @@ class PackageOrderTest {
                 .definedBy(
                         KIT + ".(arch|core|disk|election|history|mutant|toy)",
                         KIT + ".internal.(platform|variant|verdict)")
+                .whereLayer("check")
+                .mayOnlyAccessLayers("tools")
                 .whereLayer("fake")
                 .mayNotBeAccessedByAnyLayer()
                 .whereLayer("contract")
