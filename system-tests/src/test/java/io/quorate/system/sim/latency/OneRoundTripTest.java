@@ -188,7 +188,7 @@ class OneRoundTripTest {
         keepWriting(cluster.client(followers.get(0), false));
         cluster.sim.runFor(500);
         Client<Shop> reader = cluster.client(followers.get(1), false);
-        assertThat(millis(() -> reader.query(new Bills(0)), 60, 95) / TRIP_MILLIS)
+        assertThat(millis(() -> reader.query(new Bills(0)), 200, 95) / TRIP_MILLIS)
                 .isBetween(1.0, 2.25);
     }
 
