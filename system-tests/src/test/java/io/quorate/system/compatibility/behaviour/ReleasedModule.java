@@ -1,5 +1,6 @@
 package io.quorate.system.compatibility.behaviour;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.system.Pom;
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
@@ -26,6 +27,7 @@ final class ReleasedModule {
             "-Xmx1g",
             "--enable-native-access=ALL-UNNAMED",
             "-Djava.awt.headless=true",
+            "-Dquorate.log=WARN",
             "-Dscenario.max-seeds=1",
             "-Dcontract.seeds=3",
             "-Djunit.jupiter.execution.timeout.default=4m",
@@ -33,6 +35,8 @@ final class ReleasedModule {
             "-Djunit.jupiter.execution.parallel.enabled=true",
             "-Djunit.jupiter.execution.parallel.mode.classes.default=concurrent",
             "-Djunit.jupiter.execution.parallel.config.executor-service=WORKER_THREAD_POOL");
+
+    private static final String STATE_WARNING = "#a-state-that-snapshots-do-not-restore";
 
     private final Baseline release;
     private final Path root;
@@ -82,7 +86,9 @@ final class ReleasedModule {
         command.add(classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator)));
         command.addAll(List.of(TestRunner.class.getName(), report.toString()));
         command.addAll(List.of(String.join(",", tests), String.join(",", leftOutMethods)));
-        Tool.run(directory, command);
+        assertThat(Tool.run(directory, command).lines().filter(line -> line.contains(STATE_WARNING)))
+                .as("false alarms about the states in the tests of release %s", release)
+                .isEmpty();
         return read(report);
     }
 
