@@ -5,6 +5,9 @@ interface CallSource {
     /** Returns the next call; null if there is none now. The source then calls {@link ClientCore#ready} when there is. */
     RemoteCall next();
 
+    /** Returns the size of the command or query that would be sent next; 0 if there is none. */
+    int nextBytes();
+
     /** Advances time by one tick. */
     void tick();
 

@@ -12,6 +12,7 @@ import io.quorate.spi.support.Ticks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,8 @@ public final class DialerNetwork implements ClientNetwork {
 
     /** Guarded by the lock of the core. */
     private boolean knocksInBackground;
+    /** The time for a knock at an unknown address, unless dials run in parallel. */
+    private volatile Duration knockPatience = HANDSHAKE_MARGIN;
     /** The duration of the last successful dial of each address, unless dials run in parallel. */
     private final Map<String, Duration> handshakes = new ConcurrentHashMap<>();
 
@@ -99,26 +102,41 @@ public final class DialerNetwork implements ClientNetwork {
 
     @Override
     public void knock(NodeLink link) {
-        knock(link, link.patience(), () -> {});
+        knock(link, () -> {});
     }
 
-    /** If dials must take turns, a dead node holds up the others, so it gets only the time that its handshake needs. */
     @Override
     public void knockInBackground(NodeLink link) {
-        knocksInBackground = dialsInParallel;
-        Duration handshake = handshakes.getOrDefault(link.address(), Duration.ZERO);
-        Duration patience = dialsInParallel ? link.patience() : handshake.plus(HANDSHAKE_MARGIN);
-        knock(link, patience, () -> knocksInBackground = false);
+        if (dialsInParallel) {
+            knocksInBackground = true;
+            knock(link, () -> knocksInBackground = false);
+        } else {
+            lanes.reader().execute(() -> core.knocked(link, admitsQuickly(link)));
+        }
     }
 
-    private void knock(NodeLink link, Duration patience, Runnable atEnd) {
+    /**
+     * If dials must take turns, a dead node holds up the others, so it gets only the time that its handshake needs. An unknown address may
+     * be distant, so its time doubles until some dial succeeds.
+     */
+    private boolean admitsQuickly(NodeLink link) {
+        Duration handshake = handshakes.get(link.address());
+        if (handshake != null) {
+            return admits(link.address(), handshake.plus(HANDSHAKE_MARGIN));
+        }
+        Duration patience = Collections.min(List.of(knockPatience, link.patience()));
+        knockPatience = patience.multipliedBy(2);
+        return admits(link.address(), patience);
+    }
+
+    private void knock(NodeLink link, Runnable atEnd) {
         Consumer<Boolean> report = isAdmitted -> {
             synchronized (core) { // No dial may come in between, because the report can make the core give it up.
                 atEnd.run();
                 core.knocked(link, isAdmitted);
             }
         };
-        if (!startThread(() -> report.accept(admits(link.address(), patience)))) {
+        if (!startThread(() -> report.accept(admits(link.address(), link.patience())))) {
             lanes.writer().execute(() -> report.accept(false));
         }
     }
@@ -149,6 +167,7 @@ public final class DialerNetwork implements ClientNetwork {
         long began = System.nanoTime();
         Conversation opened = dialer.dial(address, patience);
         handshakes.put(address, Duration.ofNanos(System.nanoTime() - began));
+        knockPatience = handshakes.get(address).plus(HANDSHAKE_MARGIN);
         return opened;
     }
 
@@ -194,13 +213,22 @@ public final class DialerNetwork implements ClientNetwork {
                         conversation.close();
                         return;
                     }
-                    core.opened(link);
+                    core.opened(link, member());
                     lanes.reader().execute(this::exchange);
                 }
             } catch (Dialer.RefusedException e) {
                 core.refused(link, e.getMessage());
             } catch (Throwable e) {
                 core.failed(link, Guard.reason(e));
+            }
+        }
+
+        /** A dialer that was written only for clients may lack the introduction. */
+        private String member() {
+            try {
+                return conversation.host().address();
+            } catch (RuntimeException e) {
+                return "";
             }
         }
 

@@ -28,7 +28,7 @@ final class NodeSilence {
     /** The knock of the present silence; null if it has had none. */
     private NodeLink knock;
 
-    /** The knock at the node that the client has left; null unless one is under way. */
+    /** The knock at an address that the search avoids; null unless one is under way. */
     private NodeLink knockBack;
 
     private Optional<String> found = Optional.empty();
@@ -74,17 +74,15 @@ final class NodeSilence {
         return knocks < MOST_KNOCKS && silentTicks == (PING_TICKS + roundTrip) << knocks;
     }
 
-    /** Notes that the client is about to dial the next node. */
-    void searches() {
+    /** Knocks at an address that the search avoids, unless such a knock is under way. */
+    void knockAtAvoided(String address) {
         if (knockBack == null) {
-            choice.leftOut().ifPresent(address -> {
-                knockBack = new NodeLink(address, choice.patience());
-                network.knockInBackground(knockBack);
-            });
+            knockBack = new NodeLink(address, choice.patience());
+            network.knockInBackground(knockBack);
         }
     }
 
-    /** Notes the end of a knock. Returns true if the node that the client has left answers again, and comes next. */
+    /** Notes the end of a knock. Returns true if an avoided address answers, and comes next. */
     boolean knocked(NodeLink link, boolean isAdmitted) {
         if (link.equals(knock) && isAdmitted) {
             found = Optional.of(link.address());

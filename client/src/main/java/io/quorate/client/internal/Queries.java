@@ -31,6 +31,12 @@ final class Queries extends RepeatedCalls {
         return repeated == null && hasWaiting() ? backlog.take() : repeated;
     }
 
+    @Override
+    public int nextBytes() {
+        int repeated = super.nextBytes();
+        return repeated == 0 && hasWaiting() ? backlog.peek().bytes() : repeated;
+    }
+
     private boolean hasWaiting() {
         while (!backlog.isEmpty() && !backlog.peek().isOpen()) {
             backlog.remove();

@@ -72,6 +72,11 @@ final class RemoteQuery<A> extends RepeatedCalls.Timed {
     }
 
     @Override
+    int bytes() {
+        return bytes.remaining();
+    }
+
+    @Override
     void judge(RemoteAnswer answer) {
         finish();
         if (answer instanceof Value value) {

@@ -33,6 +33,11 @@ final class RemoteWatch<A> extends RepeatedCalls.Repeated {
     }
 
     @Override
+    int bytes() {
+        return bytes.remaining();
+    }
+
+    @Override
     void judge(RemoteAnswer answer) {
         if (answer instanceof RemoteAnswer.Value value) {
             finish();

@@ -40,11 +40,24 @@ final class Uploads {
     private final Deque<Unconfirmed> unconfirmed = new ArrayDeque<>();
     private final ByteLimit limit = new ByteLimit(2L * RemoteLimits.CONTENT_BYTES, QUEUE_MICROS);
     private long now;
+    /** The bytes that small requests may still send before the next upload. */
+    private int owedBytes;
 
     void add(RemoteCall call, RemoteRequest request) {
         WireOutput frame = new WireOutput(request.bytes() + RemoteLimits.HEAD_BYTES).number(RemoteCodec.MESSAGES);
         RemoteCodec.REQUESTS.write(request, frame);
         waiting.add(new Upload(call, request.id(), frame.toBytes()));
+        owedBytes = request.bytes();
+    }
+
+    /** True if small requests come first. After each upload they may send as many bytes, so that neither kind starves the other. */
+    boolean givesWay() {
+        return owedBytes > 0;
+    }
+
+    /** Notes that a small request has left. */
+    void passed(int bytes) {
+        owedBytes = Math.max(0, owedBytes - bytes);
     }
 
     boolean isEmpty() {

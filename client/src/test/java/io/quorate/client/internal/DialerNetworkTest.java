@@ -73,11 +73,10 @@ final class DialerNetworkTest {
         start(false);
         Thread reader = visit(dead);
         network.knockInBackground(paused.link);
-        paused.dialler.join();
 
         network.dial(next.link);
-        awaitBlocked(reader);
 
+        assertThat(paused.dialler.join()).isSameAs(reader);
         assertThat(next.dialler).isNotDone();
         assertThat(paused.patience).isLessThan(PATIENCE);
         paused.answer();

@@ -71,6 +71,33 @@ class NodeChoiceTest {
     }
 
     @Test
+    void aMemberThatHasOnlyTimedOutIsNotDialledUntilItAnswersAKnock() {
+        choice.members(List.of("a:1", "b:1", "c:1"));
+        assertThat(next(3)).endsWith("c:1");
+        choice.timedOut();
+        choice.reached(choice.next());
+        choice.served();
+
+        assertThat(next(2)).containsExactlyInAnyOrderElementsOf(SEEDS);
+        assertThat(choice.skipped()).contains("c:1");
+
+        assertThat(choice.recall("c:1")).isTrue();
+        assertThat(choice.next()).isEqualTo("c:1");
+    }
+
+    @Test
+    void aSurveyDialsEvenTheMembersBehindALoadBalancer() {
+        next(1);
+        choice.members(List.of("c:1", "d:1"));
+        choice.reached("c:1");
+        assertThat(next(20)).hasSameElementsAs(SEEDS);
+
+        choice.survey();
+
+        assertThat(next(4)).contains("c:1", "d:1");
+    }
+
+    @Test
     void clientsSpreadOverTheSeeds() {
         assertThat(LongStream.range(0, 20).mapToObj(seed -> new NodeChoice(SEEDS, new Randomness(seed)).next()))
                 .containsAll(SEEDS);

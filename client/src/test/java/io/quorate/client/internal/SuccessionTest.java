@@ -85,7 +85,7 @@ class SuccessionTest {
             } else if (node.isFull) {
                 core.refused(link, "it has 1 clients already");
             } else {
-                core.opened(link);
+                core.opened(link, link.address());
                 send(link, new RemoteAnswer.Ancestry(0, node.claim.descent().restoredFrom()));
                 send(link, new RemoteAnswer.Welcome(1, node.claim.name(), true, ""));
                 send(link, node.claim.descent());

@@ -1,5 +1,7 @@
 package io.quorate.system.client;
 
+import java.util.stream.Collectors;
+import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -13,6 +15,8 @@ import io.quorate.client.Clients;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.platform.Child;
 import io.quorate.transport.grpc.GrpcDialer;
+import io.quorate.spi.plugin.Dialer;
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +92,29 @@ final class GrpcProxyTest {
         }
     }
 
+    @Test
+    void aClientThatReachesOnlyTheBalancerLosesNoCommandWhenThatRestarts() throws IOException {
+        assumeTrue(Files.isExecutable(NGINX) || Boolean.getBoolean("nginx.required"), "nginx is not installed");
+        IntStream.range(0, 3).forEach(this::start);
+        String balancer = FreePorts.address();
+        String servers = "upstream nodes { server " + String.join("; server ", direct) + "; }\n" + String.format(Locale.ROOT, SERVER, balancer, "nodes");
+        Dialer grpc = new GrpcDialer().forClients();
+        Dialer firewall = (address, patience) -> address.startsWith(balancer)
+                ? grpc.dial(address, patience)
+                : new CompletableFuture<Dialer.Conversation>().orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).join();
+        try (Child members = startProxy();
+                Client<Bank> client = Clients.to(balancer + "/7").dialer(firewall).open(Bank.MACHINE)) {
+            await().atMost(PATIENCE).until(() -> replicas.stream().allMatch(one -> one.status().canServe()));
+            for (int sum = 1; sum <= 5; sum++) {
+                try (Child restarted = startNginx("balancer", servers)) {
+                    assertThat(client.propose(new Bank.Deposit("anna", 1)).join())
+                            .as(() -> members.output() + restarted.output())
+                            .hasFieldOrPropertyWithValue("result", (long) sum);
+                }
+            }
+        }
+    }
+
     private Replica<Bank> start(int index) {
         String text = String.format(
                 Locale.ROOT, """
@@ -103,16 +130,17 @@ final class GrpcProxyTest {
     }
 
     private Child startProxy() throws IOException {
+        return startNginx("proxy", IntStream.range(0, 3).mapToObj(i -> String.format(Locale.ROOT, SERVER, proxied.get(i), direct.get(i))).collect(Collectors.joining()));
+    }
+
+    private Child startNginx(String name, String servers) throws IOException {
         StringBuilder text = new StringBuilder(
-                "daemon off; master_process off; pid nginx.pid; error_log stderr; events {} http { access_log off;\n");
+                "daemon off; master_process off; pid " + name + ".pid; error_log stderr; events {} http { access_log off;\n");
         for (String kind : List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")) {
             text.append(kind).append("_temp_path temp;\n");
         }
-        for (int i = 0; i < 3; i++) {
-            text.append(String.format(Locale.ROOT, SERVER, proxied.get(i), direct.get(i)));
-        }
-        Files.writeString(directory.resolve("nginx.conf"), text.append("}"));
-        return Child.command(NGINX.toString(), "-p", directory.toString(), "-c", "nginx.conf")
-                .start(directory.resolve("nginx.log"));
+        Files.writeString(directory.resolve(name + ".conf"), text.append(servers).append("}"));
+        return Child.command(NGINX.toString(), "-p", directory.toString(), "-c", name + ".conf")
+                .start(directory.resolve(name + ".log"));
     }
 }

@@ -78,6 +78,15 @@ public final class SimInternals {
         return new SimClient<>(cluster, machine, seeds, deadlineTicks);
     }
 
+    public static <S> SimClient<S> clientOfBalancer(
+            SimCluster cluster, StateMachine<S> machine, Supplier<List<String>> backends, boolean hidesMembers) {
+        return new SimClient<>(cluster, machine, new SimBalancer(() -> backends.get().stream().map(name -> cluster.node(name).place).toList(), hidesMembers));
+    }
+
+    public static void breakConnection(SimClient<?> client) {
+        client.breakConnection();
+    }
+
     public static void limitUpload(SimClient<?> client, long bytesPerSecond) {
         client.limitUpload(bytesPerSecond);
     }

@@ -32,6 +32,7 @@ final class LedgerService implements LifeService {
     private final SimCluster cluster;
     private final Randomness random;
     private final RemoteHistory history;
+    private final LifeProxies proxies;
     private final Optional<PartUsers> partUsers;
     private final List<RemoteUser> users = new ArrayList<>();
     private final Map<RemoteUser, RemoteFollower> followers = new LinkedHashMap<>();
@@ -46,6 +47,7 @@ final class LedgerService implements LifeService {
         this.cluster = life.cluster;
         this.random = Randomness.of(life.setup().seed(), "users");
         this.history = new RemoteHistory(cluster, life.reach::count);
+        this.proxies = new LifeProxies(life);
         this.partUsers = part.filter(any -> has(Ingredient.PART)).map(one -> new PartUsers(life, one.get()));
         cluster.world.atStart = new LocalReads(cluster.world)::started;
     }
@@ -89,8 +91,9 @@ final class LedgerService implements LifeService {
     private void connect(SimRelease release) {
         List<String> members = life.members().stream().map(one -> one.id.text()).toList();
         RemoteUser user =
-                new RemoteUser(cluster, history, release, random.chance(0.7) ? members : List.of(random.any(members)));
+                new RemoteUser(cluster, history, release, random.chance(0.7) ? members : List.of(random.any(members)), proxies.drawBalancer());
         users.add(user);
+        proxies.drawConnectionAge(user.process, () -> users.contains(user) && isServed(user));
         partUsers.ifPresent(part -> part.add(user.client, () -> users.contains(user)));
         if (has(Ingredient.SUBSCRIBERS) && (followers.isEmpty() || random.chance(0.5))) {
             followers.put(user, new RemoteFollower(cluster.world, history, user, random.chance(0.5)));
@@ -280,6 +283,7 @@ final class LedgerService implements LifeService {
 
     @Override
     public void lost(long kept) {
+        proxies.historyLost();
         history.lost(kept);
         users.forEach(user -> user.lost(kept));
         partUsers.ifPresent(PartUsers::lost);
@@ -317,7 +321,7 @@ final class LedgerService implements LifeService {
 
     /** The manual asks the operator to restart a client that has none of the present addresses, or whose cluster has no successor. */
     private void restartIfLeftBehind(RemoteUser user) {
-        boolean hasAddress = life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
+        boolean hasAddress = user.isBalanced || life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
         boolean hasSuccessor = user.process
                 .followed()
                 .map(own -> own.equals(life.cluster.name) || own.equals(original))

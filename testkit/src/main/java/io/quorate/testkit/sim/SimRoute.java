@@ -22,11 +22,18 @@ final class SimRoute {
     /** The delay of every frame. */
     long distanceMicros;
 
+    private final Optional<SimBalancer> balancer;
     private long cutUntil;
 
-    SimRoute(SimWorld world, Randomness random) {
+    SimRoute(SimWorld world, Randomness random, Optional<SimBalancer> balancer) {
+        this.balancer = balancer;
         this.world = world;
         this.random = random;
+    }
+
+    /** Returns the place to which a new connection leads. */
+    NodeId connect(String address) {
+        return balancer.map(one -> one.connect(address)).orElseGet(() -> SimTransport.place(address));
     }
 
     void cut(long micros) {
@@ -56,6 +63,6 @@ final class SimRoute {
     }
 
     private boolean works(NodeId node, NodeId from, NodeId to) {
-        return world.scheduler.now() >= cutUntil && !world.network.isPaused(node) && !world.network.isBlocked(from, to);
+        return !node.equals(SimBalancer.DROPPED) && world.scheduler.now() >= cutUntil && !world.network.isPaused(node) && !world.network.isBlocked(from, to);
     }
 }

@@ -36,7 +36,7 @@ final class SimVisit implements Reception.Visitor {
         this.link = link;
         this.core = core;
         this.clientThread = clientThread;
-        this.node = SimTransport.place(link.address());
+        this.node = route.connect(link.address());
         this.requests = route.to(node);
         this.answers = route.from(node);
     }
@@ -88,7 +88,7 @@ final class SimVisit implements Reception.Visitor {
             host = there;
             answers.send(0, onClient(() -> {
                 isOpen = true;
-                core.opened(link);
+                core.opened(link, node + ":7400");
             }));
         }
     }

@@ -197,7 +197,7 @@ class ClientFailoverTest {
         assertThat(process.node()).contains(leader());
     }
 
-    private static SimSetup withoutForwarding(SimSetup usual) {
+    static SimSetup withoutForwarding(SimSetup usual) {
         ReplicaLimits limits = usual.limits();
         return new SimSetup(
                 usual.factory(),

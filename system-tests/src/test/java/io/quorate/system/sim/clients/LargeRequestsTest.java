@@ -1,5 +1,9 @@
 package io.quorate.system.sim.clients;
 
+import java.util.ArrayList;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -175,6 +179,63 @@ class LargeRequestsTest {
         }
         assertThat(await(uploads.get(1))).hasFieldOrPropertyWithValue("result", 2L);
         assertThat(cluster.nowMillis()).as("the link stays full").isLessThan(22_000);
+    }
+
+    /** Sends a request again after each answer, and counts the answers. */
+    private void repeat(Supplier<CompletableFuture<?>> request, AtomicInteger answers) {
+        var unused = request.get().thenAccept(answer -> {
+            if (answer instanceof Outcome.Decided || answer instanceof Session.Answer.Applied) {
+                answers.incrementAndGet();
+            }
+            cluster.at(cluster.nowMillis() + 1, () -> repeat(request, answers));
+        });
+    }
+
+    /** Fills a link of 20 Mbit/s, which carries five of these uploads a second. Returns their count. */
+    private AtomicInteger keepUploading(String kind) {
+        start(5_000);
+        await(put(1));
+        SimInternals.limitUpload(process, 20 * MEGABIT);
+        byte[] value = new byte[LARGE / 2];
+        AtomicInteger uploads = new AtomicInteger();
+        Supplier<CompletableFuture<?>> upload = switch (kind) {
+            case "commands" -> () -> put(value.length);
+            case "queries" -> () -> client.query(new Measure(value));
+            default -> () -> client.session().thenCompose(session -> session.propose(new Put(value)));
+        };
+        IntStream.range(0, 4).forEach(thread -> repeat(upload, uploads));
+        return uploads;
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"commands", "sessions", "queries"})
+    void smallRequestsAreAnsweredBesideUploads(String kind) {
+        AtomicInteger uploads = keepUploading(kind);
+        List<CompletableFuture<? extends Outcome<?>>> small = new ArrayList<>();
+
+        for (int i = 0; i < 200; i++) {
+            small.add(client.query(new Measure(new byte[1])));
+            small.add(put(1));
+            cluster.runFor(20);
+        }
+        cluster.runFor(1_500);
+
+        assertThat(small).allMatch(one -> one.getNow(null) instanceof Outcome.Decided);
+        assertThat(uploads).hasValueGreaterThan(20);
+    }
+
+    @Tag("slow")
+    @Test
+    void aFloodOfSmallRequestsLeavesHalfOfTheLinkToUploads() {
+        AtomicInteger uploads = keepUploading("commands");
+        AtomicInteger queries = new AtomicInteger();
+        IntStream.range(0, 200).forEach(any -> repeat(() -> client.query(new Measure(new byte[10_000])), queries));
+
+        cluster.runFor(5_000);
+
+        assertThat(uploads).hasValueGreaterThanOrEqualTo(10);
+        assertThat(queries).hasValueGreaterThan(200);
     }
 
     @Test
