@@ -19,7 +19,7 @@ import java.util.function.BiPredicate;
  *
  * @param <E> a value with its version, or a fencing number
  */
-final class PrefixWatch<E> extends RetriedWatch<Map<String, E>> {
+final class PrefixWatch<E> extends RetriedWatch<Page, Map<String, E>> {
     /** Each result costs the node a scan and the client a copy, so a loop pauses for a millisecond per so many entries. */
     private static final int ENTRIES_PER_MILLI = 20;
 
@@ -37,10 +37,14 @@ final class PrefixWatch<E> extends RetriedWatch<Map<String, E>> {
     private boolean continuesKnown;
 
     PrefixWatch(ScopedReader<E> reader, Map<String, E> known, BiPredicate<E, E> isSame) {
-        super(reader.owner(), new PrefixPage(reader.scope(), Optional.empty(), 0));
+        super(reader.owner(), emptyPage(reader), emptyPage(reader));
         this.reader = reader;
         this.known = known instanceof WatchedEntries ? known : Map.copyOf(known);
         this.isSame = isSame;
+    }
+
+    private static PrefixPage emptyPage(ScopedReader<?> reader) {
+        return new PrefixPage(reader.scope(), Optional.empty(), 0);
     }
 
     @Override

@@ -20,9 +20,10 @@ import java.util.function.Supplier;
  *
  * <p>Each step starts when the future of the previous one completes, so subclasses need no locks.
  *
+ * @param <B> the answer to a barrier
  * @param <T> the result
  */
-abstract class RetriedWatch<T> implements Chore {
+abstract class RetriedWatch<B, T> implements Chore {
     /** Counts sweeps, because the clock of a test cluster stands still while a test waits. */
     private record Pause(AtomicLong sweepsLeft, CompletableFuture<Void> end) {}
 
@@ -30,27 +31,30 @@ abstract class RetriedWatch<T> implements Chore {
     final Client<CoordinationState> client;
     final CompletableFuture<T> result;
 
-    private final Query<CoordinationState, ?> barrier;
-    private final Supplier<CompletableFuture<?>> barrierAsWatch;
-    private final CompletableFuture<? extends Outcome<?>> firstRead;
+    private final Query<CoordinationState, Optional<B>> barrier;
+    private final CompletableFuture<Outcome<Optional<B>>> firstRead;
     private volatile SeenHistory<CoordinationState> history;
     private volatile CompletableFuture<?> pending;
     private volatile Optional<Pause> pause = Optional.empty();
 
-    /** Sends the barrier, which must always have an answer. */
-    <B> RetriedWatch(Coordination owner, Query<CoordinationState, Optional<B>> barrier) {
+    /** Sends the first query, which also serves as a barrier. Later attempts use the other query, which must always have an answer. */
+    RetriedWatch(Coordination owner, Query<CoordinationState, Optional<B>> first, Query<CoordinationState, Optional<B>> barrier) {
         this.owner = owner;
         this.client = owner.replica();
         this.barrier = barrier;
-        this.barrierAsWatch = () -> client.watch(barrier);
         this.history = SeenHistory.of(client);
-        this.firstRead = client.query(barrier);
+        this.firstRead = client.query(first);
         this.pending = firstRead;
         this.result = firstRead.newIncompleteFuture(); // A wait for it follows the rules of the client's own futures.
     }
 
     /** Takes the first step after a barrier. A later step completes {@link #result}. */
     abstract void follow();
+
+    /** Takes the first step if the first query has an answer. */
+    void answeredAtOnce(B answer) {
+        follow();
+    }
 
     /** Returns the history to which the answers since the last barrier belong. */
     final SeenHistory<CoordinationState> history() {
@@ -67,7 +71,13 @@ abstract class RetriedWatch<T> implements Chore {
         CompletionStage<T> end = result;
         end.whenComplete((value, failure) -> pending.cancel(false));
         owner.chores().add(this); // After a close, the first step fails the watch instead.
-        after(firstRead, this::afterBarrier);
+        after(firstRead, outcome -> {
+            if (outcome instanceof Outcome.Decided) {
+                outcome.orThrow().ifPresentOrElse(this::answeredAtOnce, this::follow);
+            } else {
+                afterBarrier(outcome);
+            }
+        });
         return result;
     }
 
@@ -84,7 +94,7 @@ abstract class RetriedWatch<T> implements Chore {
         } else if (outcome.isRetryable()) {
             retry();
         } else {
-            after(barrierAsWatch.get(), answer -> retry(), cause -> result.completeExceptionally(refusal(cause)));
+            after(client.watch(barrier), answer -> retry(), cause -> result.completeExceptionally(refusal(cause)));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.quorate.system.client;
 
+import java.util.Map;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +13,7 @@ import io.quorate.coordination.Lease;
 import io.quorate.coordination.QuorateLockProvider;
 import io.quorate.coordination.Task;
 import io.quorate.internal.replica.LocalReplica;
+import io.quorate.coordination.VersionedMap;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -133,6 +136,14 @@ class RemoteCoordinationTest {
                 .failsWithin(Duration.ofSeconds(10))
                 .withThrowableThat()
                 .withMessageContaining("lacks the right to use Enter");
+
+        Coordination worker = worker();
+        VersionedMap<String> map = worker.map("settings", Codec.text());
+        assertThat(map.list("", Optional.empty(), 1).join()).asString().contains("Dropped", "lacks the right");
+        List<CompletableFuture<?>> watches = List.of(map.watch("a", 0), map.watchPrefix("", Map.of()), worker.watchLocks("", Map.of()));
+        for (CompletableFuture<?> watch : watches) {
+            assertThat(watch).failsWithin(Duration.ofSeconds(10)).withThrowableThat().withMessageContaining("lacks the right");
+        }
     }
 
     @Test
