@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -59,12 +60,14 @@ final class GrpcServiceTest {
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName("shop.Shop/Pay")
             .build();
+    private static final Metadata.Key<String> STAY_OPEN = Metadata.Key.of("stay-open", Metadata.ASCII_STRING_MARSHALLER);
 
     @TempDir
     Path directory;
 
     private final List<Host> hosts = new ArrayList<>();
     private final Set<String> handlerThreads = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<String> listenerThread = new CompletableFuture<>();
 
     private static final class Raw implements MethodDescriptor.Marshaller<InputStream> {
         @Override
@@ -109,8 +112,12 @@ final class GrpcServiceTest {
         }
 
         private ServerCall.Listener<InputStream> handle(ServerCall<InputStream, InputStream> call, Metadata headers) {
+            Context.current().addListener(ended -> listenerThread.complete(Thread.currentThread().getName()), Runnable::run);
             handlerThreads.add(Thread.currentThread().getName());
             Outcome<Long> outcome = replica.propose(DEPOSIT).join();
+            if (headers.containsKey(STAY_OPEN)) {
+                return new ServerCall.Listener<>() {};
+            }
             call.close(Status.ABORTED.withDescription(outcome.getClass().getSimpleName()), new Metadata());
             return new ServerCall.Listener<>() {};
         }
@@ -200,6 +207,21 @@ final class GrpcServiceTest {
         }
         assertThat(leader.replica.status().role()).isEqualTo(Role.LEADER);
         assertThat(handlerThreads).containsOnly("application");
+    }
+
+    /** A listener that waited for a command there would block the messages that decide it. */
+    @Test
+    void aCancellationListenerDoesNotRunOnANetworkThread() throws IOException {
+        ClientCall<InputStream, InputStream> call = start(1).channel.newCall(PAY, CallOptions.DEFAULT);
+        Metadata headers = new Metadata();
+        headers.put(STAY_OPEN, "true");
+        call.start(new ClientCall.Listener<>() {}, headers);
+        call.halfClose();
+        await().atMost(Members.PATIENCE).until(() -> !handlerThreads.isEmpty());
+
+        call.cancel("the caller has left", null);
+
+        assertThat(listenerThread).succeedsWithin(Members.PATIENCE).asString().startsWith("grpc-default-executor");
     }
 
     @Test
