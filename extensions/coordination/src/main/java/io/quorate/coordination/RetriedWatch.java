@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 /**
  * A wait for a change that outlasts outages, bad links and lost history. It ends with its coordination.
@@ -38,7 +37,10 @@ abstract class RetriedWatch<B, T> implements Chore {
     private volatile Optional<Pause> pause = Optional.empty();
 
     /** Sends the first query, which also serves as a barrier. Later attempts use the other query, which must always have an answer. */
-    RetriedWatch(Coordination owner, Query<CoordinationState, Optional<B>> first, Query<CoordinationState, Optional<B>> barrier) {
+    RetriedWatch(
+            Coordination owner,
+            Query<CoordinationState, Optional<B>> first,
+            Query<CoordinationState, Optional<B>> barrier) {
         this.owner = owner;
         this.client = owner.replica();
         this.barrier = barrier;

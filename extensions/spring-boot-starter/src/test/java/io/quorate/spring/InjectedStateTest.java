@@ -1,14 +1,14 @@
 package io.quorate.spring;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.StateMachine;
+import io.quorate.testkit.StateMachineCheck;
 import java.util.ArrayList;
 import java.util.List;
-import io.quorate.api.Command;
-import io.quorate.api.StateMachine;
-import io.quorate.api.Context;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.quorate.api.Replica;
-import io.quorate.testkit.StateMachineCheck;
 import org.springframework.context.annotation.Bean;
 
 class InjectedStateTest extends StarterCase {

@@ -1,7 +1,5 @@
 package io.quorate.system.client;
 
-import java.util.stream.Collectors;
-import java.util.concurrent.CompletableFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,11 +10,10 @@ import io.quorate.Quorate;
 import io.quorate.api.Client;
 import io.quorate.api.Replica;
 import io.quorate.client.Clients;
+import io.quorate.spi.plugin.Dialer;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.platform.Child;
 import io.quorate.transport.grpc.GrpcDialer;
-import io.quorate.spi.plugin.Dialer;
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +21,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -97,14 +97,19 @@ final class GrpcProxyTest {
         assumeTrue(Files.isExecutable(NGINX) || Boolean.getBoolean("nginx.required"), "nginx is not installed");
         IntStream.range(0, 3).forEach(this::start);
         String balancer = FreePorts.address();
-        String servers = "upstream nodes { server " + String.join("; server ", direct) + "; }\n" + String.format(Locale.ROOT, SERVER, balancer, "nodes");
+        String servers = "upstream nodes { server " + String.join("; server ", direct) + "; }\n"
+                + String.format(Locale.ROOT, SERVER, balancer, "nodes");
         Dialer grpc = new GrpcDialer().forClients();
         Dialer firewall = (address, patience) -> address.startsWith(balancer)
                 ? grpc.dial(address, patience)
-                : new CompletableFuture<Dialer.Conversation>().orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS).join();
+                : new CompletableFuture<Dialer.Conversation>()
+                        .orTimeout(patience.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
         try (Child members = startProxy();
-                Client<Bank> client = Clients.to(balancer + "/7").dialer(firewall).open(Bank.MACHINE)) {
-            await().atMost(PATIENCE).until(() -> replicas.stream().allMatch(one -> one.status().canServe()));
+                Client<Bank> client =
+                        Clients.to(balancer + "/7").dialer(firewall).open(Bank.MACHINE)) {
+            await().atMost(PATIENCE)
+                    .until(() -> replicas.stream().allMatch(one -> one.status().canServe()));
             for (int sum = 1; sum <= 5; sum++) {
                 try (Child restarted = startNginx("balancer", servers)) {
                     assertThat(client.propose(new Bank.Deposit("anna", 1)).join())
@@ -130,16 +135,21 @@ final class GrpcProxyTest {
     }
 
     private Child startProxy() throws IOException {
-        return startNginx("proxy", IntStream.range(0, 3).mapToObj(i -> String.format(Locale.ROOT, SERVER, proxied.get(i), direct.get(i))).collect(Collectors.joining()));
+        return startNginx(
+                "proxy",
+                IntStream.range(0, 3)
+                        .mapToObj(i -> String.format(Locale.ROOT, SERVER, proxied.get(i), direct.get(i)))
+                        .collect(Collectors.joining()));
     }
 
     private Child startNginx(String name, String servers) throws IOException {
-        StringBuilder text = new StringBuilder(
-                "daemon off; master_process off; pid " + name + ".pid; error_log stderr; events {} http { access_log off;\n");
+        StringBuilder text = new StringBuilder("daemon off; master_process off; pid " + name
+                + ".pid; error_log stderr; events {} http { access_log off;\n");
         for (String kind : List.of("client_body", "proxy", "fastcgi", "uwsgi", "scgi")) {
             text.append(kind).append("_temp_path temp;\n");
         }
-        Files.writeString(directory.resolve(name + ".conf"), text.append(servers).append("}"));
+        Files.writeString(
+                directory.resolve(name + ".conf"), text.append(servers).append("}"));
         return Child.command(NGINX.toString(), "-p", directory.toString(), "-c", name + ".conf")
                 .start(directory.resolve(name + ".log"));
     }

@@ -60,7 +60,8 @@ final class GrpcServiceTest {
             .setType(MethodDescriptor.MethodType.UNARY)
             .setFullMethodName("shop.Shop/Pay")
             .build();
-    private static final Metadata.Key<String> STAY_OPEN = Metadata.Key.of("stay-open", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> STAY_OPEN =
+            Metadata.Key.of("stay-open", Metadata.ASCII_STRING_MARSHALLER);
 
     @TempDir
     Path directory;
@@ -112,7 +113,11 @@ final class GrpcServiceTest {
         }
 
         private ServerCall.Listener<InputStream> handle(ServerCall<InputStream, InputStream> call, Metadata headers) {
-            Context.current().addListener(ended -> listenerThread.complete(Thread.currentThread().getName()), Runnable::run);
+            Context.current()
+                    .addListener(
+                            ended -> listenerThread.complete(
+                                    Thread.currentThread().getName()),
+                            Runnable::run);
             handlerThreads.add(Thread.currentThread().getName());
             Outcome<Long> outcome = replica.propose(DEPOSIT).join();
             if (headers.containsKey(STAY_OPEN)) {

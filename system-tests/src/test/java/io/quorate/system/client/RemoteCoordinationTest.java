@@ -1,7 +1,5 @@
 package io.quorate.system.client;
 
-import java.util.Map;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,13 +10,15 @@ import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.coordination.QuorateLockProvider;
 import io.quorate.coordination.Task;
-import io.quorate.internal.replica.LocalReplica;
 import io.quorate.coordination.VersionedMap;
+import io.quorate.internal.replica.LocalReplica;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -140,9 +140,13 @@ class RemoteCoordinationTest {
         Coordination worker = worker();
         VersionedMap<String> map = worker.map("settings", Codec.text());
         assertThat(map.list("", Optional.empty(), 1).join()).asString().contains("Dropped", "lacks the right");
-        List<CompletableFuture<?>> watches = List.of(map.watch("a", 0), map.watchPrefix("", Map.of()), worker.watchLocks("", Map.of()));
+        List<CompletableFuture<?>> watches =
+                List.of(map.watch("a", 0), map.watchPrefix("", Map.of()), worker.watchLocks("", Map.of()));
         for (CompletableFuture<?> watch : watches) {
-            assertThat(watch).failsWithin(Duration.ofSeconds(10)).withThrowableThat().withMessageContaining("lacks the right");
+            assertThat(watch)
+                    .failsWithin(Duration.ofSeconds(10))
+                    .withThrowableThat()
+                    .withMessageContaining("lacks the right");
         }
     }
 

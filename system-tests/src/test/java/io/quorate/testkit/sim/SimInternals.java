@@ -80,7 +80,14 @@ public final class SimInternals {
 
     public static <S> SimClient<S> clientOfBalancer(
             SimCluster cluster, StateMachine<S> machine, Supplier<List<String>> backends, boolean hidesMembers) {
-        return new SimClient<>(cluster, machine, new SimBalancer(() -> backends.get().stream().map(name -> cluster.node(name).place).toList(), hidesMembers));
+        return new SimClient<>(
+                cluster,
+                machine,
+                new SimBalancer(
+                        () -> backends.get().stream()
+                                .map(name -> cluster.node(name).place)
+                                .toList(),
+                        hidesMembers));
     }
 
     public static void breakConnection(SimClient<?> client) {

@@ -90,8 +90,12 @@ final class LedgerService implements LifeService {
 
     private void connect(SimRelease release) {
         List<String> members = life.members().stream().map(one -> one.id.text()).toList();
-        RemoteUser user =
-                new RemoteUser(cluster, history, release, random.chance(0.7) ? members : List.of(random.any(members)), proxies.drawBalancer());
+        RemoteUser user = new RemoteUser(
+                cluster,
+                history,
+                release,
+                random.chance(0.7) ? members : List.of(random.any(members)),
+                proxies.drawBalancer());
         users.add(user);
         proxies.drawConnectionAge(user.process, () -> users.contains(user) && isServed(user));
         partUsers.ifPresent(part -> part.add(user.client, () -> users.contains(user)));
@@ -321,7 +325,8 @@ final class LedgerService implements LifeService {
 
     /** The manual asks the operator to restart a client that has none of the present addresses, or whose cluster has no successor. */
     private void restartIfLeftBehind(RemoteUser user) {
-        boolean hasAddress = user.isBalanced || life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
+        boolean hasAddress =
+                user.isBalanced || life.members().stream().anyMatch(member -> user.seeds.contains(member.place));
         boolean hasSuccessor = user.process
                 .followed()
                 .map(own -> own.equals(life.cluster.name) || own.equals(original))

@@ -23,7 +23,8 @@ final class LifeProxies {
             return Optional.empty();
         }
         life.reach.count("balancer");
-        return Optional.of(new SimBalancer(() -> life.members().stream().map(member -> member.place).toList(), random.chance(0.75)));
+        return Optional.of(new SimBalancer(
+                () -> life.members().stream().map(member -> member.place).toList(), random.chance(0.75)));
     }
 
     void drawConnectionAge(SimClient<?> process, BooleanSupplier isServed) {
@@ -50,7 +51,8 @@ final class LifeProxies {
 
     private void checkReconnect(SimClient<?> process) {
         if (process.dialsInVain() && !hasLostHistory) {
-            life.cluster.world.failed(process.name + " waits for a member that it has never reached, instead of its balancer", null);
+            life.cluster.world.failed(
+                    process.name + " waits for a member that it has never reached, instead of its balancer", null);
         }
     }
 }

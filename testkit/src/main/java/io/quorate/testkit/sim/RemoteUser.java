@@ -28,6 +28,7 @@ final class RemoteUser {
     final SimRelease release;
     /** The addresses that the client was given. */
     final List<NodeId> seeds;
+
     final boolean isBalanced;
 
     private final List<Watch> watches = new ArrayList<>();
@@ -37,14 +38,22 @@ final class RemoteUser {
     private int queries;
 
     /** Starts a client, which is given the address of the balancer if there is one, and otherwise those of the named nodes. */
-    RemoteUser(SimCluster cluster, RemoteHistory history, SimRelease release, List<String> names, Optional<SimBalancer> balancer) {
+    RemoteUser(
+            SimCluster cluster,
+            RemoteHistory history,
+            SimRelease release,
+            List<String> names,
+            Optional<SimBalancer> balancer) {
         StateMachine<Ledger> machine = new Ledger(NodeId.of("client"), release, cluster.world).machine();
         this.release = release;
         this.isBalanced = balancer.isPresent();
-        this.seeds = isBalanced ? List.of() : names.stream().map(name -> cluster.node(name).place).toList();
+        this.seeds = isBalanced
+                ? List.of()
+                : names.stream().map(name -> cluster.node(name).place).toList();
         this.cluster = cluster;
         this.history = history;
-        this.process = balancer.map(one -> new SimClient<>(cluster, machine, one)).orElseGet(() -> new SimClient<>(cluster, machine, names));
+        this.process = balancer.map(one -> new SimClient<>(cluster, machine, one))
+                .orElseGet(() -> new SimClient<>(cluster, machine, names));
         this.client = process.client();
         this.proposed = history.newOrder(true);
     }

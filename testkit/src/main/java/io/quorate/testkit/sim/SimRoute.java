@@ -63,6 +63,9 @@ final class SimRoute {
     }
 
     private boolean works(NodeId node, NodeId from, NodeId to) {
-        return !node.equals(SimBalancer.DROPPED) && world.scheduler.now() >= cutUntil && !world.network.isPaused(node) && !world.network.isBlocked(from, to);
+        return !node.equals(SimBalancer.DROPPED)
+                && world.scheduler.now() >= cutUntil
+                && !world.network.isPaused(node)
+                && !world.network.isBlocked(from, to);
     }
 }

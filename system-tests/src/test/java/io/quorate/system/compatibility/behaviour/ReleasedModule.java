@@ -1,6 +1,7 @@
 package io.quorate.system.compatibility.behaviour;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorate.system.Pom;
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;

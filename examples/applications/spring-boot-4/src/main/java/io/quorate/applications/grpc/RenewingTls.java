@@ -28,13 +28,16 @@ final class RenewingTls implements SslBundleRegistrar, AutoCloseable {
     private final ScheduledExecutorService reloader = Executors.newSingleThreadScheduledExecutor();
     private final SslManagerBundle managers;
 
-    RenewingTls(@Value("${quorate.transport-grpc.tls.directory}") String path) throws IOException, GeneralSecurityException {
+    RenewingTls(@Value("${quorate.transport-grpc.tls.directory}") String path)
+            throws IOException, GeneralSecurityException {
         File directory = new File(path);
         AdvancedTlsX509KeyManager keys = new AdvancedTlsX509KeyManager();
         managers = SslManagerBundle.of(
                 new KeyManagerFactoryWrapper(keys),
-                new TrustManagerFactoryWrapper(Credentials.read(directory.toPath()).trustManager()));
-        keys.updateIdentityCredentials(new File(directory, "cert.pem"), new File(directory, "key.pem"), 1, TimeUnit.MINUTES, reloader);
+                new TrustManagerFactoryWrapper(
+                        Credentials.read(directory.toPath()).trustManager()));
+        keys.updateIdentityCredentials(
+                new File(directory, "cert.pem"), new File(directory, "key.pem"), 1, TimeUnit.MINUTES, reloader);
     }
 
     @Override

@@ -1,11 +1,5 @@
 package io.quorate.applications.grpc;
 
-import java.util.Set;
-import java.util.stream.Stream;
-import java.time.Duration;
-import java.time.Instant;
-import java.io.IOException;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -30,12 +24,18 @@ import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.testkit.FreePorts;
 import io.quorate.transport.grpc.GrpcDialer;
+import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -60,8 +60,11 @@ class SharedPortTest {
     void onlyTheApplicationsOwnCallsAreObserved() {
         start();
         Set<String> observed = ConcurrentHashMap.newKeySet();
-        application.getBean(ObservationRegistry.class).observationConfig().observationHandler(context ->
-                context instanceof GrpcServerObservationContext call && observed.add(call.getServiceName()));
+        application
+                .getBean(ObservationRegistry.class)
+                .observationConfig()
+                .observationHandler(context ->
+                        context instanceof GrpcServerObservationContext call && observed.add(call.getServiceName()));
 
         assertThat(add()).isEqualTo(1);
         assertThat(sum(Clients.to(address))).isEqualTo(1);
@@ -92,7 +95,9 @@ class SharedPortTest {
 
         Credentials renewed = issue(CertifiedName.Role.NODE, "n1", 90);
 
-        await().pollInterval(Duration.ofSeconds(2)).atMost(Duration.ofMinutes(3)).until(() -> presentedExpiry(client).equals(renewed.until()));
+        await().pollInterval(Duration.ofSeconds(2))
+                .atMost(Duration.ofMinutes(3))
+                .until(() -> presentedExpiry(client).equals(renewed.until()));
         assertThat(sum(Clients.to(address).tls(directory.resolve("worker")))).isZero();
     }
 
@@ -113,7 +118,9 @@ class SharedPortTest {
                 "quorate.storage-file.directory=" + directory.resolve("data"),
                 "quorate.clients.allow.anonymous=Sum",
                 "quorate.clients.allow.worker=Sum");
-        application = SpringApplication.run(GrpcApplication.class, Stream.concat(settings, Stream.of(more)).map("--"::concat).toArray(String[]::new));
+        application = SpringApplication.run(
+                GrpcApplication.class,
+                Stream.concat(settings, Stream.of(more)).map("--"::concat).toArray(String[]::new));
         replica = application.getBean(Replica.class);
         await().atMost(Duration.ofMinutes(1)).until(() -> replica.status().canServe());
     }
@@ -125,27 +132,33 @@ class SharedPortTest {
                 .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .build();
         try {
-            return ClientCalls.blockingUnaryCall(channel, CounterService.ADD, CallOptions.DEFAULT, Int64Value.of(1)).getValue();
+            return ClientCalls.blockingUnaryCall(channel, CounterService.ADD, CallOptions.DEFAULT, Int64Value.of(1))
+                    .getValue();
         } finally {
             channel.shutdownNow();
         }
     }
 
     private static long sum(Clients clients) {
-        try (Client<Counter> client = clients.dialer(new GrpcDialer()).deadline(Duration.ofMinutes(1)).connect(Counter.MACHINE)) {
+        try (Client<Counter> client =
+                clients.dialer(new GrpcDialer()).deadline(Duration.ofMinutes(1)).connect(Counter.MACHINE)) {
             return client.query(new Counter.Sum()).join().orThrow();
         }
     }
 
     private Credentials issue(CertifiedName.Role role, String name, int days) throws IOException {
         Instant now = Instant.now();
-        authority.issue(new CertifiedName("counter", role, name), now, now.plus(Duration.ofDays(days))).write(directory.resolve(name));
+        authority
+                .issue(new CertifiedName("counter", role, name), now, now.plus(Duration.ofDays(days)))
+                .write(directory.resolve(name));
         return Credentials.read(directory.resolve(name));
     }
 
     private Instant presentedExpiry(Credentials client) throws IOException {
         try (SSLSocket socket = client.over(new Socket("127.0.0.1", port))) {
-            return ((X509Certificate) socket.getSession().getPeerCertificates()[0]).getNotAfter().toInstant();
+            return ((X509Certificate) socket.getSession().getPeerCertificates()[0])
+                    .getNotAfter()
+                    .toInstant();
         }
     }
 }
