@@ -11,8 +11,12 @@ public interface ClientNetwork {
     /** Opens a second connection, and ends it at once. {@link ClientCore#knocked} follows. */
     void knock(NodeLink link);
 
-    /** Knocks at a node that may be dead, while the client dials others. Those should not have to wait for it. */
-    default void knockInBackground(NodeLink link) {
+    /**
+     * Knocks at a node that may be dead, while the client dials others. Those should not have to wait for it.
+     *
+     * @param isBrief true if a network that cannot do both at once should give up after the time of a usual handshake
+     */
+    default void knockInBackground(NodeLink link, boolean isBrief) {
         knock(link);
     }
 

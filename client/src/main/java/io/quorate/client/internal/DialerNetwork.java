@@ -12,7 +12,6 @@ import io.quorate.spi.support.Ticks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,9 +49,11 @@ public final class DialerNetwork implements ClientNetwork {
     private Line line;
 
     /** Guarded by the lock of the core. */
-    private boolean knocksInBackground;
-    /** The time for a knock at an unknown address, unless dials run in parallel. */
-    private volatile Duration knockPatience = HANDSHAKE_MARGIN;
+    private int knocksInBackground;
+    /** True if no further knock may come before the next dial. Only for dials that take turns. */
+    private volatile boolean isDialDue;
+
+    private volatile Duration lastHandshake = Duration.ZERO;
     /** The duration of the last successful dial of each address, unless dials run in parallel. */
     private final Map<String, Duration> handshakes = new ConcurrentHashMap<>();
 
@@ -83,7 +84,7 @@ public final class DialerNetwork implements ClientNetwork {
     public void dial(NodeLink link) {
         line = new Line(link);
         // The core may give up this attempt for the node at which it knocks, so the reader must stay free.
-        if (!knocksInBackground || !startThread(line::connect)) {
+        if (knocksInBackground == 0 || !startThread(line::connect)) {
             lanes.reader().execute(line::connect);
         }
     }
@@ -106,27 +107,27 @@ public final class DialerNetwork implements ClientNetwork {
     }
 
     @Override
-    public void knockInBackground(NodeLink link) {
+    public void knockInBackground(NodeLink link, boolean isBrief) {
         if (dialsInParallel) {
-            knocksInBackground = true;
-            knock(link, () -> knocksInBackground = false);
+            knocksInBackground++;
+            knock(link, () -> knocksInBackground--);
         } else {
-            lanes.reader().execute(() -> core.knocked(link, admitsQuickly(link)));
+            lanes.reader().execute(() -> core.knocked(link, admitsInTurn(link, isBrief)));
         }
     }
 
-    /**
-     * If dials must take turns, a dead node holds up the others, so it gets only the time that its handshake needs. An unknown address may
-     * be distant, so its time doubles until some dial succeeds.
-     */
-    private boolean admitsQuickly(NodeLink link) {
-        Duration handshake = handshakes.get(link.address());
-        if (handshake != null) {
-            return admits(link.address(), handshake.plus(HANDSHAKE_MARGIN));
+    /** If dials must take turns, a dead node holds up the others. So the knocks before a dial end with the first slow one, or the first answer. */
+    private boolean admitsInTurn(NodeLink link, boolean isBrief) {
+        if (isDialDue) {
+            return false;
         }
-        Duration patience = Collections.min(List.of(knockPatience, link.patience()));
-        knockPatience = patience.multipliedBy(2);
-        return admits(link.address(), patience);
+        Duration patience = isBrief
+                ? handshakes.getOrDefault(link.address(), lastHandshake).plus(HANDSHAKE_MARGIN)
+                : link.patience();
+        long began = System.nanoTime();
+        boolean isAdmitted = admits(link.address(), patience);
+        isDialDue = isAdmitted || System.nanoTime() - began > patience.toNanos() / 2;
+        return isAdmitted;
     }
 
     private void knock(NodeLink link, Runnable atEnd) {
@@ -167,7 +168,7 @@ public final class DialerNetwork implements ClientNetwork {
         long began = System.nanoTime();
         Conversation opened = dialer.dial(address, patience);
         handshakes.put(address, Duration.ofNanos(System.nanoTime() - began));
-        knockPatience = handshakes.get(address).plus(HANDSHAKE_MARGIN);
+        lastHandshake = handshakes.get(address);
         return opened;
     }
 
@@ -205,6 +206,7 @@ public final class DialerNetwork implements ClientNetwork {
         }
 
         void connect() {
+            isDialDue = false;
             try {
                 if (!isOver) {
                     conversation = open(link.address(), link.patience());

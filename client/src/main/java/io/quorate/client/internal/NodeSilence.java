@@ -2,6 +2,8 @@ package io.quorate.client.internal;
 
 import io.quorate.spi.support.Ticks;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,8 +30,8 @@ final class NodeSilence {
     /** The knock of the present silence; null if it has had none. */
     private NodeLink knock;
 
-    /** The knock at an address that the search avoids; null unless one is under way. */
-    private NodeLink knockBack;
+    /** The knocks that are under way at addresses which the search avoids. */
+    private final Map<String, NodeLink> atAvoided = new HashMap<>();
 
     private Optional<String> found = Optional.empty();
     private int knocks;
@@ -74,11 +76,11 @@ final class NodeSilence {
         return knocks < MOST_KNOCKS && silentTicks == (PING_TICKS + roundTrip) << knocks;
     }
 
-    /** Knocks at an address that the search avoids, unless such a knock is under way. */
-    void knockAtAvoided(String address) {
-        if (knockBack == null) {
-            knockBack = new NodeLink(address, choice.patience());
-            network.knockInBackground(knockBack);
+    /** Knocks at an address that the search avoids, unless a knock at it is under way. */
+    void knockAtAvoided(String address, boolean isBrief) {
+        NodeLink link = new NodeLink(address, choice.patience());
+        if (atAvoided.putIfAbsent(address, link) == null) {
+            network.knockInBackground(link, isBrief);
         }
     }
 
@@ -86,8 +88,7 @@ final class NodeSilence {
     boolean knocked(NodeLink link, boolean isAdmitted) {
         if (link.equals(knock) && isAdmitted) {
             found = Optional.of(link.address());
-        } else if (link.equals(knockBack)) {
-            knockBack = null;
+        } else if (atAvoided.remove(link.address(), link)) {
             return isAdmitted && choice.recall(link.address());
         }
         return false;

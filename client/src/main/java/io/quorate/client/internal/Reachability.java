@@ -2,18 +2,19 @@ package io.quorate.client.internal;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * Knows which of the members' own addresses a client can expect to reach. Behind a load balancer or a firewall, its packets to them may
- * be dropped, so that each attempt takes seconds.
+ * Knows which addresses a client can expect to reach. Behind a load balancer or a firewall, its packets to the members may be dropped, so
+ * that each attempt takes seconds.
  *
- * <p>An address is <i>doubtful</i> if it has never answered, and either has timed out, or no other member's address has answered.
+ * <p>An address is <i>doubtful</i> from a timeout until its next answer. So are the members' own addresses until one of them has answered.
  */
 final class Reachability {
+    private final List<String> seeds;
     private final Set<String> timedOut = new HashSet<>();
-    private final Set<String> answered = new HashSet<>();
+    private List<String> members = List.of();
     private boolean hasReachedMember;
 
     /** The last address that has led to the client's cluster; empty if there is none. */
@@ -21,39 +22,49 @@ final class Reachability {
     /** The own address of the member behind the entrance; empty if it is unknown. */
     private String memberBehind = "";
 
-    /** Forgets the addresses of former members. */
-    void retain(List<String> members) {
-        timedOut.retainAll(members);
-        answered.retainAll(members);
+    Reachability(List<String> seeds) {
+        this.seeds = seeds;
+    }
+
+    void members(List<String> addresses) {
+        members = addresses;
+        timedOut.removeIf(address -> !members.contains(address) && !seeds.contains(address));
     }
 
     void timedOut(String address) {
         timedOut.add(address);
     }
 
-    /** Notes that a member has answered at its own address. */
     void answered(String address) {
-        answered.add(address);
-        hasReachedMember = true;
+        timedOut.remove(address);
+        hasReachedMember |= members.contains(address);
     }
 
     /** Notes that an address has led to a member of the client's cluster. */
     void entered(String address, String member) {
         entrance = address;
         memberBehind = member;
+        answered(address);
     }
 
     /** Notes that an address leads to another cluster. */
     void misled(String address) {
-        if (address.equals(entrance)) {
-            entered("", "");
-        }
+        entrance = address.equals(entrance) ? "" : entrance;
     }
 
-    /** Returns the address to dial in place of a member's own one; empty unless that is doubtful. */
-    Optional<String> substitute(String address) {
-        boolean isDoubtful = !answered.contains(address) && (timedOut.contains(address) || !hasReachedMember);
-        return isDoubtful && !entrance.isEmpty() ? Optional.of(entrance) : Optional.empty();
+    /** Without an entrance, the client has no better address, so none is doubtful. */
+    boolean isDoubtful(String address) {
+        return !entrance.isEmpty()
+                && !address.equals(entrance)
+                && (timedOut.contains(address) || (!hasReachedMember && members.contains(address)));
+    }
+
+    /** Returns the address to dial in place of a doubtful one. */
+    String substitute() {
+        return Stream.concat(Stream.of(entrance), seeds.stream())
+                .filter(address -> !timedOut.contains(address) && !isDoubtful(address))
+                .findFirst()
+                .orElse(entrance);
     }
 
     /** Returns the known addresses of the node behind an address, ending with that address. */

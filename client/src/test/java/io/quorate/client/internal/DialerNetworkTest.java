@@ -39,7 +39,7 @@ final class DialerNetworkTest {
         start(true);
         paused.answer();
         synchronized (network.core) {
-            network.knockInBackground(paused.link);
+            network.knockInBackground(paused.link, true);
             paused.closed.join();
             awaitBlocked(paused.dialler.join());
             network.dial(dead.link);
@@ -55,7 +55,7 @@ final class DialerNetworkTest {
     void aConnectionThatOpensAfterTheClientHasClosedIsClosedToo() throws InterruptedException {
         start(true);
         Thread reader = visit(next);
-        network.knockInBackground(paused.link);
+        network.knockInBackground(paused.link, true);
         paused.dialler.join();
         network.dial(dead.link);
         dead.dialler.join();
@@ -72,7 +72,7 @@ final class DialerNetworkTest {
     void aCustomDialerGetsOneCallAtATimeAndLittlePatienceForAKnock() {
         start(false);
         Thread reader = visit(dead);
-        network.knockInBackground(paused.link);
+        network.knockInBackground(paused.link, true);
 
         network.dial(next.link);
 
@@ -82,6 +82,20 @@ final class DialerNetworkTest {
         paused.answer();
         assertThat(next.dialler.join()).isSameAs(reader);
         assertThat(next.patience).isEqualTo(PATIENCE);
+    }
+
+    @Test
+    void aLongSearchWithACustomDialerWaitsForADistantNodeAndThenKnocksNoFurther() {
+        start(false);
+        paused.answer();
+
+        network.knockInBackground(paused.link, false);
+        network.knockInBackground(dead.link, false);
+        network.dial(next.link);
+
+        next.dialler.join();
+        assertThat(paused.patience).isEqualTo(PATIENCE);
+        assertThat(dead.dialler).isNotDone();
     }
 
     private void start(boolean dialsInParallel) {

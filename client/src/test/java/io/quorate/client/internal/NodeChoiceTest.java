@@ -95,6 +95,19 @@ class NodeChoiceTest {
         choice.survey();
 
         assertThat(next(4)).contains("c:1", "d:1");
+        assertThat(choice.patience()).isEqualTo(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aBalancerThatHasTimedOutIsNoSubstitute() {
+        String dead = choice.next();
+        choice.members(List.of("c:1", "d:1"));
+        choice.reached("c:1");
+        choice.served();
+
+        choice.timedOut();
+
+        assertThat(next(3)).doesNotContain(dead);
     }
 
     @Test

@@ -15,7 +15,8 @@ import java.util.function.Consumer;
  *
  * <p>It begins with a barrier: a linearizable query with a tiny answer. The caller may have its knowledge from another node, and a
  * replica that lags would report an older state as a change. After the barrier, the client never sees an older state. The data then
- * comes through watches, which have no deadline. If the cluster loses history, the wait begins again.
+ * comes through watches, which have no deadline. Only the very first query may return data, which saves a round trip.
+ * If the cluster loses history, the wait begins again.
  *
  * <p>Each step starts when the future of the previous one completes, so subclasses need no locks.
  *

@@ -139,6 +139,18 @@ class BalancerTest {
     }
 
     @Test
+    void aSecondDeadMachineDoesNotHideTheLiveOnes() {
+        start(setup.withNodes(5));
+        List<String> followers = cluster.others(service.leader());
+        connect(followers.subList(0, 1), false);
+        freeze(followers.get(1));
+
+        cluster.crash(followers.get(0));
+
+        assertThat(millisOfWrite()).isLessThan(100);
+    }
+
+    @Test
     void aWatchDoesNotWaitForASecondAttemptAtADeadMachine() {
         String machine = connectToOneMachine();
         CompletableFuture<String> watch = process.client().watch(new Containing("b"));

@@ -215,8 +215,7 @@ class LargeRequestsTest {
         List<CompletableFuture<? extends Outcome<?>>> small = new ArrayList<>();
 
         for (int i = 0; i < 200; i++) {
-            small.add(client.query(new Measure(new byte[1])));
-            small.add(put(1));
+            small.add(kind.equals("queries") ? put(1) : client.query(new Measure(new byte[1])));
             cluster.runFor(20);
         }
         cluster.runFor(1_500);
@@ -229,13 +228,17 @@ class LargeRequestsTest {
     @Test
     void aFloodOfSmallRequestsLeavesHalfOfTheLinkToUploads() {
         AtomicInteger uploads = keepUploading("commands");
-        AtomicInteger queries = new AtomicInteger();
-        IntStream.range(0, 200).forEach(any -> repeat(() -> client.query(new Measure(new byte[10_000])), queries));
+        AtomicInteger small = new AtomicInteger();
+        for (int i = 0; i < 20; i++) {
+            Session<Tally> session = await(client.session());
+            IntStream.range(0, 30).forEach(any -> repeat(() -> session.propose(new Put(new byte[10_000])), small));
+        }
+        uploads.set(0);
 
         cluster.runFor(5_000);
 
         assertThat(uploads).hasValueGreaterThanOrEqualTo(10);
-        assertThat(queries).hasValueGreaterThan(200);
+        assertThat(small).hasValueGreaterThan(200);
     }
 
     @Test
