@@ -21,7 +21,7 @@ import java.util.function.BiPredicate;
  */
 final class PrefixWatch<E> extends RetriedWatch<Page, Map<String, E>> {
     /** Each result costs the node a scan and the client a copy, so a loop pauses for a millisecond per so many entries. */
-    private static final int ENTRIES_PER_MILLI = 20;
+    private static final int ENTRIES_PER_MILLI = 10;
 
     /** A client without the right to write learns the fencing numbers after the next renewal of any lease. */
     private static final long REFUSED_MILLIS = 1_000;
