@@ -10,8 +10,21 @@ if defined QUORATE_CLASSPATH set "_quorate_libraries=%_quorate_libraries%;%QUORA
 
 rem Short commands start faster with this option. A server needs the optimizing compiler, and ends if its heap is full.
 set "_quorate_tuning=-XX:TieredStopAtLevel=1"
+if "%~1"=="--debug" shift
 if "%~1"=="serve" set "_quorate_tuning=-XX:+ExitOnOutOfMemoryError"
-if "%~1"=="--debug" if "%~2"=="serve" set "_quorate_tuning=-XX:+ExitOnOutOfMemoryError"
+
+rem Only the optimizing compiler uses the processor's instructions for TLS and checksums.
+if "%~1"=="restore" set "_quorate_tuning="
+if "%~1"=="recover" set "_quorate_tuning="
+if "%~1"=="log" set "_quorate_tuning="
+if not "%~1"=="admin" goto tuned
+:nextWord
+shift
+rem Brackets keep the quotes within an argument balanced.
+if [%1]==[backup] set "_quorate_tuning="
+if [%1]==["backup"] set "_quorate_tuning="
+if not [%1]==[] goto nextWord
+:tuned
 
 rem Versions before 17 do not know this option.
 "%_quorate_java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1

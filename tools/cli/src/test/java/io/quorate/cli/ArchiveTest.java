@@ -108,6 +108,29 @@ class ArchiveTest {
     }
 
     @Test
+    void onlyCommandsThatMoveMuchDataGetTheOptimizingCompiler() throws IOException, InterruptedException {
+        for (String words :
+                List.of("admin --tls certs backup file", "--debug admin backup", "restore", "recover", "log verify")) {
+            assertThat(flagsOf(words)).as(words).contains("UseSerialGC").doesNotContain("TieredStopAtLevel");
+        }
+        for (String words : List.of("admin status", "lock backup -- restore", "locks")) {
+            assertThat(flagsOf(words)).as(words).contains("TieredStopAtLevel=1");
+        }
+    }
+
+    private String flagsOf(String words) throws IOException, InterruptedException {
+        return run(
+                        Map.of(
+                                "JAVA_HOME",
+                                System.getProperty("java.home"),
+                                "JAVA_OPTS",
+                                "-XX:+PrintCommandLineFlags -version"),
+                        Stream.concat(Stream.of(program.toString()), Stream.of(words.split(" ")))
+                                .toArray(String[]::new))
+                .output();
+    }
+
+    @Test
     void itContainsNoToolsOfDevelopers() throws IOException {
         Path home = program.toRealPath().getParent().getParent();
         assertThat(names(home)).containsExactlyInAnyOrder("LICENSE", "NOTICE", "bin", "lib", "licenses");
