@@ -7,6 +7,7 @@ RUN mvn -B -ntp -Pquick -Dmaven.test.skip -pl examples -am package
 
 FROM eclipse-temurin:17-jre
 COPY --from=build /src/examples/target/image /opt/quorate
+RUN /opt/quorate/bin/archive-classes
 # A new volume of Docker gets the owner of this directory.
 RUN install -d -o 1000 -g 1000 /data
 ENV PATH=/opt/quorate/bin:$PATH

@@ -7,6 +7,7 @@
   <includeBaseDirectory>false</includeBaseDirectory>
   <files>
     <file><source>container/quorate</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>lf</lineEnding></file>
+    <file><source>container/archive-classes</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>lf</lineEnding></file>
     <file><source>container/dns.security</source><fileMode>0644</fileMode></file>
     <file><source>../LICENSE</source><fileMode>0644</fileMode></file>
   </files>

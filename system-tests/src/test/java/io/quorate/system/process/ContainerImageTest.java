@@ -65,6 +65,35 @@ class ContainerImageTest {
     }
 
     @Test
+    void theClassDataArchiveIsUsedIfItFitsAndIgnoredInSilenceOtherwise() throws IOException {
+        Linux.assume("the shell of the image");
+        Path script = Containers.fileOfImage(Containers.dockerfile("^RUN (\\S+/archive-classes)$"));
+        shell("cp -R '" + script.getParent().getParent() + "' image && image/bin/archive-classes");
+
+        assertSourceOfClasses("", "shared objects file");
+        assertSourceOfClasses("-XX:+UseZGC", "file:");
+        assertSourceOfClasses("-Xshare:on", "file:");
+        for (String change :
+                List.of("touch -t 202001010000 lib/*", "rm -f classes.jsa; cp LICENSE classes.jsa", "rm classes.jsa")) {
+            shell("cd image; " + change);
+            assertSourceOfClasses("", "file:");
+        }
+    }
+
+    private void assertSourceOfClasses(String options, String source) throws IOException {
+        assertThat(shell("JAVA_OPTS='-Xmx256m -Xlog:class+load:file=classes " + options
+                        + "' image/bin/quorate --version 2> errors"))
+                .matches("quorate \\S+\n");
+        assertThat(shell("grep 'io.quorate.cli.Main source' classes")).contains("source: " + source);
+    }
+
+    private String shell(String command) throws IOException {
+        Child.Result result = Child.command("sh", "-c", command).in(root).run();
+        assertThat(result.exitCode()).as("%s: %s", command, result.output()).isZero();
+        return result.output();
+    }
+
+    @Test
     void theComposeFileStartsAClusterThatKeepsItsData() throws IOException, InterruptedException {
         Linux.assume(Linux.LOOPBACK_NETWORK);
         try (Containers containers = new Containers(root)) {
