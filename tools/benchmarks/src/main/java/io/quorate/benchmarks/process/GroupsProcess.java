@@ -25,8 +25,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -58,12 +56,10 @@ public final class GroupsProcess {
         try {
             GroupsProcess process = new GroupsProcess(Path.of(args[1]));
             List<String> addresses = List.of(args).subList(4, args.length);
-            // On a busy machine, one starting thread would get ever less time beside the groups that run.
-            IntStream.rangeClosed(1, Integer.parseInt(args[3]))
-                    .mapToObj(group -> CompletableFuture.supplyAsync(
-                            () -> process.start(args[0], args[2], group, addresses), task -> new Thread(task).start()))
-                    .toList()
-                    .forEach(replica -> process.replicas.add(replica.join()));
+            // Concurrent starts would take the processor from the groups that run, and cause elections.
+            for (int group = 1; group <= Integer.parseInt(args[3]); group++) {
+                process.replicas.add(process.start(args[0], args[2], group, addresses));
+            }
             process.serve();
             System.exit(0);
         } catch (IOException | RuntimeException e) {

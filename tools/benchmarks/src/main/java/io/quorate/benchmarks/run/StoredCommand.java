@@ -77,7 +77,7 @@ final class StoredCommand implements Callable<Integer> {
 
     @Option(
             names = "--rate",
-            description = "Commands per second during restarts, the check and the join; 100 by default.",
+            description = "Commands per second during restarts, the check and the join, or 0 for none; 100 by default.",
             defaultValue = "100")
     private int rate;
 
@@ -98,7 +98,8 @@ final class StoredCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List.of(sizes, List.of(rounds, alone, rate, limit)).forEach(Mistakes::checkMeasurable);
+        List.of(sizes, List.of(rounds, alone, limit)).forEach(Mistakes::checkMeasurable);
+        UsageException.check(rate >= 0, "--rate must be 0 or more, not " + rate);
         Mistakes.checkSeconds(seconds);
         UsageException.check(
                 maxWarmUp >= 0 && maxWarmUp <= 3600, "--max-warmup must be from 0 to 3600, not " + maxWarmUp);

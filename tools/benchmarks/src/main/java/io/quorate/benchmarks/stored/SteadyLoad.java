@@ -34,8 +34,10 @@ final class SteadyLoad implements AutoCloseable {
     }
 
     SteadyLoad start() {
-        long period = Math.max(1, TimeUnit.SECONDS.toNanos(1) / settings.rate());
-        var unused = timer.scheduleAtFixedRate(this::propose, 0, period, TimeUnit.NANOSECONDS);
+        if (settings.rate() > 0) {
+            long period = Math.max(1, TimeUnit.SECONDS.toNanos(1) / settings.rate());
+            var unused = timer.scheduleAtFixedRate(this::propose, 0, period, TimeUnit.NANOSECONDS);
+        }
         return this;
     }
 
@@ -71,7 +73,7 @@ final class SteadyLoad implements AutoCloseable {
                 || !ended.tryAcquire(proposed, PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             throw new IOException("commands have no outcome long after their deadline: " + client.health());
         }
-        return describe();
+        return proposed == 0 ? "without load" : describe();
     }
 
     private synchronized String describe() {

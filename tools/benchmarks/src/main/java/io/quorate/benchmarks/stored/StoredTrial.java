@@ -125,7 +125,10 @@ public final class StoredTrial implements AutoCloseable {
             case CHECK -> underLoad(load -> check());
             case JOIN -> {
                 cutLogs();
-                yield underLoad(load -> join());
+                yield underLoad(load -> join())
+                        + text(
+                                "; a synced copy of a file of this size takes %.1f s",
+                                FileCopy.seconds(cluster.newcomer().directory(), settings.megabytes()));
             }
         };
     }

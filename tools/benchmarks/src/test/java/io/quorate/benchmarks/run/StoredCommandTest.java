@@ -7,15 +7,17 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs each step of {@code bench stored} once, with a tiny database. */
 @Tag("process")
 @Tag("search")
 class StoredCommandTest {
-    @Test
-    void eachStepEndsWithAResult(@TempDir Path directory) {
+    @ParameterizedTest
+    @CsvSource({"100, commands failed", "0, without load"})
+    void eachStepEndsWithAResult(int rate, String load, @TempDir Path directory) {
         StringWriter out = new StringWriter();
         int exitCode = Main.commandLine(BenchCommand.class)
                 .setOut(new PrintWriter(out))
@@ -27,7 +29,7 @@ class StoredCommandTest {
                         "--rounds=1",
                         "--seconds=0.3",
                         "--alone=1000",
-                        "--rate=100",
+                        "--rate=" + rate,
                         "--limit=120",
                         "--directory=" + directory);
 
@@ -41,7 +43,9 @@ class StoredCommandTest {
                         "a killed node serves after",
                         "0 full snapshots",
                         "equal after",
-                        "a new member serves after")
+                        "a new member serves after",
+                        load,
+                        "a synced copy")
                 .containsPattern("exports: [1-9]");
         assertThat(directory).isEmptyDirectory();
     }
