@@ -10,6 +10,7 @@
 
   <modules>
     <module>counter</module>
+    <module>etcd</module>
     <module>kotlin</module>
     <module>metadata</module>
     <module>platforms</module>

@@ -45,6 +45,7 @@ class SuitesTest {
                 ".ci/install",
                 "quorate",
                 "tools/scripts/applications",
+                "tools/scripts/etcd",
                 "tools/scripts/first-use",
                 "tools/scripts/newer-jdk",
                 "tools/scripts/windows",
