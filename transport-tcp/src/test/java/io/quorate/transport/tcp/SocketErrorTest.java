@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.quorate.spi.Hello;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.IOException;
@@ -39,8 +40,10 @@ final class SocketErrorTest extends TcpCase {
         Lines lines = new Lines();
         lines.start();
         logger.addAppender(lines);
-        TransportNode node = new TransportNode(
-                RawSocket.hello("orders", "n1", 1), new TcpTransport(new Settings().build(), sockets), PATIENCE);
+        Hello plain = RawSocket.hello("orders", "n1", 1);
+        String address = FreePorts.address();
+        Hello hello = new Hello("orders", plain.node(), plain.incarnation(), plain.start(), address, plain.protocols());
+        TransportNode node = new TransportNode(hello, new TcpTransport(new Settings().build(), sockets), PATIENCE);
         try {
             String nobody = FreePorts.address();
             node.start().transport().dial(Map.of(N2, nobody));
