@@ -13,16 +13,14 @@ set "_quorate_tuning=-XX:TieredStopAtLevel=1"
 if "%~1"=="--debug" shift
 if "%~1"=="serve" set "_quorate_tuning=-XX:+ExitOnOutOfMemoryError"
 
-rem Only the optimizing compiler uses the processor's instructions for TLS and checksums.
-if "%~1"=="restore" set "_quorate_tuning="
-if "%~1"=="recover" set "_quorate_tuning="
-if "%~1"=="log" set "_quorate_tuning="
-if not "%~1"=="admin" goto tuned
+rem The optimizing compiler uses the processor's instructions for TLS, and decodes a long log faster. Plain copying gains nothing.
+if not "%~1"=="admin" if not "%~1"=="log" goto tuned
 :nextWord
 shift
 rem Brackets keep the quotes within an argument balanced.
 if [%1]==[backup] set "_quorate_tuning="
 if [%1]==["backup"] set "_quorate_tuning="
+if [%1]==[entries] set "_quorate_tuning="
 if not [%1]==[] goto nextWord
 :tuned
 

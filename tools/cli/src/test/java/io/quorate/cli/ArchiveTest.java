@@ -108,12 +108,11 @@ class ArchiveTest {
     }
 
     @Test
-    void onlyCommandsThatMoveMuchDataGetTheOptimizingCompiler() throws IOException, InterruptedException {
-        for (String words :
-                List.of("admin --tls certs backup file", "--debug admin backup", "restore", "recover", "log verify")) {
+    void onlyBackupsAndLogSearchesGetTheOptimizingCompiler() throws IOException, InterruptedException {
+        for (String words : List.of("admin --tls certs backup file", "--debug admin backup", "log entries n1")) {
             assertThat(flagsOf(words)).as(words).contains("UseSerialGC").doesNotContain("TieredStopAtLevel");
         }
-        for (String words : List.of("admin status", "lock backup -- restore", "locks")) {
+        for (String words : List.of("admin status", "lock backup -- entries", "restore", "log verify")) {
             assertThat(flagsOf(words)).as(words).contains("TieredStopAtLevel=1");
         }
     }
