@@ -13,6 +13,9 @@ import java.lang.annotation.Target;
  * stored fields, and must build exactly what the commands would have built, including the order of collections. If it throws
  * after a load, the replica applies and answers nothing until its next start.
  *
+ * <p>If the state has a Kotlin delegate or a captured collection, the method may also run on a temporary copy, to check that it rebuilds
+ * that data.
+ *
  * @since 0.2.0
  */
 @Retention(RetentionPolicy.RUNTIME)

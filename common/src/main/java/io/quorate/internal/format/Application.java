@@ -142,19 +142,17 @@ public final class Application<S> {
         hooks.run(state);
         generated.ifPresent(fields -> {
             hooks.warnOfIgnoredMarks(state.getClass(), fields.formats().used(), problems);
-            survey = Optional.of(new StateSurvey(fields, state, !hooks.isEmpty(), this::reloaded));
+            survey = Optional.of(new StateSurvey(fields, state, hooks, this::reloaded));
         });
         parts.values().forEach(Application::prepare);
     }
 
-    /** Returns what a snapshot of the application's own state would restore. */
+    /** Returns what a snapshot of the application's own state would restore, before any hook has run. */
     private S reloaded() {
         try {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             snapshots.orElseThrow().save(state, bytes);
-            S copy = snapshots.orElseThrow().load(new ByteArrayInputStream(bytes.toByteArray()));
-            hooks.run(copy);
-            return copy;
+            return snapshots.orElseThrow().load(new ByteArrayInputStream(bytes.toByteArray()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

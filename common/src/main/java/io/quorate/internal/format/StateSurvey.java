@@ -45,12 +45,12 @@ final class StateSurvey {
      * Creates a survey that examines no command yet.
      *
      * @param state the empty state, after its hooks
-     * @param reloaded returns what a snapshot of the present state would restore
+     * @param reloaded returns what a snapshot of the present state would restore, before its hooks
      */
-    StateSurvey(StateFields fields, Object state, boolean hasHooks, Supplier<?> reloaded) {
+    StateSurvey(StateFields fields, Object state, LoadHooks hooks, Supplier<?> reloaded) {
         this.fields = fields;
         this.reloaded = reloaded;
-        guarded(() -> synthetic = SyntheticField.of(state, fields.empty(), hasHooks));
+        guarded(() -> synthetic = SyntheticField.of(state, fields.empty(), hooks));
     }
 
     /** Reports each mistake once, beginning with those that the empty state shows. */

@@ -21,24 +21,28 @@ final class SyntheticField {
     }
 
     private final Field field;
+    private final LoadHooks hooks;
     private final boolean isCollection;
     private final boolean isFromOutside;
     private final int initialContent;
+    private final int contentBeforeHooks;
     private Fate fate = Fate.UNKNOWN;
 
-    private SyntheticField(Field field, Object state, Object otherState, boolean mayBeDerived) {
+    private SyntheticField(Field field, Object state, Object otherState, LoadHooks hooks, boolean mayBeDerived) {
         Object value = Reflection.get(field, state);
         this.field = field;
+        this.hooks = hooks;
         this.isCollection = isCollection(value);
         this.isFromOutside = value == Reflection.get(field, otherState);
         this.initialContent = content(state);
+        this.contentBeforeHooks = content(otherState);
         if (isDelegate(field) && !mayBeDerived && !isFromOutside && Kotlin.isEmptyAndMutable(value)) {
             fate = Fate.LOST;
         }
     }
 
-    /** Finds the fields that may hold data, given two empty states. Those that coverage tools add are not among them. */
-    static List<SyntheticField> of(Object state, Object otherState, boolean hasHooks) {
+    /** Finds the fields that may hold data, given an empty state after its hooks, and one before them. Those that coverage tools add are not among them. */
+    static List<SyntheticField> of(Object state, Object otherState, LoadHooks hooks) {
         List<Field> fields = Reflection.lineage(state.getClass()).stream()
                 .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()) && Reflection.tryOpen(field))
@@ -48,12 +52,12 @@ final class SyntheticField {
                 .map(field -> Reflection.get(field, state))
                 .toList();
         // The views of a sorted set have the class of an ordinary one.
-        boolean mayBeDerived = hasHooks || declared.stream().anyMatch(SortedSet.class::isInstance);
+        boolean mayBeDerived = !hooks.isEmpty() || declared.stream().anyMatch(SortedSet.class::isInstance);
         return fields.stream()
                 .filter(field -> field.isSynthetic() && !Modifier.isTransient(field.getModifiers()))
                 .filter(field -> declared.stream().noneMatch(value -> value == Reflection.get(field, state)))
                 .filter(field -> mayHoldData(field, Reflection.get(field, state)))
-                .map(field -> new SyntheticField(field, state, otherState, mayBeDerived))
+                .map(field -> new SyntheticField(field, state, otherState, hooks, mayBeDerived))
                 .toList();
     }
 
@@ -71,9 +75,11 @@ final class SyntheticField {
     }
 
     private int content(Object state) {
-        Object value = Reflection.get(field, state);
-        return 31 * new Footprint(value).hash()
-                + (isCollection ? Groups.items(value).size() : 0);
+        return 31 * new Footprint(Reflection.get(field, state)).hash() + size(state);
+    }
+
+    private int size(Object state) {
+        return isCollection ? Groups.items(Reflection.get(field, state)).size() : 0;
     }
 
     /** Learns from a state that was just loaded. */
@@ -86,7 +92,7 @@ final class SyntheticField {
     /**
      * True if snapshots lose the field's data.
      *
-     * @param reloaded passes the state through a snapshot. It is called once, when the field first changes
+     * @param reloaded passes the state through a snapshot, without its hooks. It is called once, when the field first changes
      */
     boolean isLost(Object state, Supplier<?> reloaded) {
         if (fate == Fate.UNKNOWN && content(state) != initialContent) {
@@ -96,6 +102,11 @@ final class SyntheticField {
     }
 
     private boolean isRestored(Object state, Object copy) {
+        // Only a view changes in a load. Its items need not look the same as before, because they may have caches.
+        if (content(copy) != contentBeforeHooks && size(copy) == size(state)) {
+            return true;
+        }
+        hooks.run(copy);
         return isCollection
                 ? content(copy) == content(state)
                         || Reflection.get(field, state).equals(Reflection.get(field, copy))

@@ -1,0 +1,124 @@
+package io.quorate.system.states;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.api.AfterLoad;
+import io.quorate.api.Command;
+import io.quorate.api.Context;
+import io.quorate.api.StateMachine;
+import io.quorate.testkit.TestCluster;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** A state captures a view of a stored map, as Kotlin's {@code by map.values} does. The map's values have a cache, as in protobuf. */
+class CapturedViewsTest {
+    static final class Title {
+        private final String text;
+        private String cachedEncoding;
+
+        Title(String text) {
+            this.text = text;
+        }
+
+        String encode() {
+            cachedEncoding = cachedEncoding == null ? text.strip() : cachedEncoding;
+            return cachedEncoding;
+        }
+    }
+
+    abstract static class Shelf {
+        final TreeMap<String, Title> byKey;
+
+        Shelf(TreeMap<String, Title> byKey) {
+            this.byKey = byKey;
+        }
+
+        void put(String text) {
+            byKey.put(text, new Title(text));
+        }
+
+        abstract Collection<Title> titles();
+    }
+
+    record Put(String text) implements Command<Shelf, Void> {
+        @Override
+        public Void apply(Shelf shelf, Context context) {
+            shelf.put(text);
+            return null;
+        }
+    }
+
+    @Test
+    void aViewSurvivesASnapshot() {
+        assertSurvives(() -> {
+            TreeMap<String, Title> map = new TreeMap<>();
+            Collection<Title> view = map.values();
+            return new Shelf(map) {
+                @Override
+                Collection<Title> titles() {
+                    return view;
+                }
+            };
+        });
+    }
+
+    @Test
+    void aViewBesideAHookSurvivesASnapshot() {
+        assertSurvives(() -> {
+            TreeMap<String, Title> map = new TreeMap<>();
+            Collection<Title> view = map.values();
+            return new Shelf(map) {
+                @AfterLoad
+                void unrelated() {}
+
+                @Override
+                Collection<Title> titles() {
+                    return view;
+                }
+            };
+        });
+    }
+
+    @Test
+    void aListOfItsOwnIsNoViewEvenIfItKeepsItsSize() {
+        TestCluster<Shelf> cluster = withOneTitle(() -> {
+            List<Title> latest = new ArrayList<>(List.of(new Title("")));
+            return new Shelf(new TreeMap<>()) {
+                @Override
+                void put(String text) {
+                    latest.set(0, new Title(text));
+                }
+
+                @Override
+                Collection<Title> titles() {
+                    return latest;
+                }
+            };
+        });
+
+        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$latest");
+    }
+
+    private static void assertSurvives(Supplier<Shelf> empty) {
+        TestCluster<Shelf> cluster = withOneTitle(empty);
+
+        cluster.restartFromSnapshot("n1");
+
+        var titles = cluster.replica("n1").read(shelf -> List.copyOf(shelf.titles()));
+        assertThat(titles.join().orThrow()).map(Title::encode).containsExactly("Emma");
+    }
+
+    private static TestCluster<Shelf> withOneTitle(Supplier<Shelf> empty) {
+        var machine = StateMachine.of(empty)
+                .command(1, Put.class)
+                .value(2, Title.class, String.class, Title::encode, Title::new);
+        TestCluster<Shelf> cluster = TestCluster.of(1, machine);
+        cluster.replica("n1").propose(new Put("Emma")).join().orThrow();
+        return cluster;
+    }
+}
