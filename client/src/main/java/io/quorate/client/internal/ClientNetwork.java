@@ -8,6 +8,11 @@ public interface ClientNetwork {
     /** Begins to connect. {@link ClientCore#opened} or {@link ClientCore#failed} follows within the link's patience. */
     void dial(NodeLink link);
 
+    /** True if each dial or knock must wait for the one before it. */
+    default boolean dialsInTurn() {
+        return false;
+    }
+
     /** Opens a second connection, and ends it at once. {@link ClientCore#knocked} follows. */
     void knock(NodeLink link);
 

@@ -90,6 +90,11 @@ public final class DialerNetwork implements ClientNetwork {
     }
 
     @Override
+    public boolean dialsInTurn() {
+        return !dialsInParallel;
+    }
+
+    @Override
     public void wake(NodeLink link) {
         if (!lanes.isReader() && line.isDuplex) {
             lanes.writer().execute(line::sendAll);

@@ -8,10 +8,8 @@ import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Descent;
 import io.quorate.internal.messages.RemoteAnswer.Service;
-import io.quorate.internal.messages.RemoteCodec;
 import io.quorate.spi.support.Randomness;
 import io.quorate.spi.support.Ticks;
-import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -101,14 +99,7 @@ class SuccessionTest {
         }
 
         private void send(NodeLink link, RemoteAnswer answer) {
-            byte[] bytes = RemoteCodec.ANSWERS.encode(answer);
-            ByteBuffer frame = ByteBuffer.allocate(1 + Integer.BYTES + bytes.length);
-            core.received(
-                    link,
-                    frame.put(RemoteCodec.MESSAGES)
-                            .putInt(bytes.length)
-                            .put(bytes)
-                            .flip());
+            core.received(link, AnswerFrames.of(answer));
         }
     }
 
