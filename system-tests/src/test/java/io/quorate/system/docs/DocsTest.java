@@ -79,10 +79,12 @@ class DocsTest {
                     .sorted()
                     .forEach(documents::add);
         }
-        Repository.MODULES.stream()
-                .map(module -> module.resolve("README.md"))
-                .filter(Files::exists)
-                .forEach(documents::add);
+        try (Stream<Path> applications = Files.list(Repository.APPLICATIONS)) {
+            Stream.concat(Repository.MODULES.stream(), applications.sorted())
+                    .map(module -> module.resolve("README.md"))
+                    .filter(Files::exists)
+                    .forEach(documents::add);
+        }
         assertThat(documents).contains(ROOT.resolve("README.md"));
         return documents;
     }
@@ -228,6 +230,7 @@ class DocsTest {
     private static Map<String, List<String>> sources() {
         List<Path> files = new ArrayList<>(Repository.javaFiles("src"));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("src")));
+        files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("etcd/src")));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("metadata/src")));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("spring-boot-4/src")));
         files.addAll(Repository.javaFilesIn(Repository.APPLICATIONS.resolve("tutorial/src")));
