@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 
 /**
  * The size of an object with everything that it refers to, and a hash of its content. It stops at a size limit,
@@ -39,10 +40,17 @@ final class Footprint {
     };
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>(4));
+    private final UnaryOperator<Object> standIn;
     private int size;
     private int hash;
 
     Footprint(Object value) {
+        this(value, UnaryOperator.identity());
+    }
+
+    /** Reads {@code standIn}'s result in place of each object. */
+    Footprint(Object value, UnaryOperator<Object> standIn) {
+        this.standIn = standIn;
         add(value);
     }
 
@@ -63,7 +71,8 @@ final class Footprint {
         return type.getName().startsWith("java.");
     }
 
-    private void add(Object value) {
+    private void add(Object original) {
+        Object value = standIn.apply(original);
         size += 1 + length(value) / ELEMENTS_PER_UNIT;
         hash *= 31;
         if (value == null || !isComplete()) {

@@ -50,7 +50,7 @@ final class StateSurvey {
     StateSurvey(StateFields fields, Object state, LoadHooks hooks, Supplier<?> reloaded) {
         this.fields = fields;
         this.reloaded = reloaded;
-        guarded(() -> synthetic = SyntheticField.of(state, fields.empty(), hooks));
+        guarded(() -> synthetic = SyntheticField.of(state, fields, hooks));
     }
 
     /** Reports each mistake once, beginning with those that the empty state shows. */

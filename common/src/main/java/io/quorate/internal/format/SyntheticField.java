@@ -22,27 +22,29 @@ final class SyntheticField {
 
     private final Field field;
     private final LoadHooks hooks;
+    private final Formats formats;
     private final boolean isCollection;
     private final boolean isFromOutside;
     private final int initialContent;
     private final int contentBeforeHooks;
     private Fate fate = Fate.UNKNOWN;
 
-    private SyntheticField(Field field, Object state, Object otherState, LoadHooks hooks, boolean mayBeDerived) {
+    private SyntheticField(Field field, Object state, StateFields stored, LoadHooks hooks, boolean mayBeDerived) {
         Object value = Reflection.get(field, state);
         this.field = field;
         this.hooks = hooks;
+        this.formats = stored.formats();
         this.isCollection = isCollection(value);
-        this.isFromOutside = value == Reflection.get(field, otherState);
+        this.isFromOutside = value == Reflection.get(field, stored.empty());
         this.initialContent = content(state);
-        this.contentBeforeHooks = content(otherState);
+        this.contentBeforeHooks = content(stored.empty());
         if (isDelegate(field) && !mayBeDerived && !isFromOutside && Kotlin.isEmptyAndMutable(value)) {
             fate = Fate.LOST;
         }
     }
 
-    /** Finds the fields that may hold data, given an empty state after its hooks, and one before them. Those that coverage tools add are not among them. */
-    static List<SyntheticField> of(Object state, Object otherState, LoadHooks hooks) {
+    /** Finds the fields that may hold data, given an empty state after its hooks. Those that coverage tools add are not among them. */
+    static List<SyntheticField> of(Object state, StateFields stored, LoadHooks hooks) {
         List<Field> fields = Reflection.lineage(state.getClass()).stream()
                 .flatMap(type -> Arrays.stream(type.getDeclaredFields()))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()) && Reflection.tryOpen(field))
@@ -57,7 +59,7 @@ final class SyntheticField {
                 .filter(field -> field.isSynthetic() && !Modifier.isTransient(field.getModifiers()))
                 .filter(field -> declared.stream().noneMatch(value -> value == Reflection.get(field, state)))
                 .filter(field -> mayHoldData(field, Reflection.get(field, state)))
-                .map(field -> new SyntheticField(field, state, otherState, hooks, mayBeDerived))
+                .map(field -> new SyntheticField(field, state, stored, hooks, mayBeDerived))
                 .toList();
     }
 
@@ -107,10 +109,17 @@ final class SyntheticField {
             return true;
         }
         hooks.run(copy);
-        return isCollection
-                ? content(copy) == content(state)
-                        || Reflection.get(field, state).equals(Reflection.get(field, copy))
-                : content(copy) != initialContent;
+        return isCollection ? hasSameItems(state, copy) : content(copy) != initialContent;
+    }
+
+    private boolean hasSameItems(Object state, Object copy) {
+        return content(copy) == content(state)
+                || Reflection.get(field, state).equals(Reflection.get(field, copy))
+                || (size(copy) == size(state) && storedContent(copy) == storedContent(state));
+    }
+
+    private int storedContent(Object state) {
+        return new Footprint(Reflection.get(field, state), formats::withoutCaches).hash();
     }
 
     /** True if the field is a collection of the state that has changed. Other objects may be mere caches or statistics. */

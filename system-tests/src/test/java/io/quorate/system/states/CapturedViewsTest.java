@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** A state captures a view of a stored map, as Kotlin's {@code by map.values} does. The map's values have a cache, as in protobuf. */
@@ -102,6 +103,39 @@ class CapturedViewsTest {
         });
 
         assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$latest");
+    }
+
+    @Test
+    void aListThatAHookRebuildsSurvivesASnapshot() {
+        assertSurvives(() -> rebuiltWith(title -> title));
+    }
+
+    @Test
+    void aHookThatRebuildsOtherValuesIsNotTrusted() {
+        TestCluster<Shelf> cluster = withOneTitle(() -> rebuiltWith(title -> new Title("untitled")));
+
+        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$listed");
+    }
+
+    private static Shelf rebuiltWith(UnaryOperator<Title> rebuilding) {
+        List<Title> listed = new ArrayList<>();
+        return new Shelf(new TreeMap<>()) {
+            @AfterLoad
+            void rebuild() {
+                byKey.values().stream().map(rebuilding).forEach(listed::add);
+            }
+
+            @Override
+            void put(String text) {
+                super.put(text);
+                listed.add(byKey.get(text));
+            }
+
+            @Override
+            Collection<Title> titles() {
+                return listed;
+            }
+        };
     }
 
     private static void assertSurvives(Supplier<Shelf> empty) {
