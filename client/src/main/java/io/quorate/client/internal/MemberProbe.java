@@ -24,8 +24,13 @@ final class MemberProbe {
 
     /** Advances time by one tick while a node serves. */
     void tick(NodeLink present, long servedTicks) {
-        if (servedTicks == DELAY_TICKS && knock == null && network.dialsInTurn() && choice.isDoubtful(present.member)) {
-            knock = new NodeLink(present.member, choice.patience());
+        if (servedTicks != DELAY_TICKS || knock != null || !network.dialsInTurn()) {
+            return;
+        }
+        // A dialer need not tell which member it has reached.
+        String member = present.member.isEmpty() ? choice.another().orElse("") : present.member;
+        if (choice.isDoubtful(member)) {
+            knock = new NodeLink(member, choice.patience());
             network.knock(knock);
         }
     }

@@ -24,6 +24,7 @@ class MemberProbeTest {
     private final List<String> probes = new ArrayList<>();
     private boolean reachesMembers = true;
     private boolean dialsInTurn = true;
+    private String introduction = "a:1";
     private ClientCore core;
 
     @Test
@@ -33,6 +34,16 @@ class MemberProbeTest {
         breakConnection();
 
         assertThat(dials).hasSize(2).last().isIn("b:1", "c:1");
+    }
+
+    @Test
+    void aClientWhoseDialerOmitsTheIntroductionProbesAnyMember() {
+        introduction = "";
+        start(ALIAS);
+
+        breakConnection();
+
+        assertThat(dials).hasSize(2).last().isIn(MEMBERS);
     }
 
     @Test
@@ -90,7 +101,7 @@ class MemberProbeTest {
         public void dial(NodeLink link) {
             dials.add(link.address());
             events.add(() -> {
-                core.opened(link, link.address().equals(ALIAS) ? "a:1" : link.address());
+                core.opened(link, link.address().equals(ALIAS) ? introduction : link.address());
                 core.received(link, AnswerFrames.of(new RemoteAnswer.Welcome(1, "production", true, "")));
                 stand(link);
             });
