@@ -72,7 +72,7 @@ final class Footprint {
     }
 
     private void add(Object original) {
-        Object value = standIn.apply(original);
+        Object value = isComplete() ? standIn.apply(original) : original;
         size += 1 + length(value) / ELEMENTS_PER_UNIT;
         hash *= 31;
         if (value == null || !isComplete()) {

@@ -77,7 +77,7 @@ final class SyntheticField {
     }
 
     private int content(Object state) {
-        return 31 * new Footprint(Reflection.get(field, state)).hash() + size(state);
+        return 31 * new Footprint(Reflection.get(field, state), formats::withoutCaches).hash() + size(state);
     }
 
     private int size(Object state) {
@@ -109,17 +109,10 @@ final class SyntheticField {
             return true;
         }
         hooks.run(copy);
-        return isCollection ? hasSameItems(state, copy) : content(copy) != initialContent;
-    }
-
-    private boolean hasSameItems(Object state, Object copy) {
-        return content(copy) == content(state)
-                || Reflection.get(field, state).equals(Reflection.get(field, copy))
-                || (size(copy) == size(state) && storedContent(copy) == storedContent(state));
-    }
-
-    private int storedContent(Object state) {
-        return new Footprint(Reflection.get(field, state), formats::withoutCaches).hash();
+        return isCollection
+                ? content(copy) == content(state)
+                        || Reflection.get(field, state).equals(Reflection.get(field, copy))
+                : content(copy) != initialContent;
     }
 
     /** True if the field is a collection of the state that has changed. Other objects may be mere caches or statistics. */

@@ -117,6 +117,38 @@ class CapturedViewsTest {
         assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$listed");
     }
 
+    @Test
+    void aFilledCacheDoesNotHideALaterLoss() {
+        TestCluster<Shelf> cluster = withOneTitle(() -> {
+            List<Title> known = new ArrayList<>(List.of(new Title("Emma")));
+            return new Shelf(new TreeMap<>()) {
+                @Override
+                void put(String text) {
+                    if (known.stream().map(Title::encode).noneMatch(text::equals)) {
+                        known.add(new Title(text));
+                    }
+                }
+
+                @Override
+                Collection<Title> titles() {
+                    return known;
+                }
+            };
+        });
+        cluster.replica("n1").snapshot().join();
+
+        cluster.replica("n1").propose(new Put("Persuasion")).join().orThrow();
+
+        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$known");
+    }
+
+    @Test
+    void aMappingThatThrowsDoesNotHideTheAdvice() {
+        TestCluster<Shelf> cluster = withOneTitle(() -> rebuiltWith(title -> new Title(null)));
+
+        assertThatThrownBy(() -> cluster.replica("n1").snapshot().join()).hasMessageContaining("val$listed");
+    }
+
     private static Shelf rebuiltWith(UnaryOperator<Title> rebuilding) {
         List<Title> listed = new ArrayList<>();
         return new Shelf(new TreeMap<>()) {
