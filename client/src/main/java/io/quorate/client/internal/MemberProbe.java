@@ -4,8 +4,8 @@ import io.quorate.spi.support.Ticks;
 
 /**
  * Finds out if a client that has entered through an alias can also reach the members' own addresses. It knocks once at the member that
- * serves it. Only a network that {@linkplain ClientNetwork#dialsInTurn dials in turn} needs to know this in advance: during a failover, it
- * cannot tell a distant member from a firewall without holding up its return to the alias.
+ * serves it, or at any member if the dialer does not name that one. Only a network that {@linkplain ClientNetwork#dialsInTurn dials in turn}
+ * needs to know this in advance: during a failover, it cannot tell a distant member from a firewall without holding up its return to the alias.
  */
 final class MemberProbe {
     /** Spares short-lived clients the second connection. */
@@ -27,8 +27,7 @@ final class MemberProbe {
         if (servedTicks != DELAY_TICKS || knock != null || !network.dialsInTurn()) {
             return;
         }
-        // A dialer need not tell which member it has reached.
-        String member = present.member.isEmpty() ? choice.another().orElse("") : present.member;
+        String member = present.member.isEmpty() ? choice.anyMember().orElse("") : present.member;
         if (choice.isDoubtful(member)) {
             knock = new NodeLink(member, choice.patience());
             network.knock(knock);

@@ -14,7 +14,7 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The client's only address leads to member {@code a}. All members are too distant to answer a brief knock. */
+/** The client's alias leads to member {@code a}. All members are too distant to answer a brief knock. */
 class MemberProbeTest {
     private static final String ALIAS = "alias:1";
     private static final List<String> MEMBERS = List.of("a:1", "b:1", "c:1");
@@ -47,6 +47,14 @@ class MemberProbeTest {
     }
 
     @Test
+    void aSecondAliasIsNotProbedInPlaceOfAMember() {
+        introduction = "";
+        start(ALIAS, "alias:2");
+
+        assertThat(probes).singleElement().isIn(MEMBERS);
+    }
+
+    @Test
     void behindALoadBalancerTheClientProbesOnceAndDialsNoMember() {
         reachesMembers = false;
         start(ALIAS);
@@ -73,13 +81,13 @@ class MemberProbeTest {
         assertThat(probes).isEmpty();
     }
 
-    private void start(String seed) {
-        var setup =
-                new ClientCore.Setup(List.of(seed), Ticks.ofMillis(5_000), new Randomness(1), events::add, events::add);
+    private void start(String... seeds) {
+        var setup = new ClientCore.Setup(
+                List.of(seeds), Ticks.ofMillis(5_000), new Randomness(1), events::add, events::add);
         core = new ClientCore(RequestFormats.of(StateMachine.of(Object::new)), setup, new Network());
         core.start();
         run(60_000);
-        assertThat(core.contact.serving().address()).isEqualTo(seed);
+        assertThat(core.contact.serving().address()).isIn(List.of(seeds));
     }
 
     private void breakConnection() {
@@ -101,7 +109,7 @@ class MemberProbeTest {
         public void dial(NodeLink link) {
             dials.add(link.address());
             events.add(() -> {
-                core.opened(link, link.address().equals(ALIAS) ? introduction : link.address());
+                core.opened(link, MEMBERS.contains(link.address()) ? link.address() : introduction);
                 core.received(link, AnswerFrames.of(new RemoteAnswer.Welcome(1, "production", true, "")));
                 stand(link);
             });
