@@ -27,13 +27,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * Checks the costs of a command in a real cluster of three: syncs, allocated bytes and buffered bytes. Times do not
  * matter here. Each bound is a little above the measured value in the comment beside it. If you reduce a cost, lower
- * its bound.
+ * its bound. Below about 25 single commands per second, a measurement has too few commands for the bound on syncs.
  */
 @Tag("slow")
 class CostsTest {
     private static final long LIVE_BYTES = 64L << 20;
     private static final int WINDOW = 64;
     private static final int SENT_COMMANDS = 20_000;
+    /** The bytes that the loops of all replicas may allocate in a tick, with or without commands. */
+    private static final int TICK_BYTES = 20_000;
 
     private String threadName;
 
@@ -59,27 +61,31 @@ class CostsTest {
         assertThat(measured.get(1).figure(Measurement.SYNCS)).isLessThan(1000);
         assertThat(measured.get(2).figure(Measurement.SYNCS)).isLessThan(50);
         checkASingleCommand(measured.get(0));
-        // Measured for all three replicas together: loop 670 to 705 (with the 480 bytes of the entry itself), writer 38
+        // Measured for all three replicas together: loop 550 to 705 (with the 480 bytes of the entry itself), writer 38
         // to 46, applier 105: one small object for each command. The loop also does the transport's work. Late
         // compilation only increases these values.
-        assertThat(least(measured, "allocated_loop_per_op")).isLessThan(900);
-        assertThat(least(measured, "allocated_writer_per_op")).isLessThan(90);
-        assertThat(least(measured, "allocated_applier_per_op")).isLessThan(180);
+        assertThat(least(measured, "allocated_loop_per_op", TICK_BYTES)).isLessThan(800);
+        assertThat(least(measured, "allocated_writer_per_op", 0)).isLessThan(90);
+        assertThat(least(measured, "allocated_applier_per_op", 0)).isLessThan(180);
     }
 
     /** Each bound has a part for the command, and a part for the ticks in its time. So it holds on slow disks, too. */
     private static void checkASingleCommand(Measurement single) {
-        double ticks = 1_000.0 / Ticks.MILLIS / single.figure(Measurement.OPS);
+        double ticks = ticksPerCommand(single);
         // Measured: 4.2 frames; 21 KB, because the compiler has hardly begun.
         assertThat(single.figure(Measurement.MESSAGES) / 1_000).isLessThan(4.2 + 4 * ticks);
-        assertThat(single.figure(Measurement.ALLOCATED)).isLessThan(24_000 + 20_000 * ticks);
+        assertThat(single.figure(Measurement.ALLOCATED)).isLessThan(24_000 + TICK_BYTES * ticks);
     }
 
-    /** Returns the lowest value of the measurements with the largest window. */
-    private static double least(List<Measurement> measured, String figure) {
+    private static double ticksPerCommand(Measurement measurement) {
+        return 1_000.0 / Ticks.MILLIS / measurement.figure(Measurement.OPS);
+    }
+
+    /** Returns the lowest value of the measurements with the largest window, without the part for the ticks. */
+    private static double least(List<Measurement> measured, String figure, int perTick) {
         return measured.stream()
                 .skip(2)
-                .mapToDouble(one -> one.figure(figure))
+                .mapToDouble(one -> one.figure(figure) - perTick * ticksPerCommand(one))
                 .min()
                 .orElseThrow();
     }
