@@ -26,9 +26,9 @@ import java.util.Objects;
  * }
  * </pre>
  *
- * <p>Each jar's {@code reference.conf} lists its settings and their defaults. The library reads only the given configuration: no
- * other file and no system property. For the default settings, use {@link #start(String, Map, Path, StateMachine)}. All methods
- * are thread-safe.
+ * <p>Each jar's {@code reference.conf} lists its settings and their defaults. Only the given configuration overrides them, not
+ * {@code application.conf} or system properties. For the default settings, use {@link #start(String, Map, Path, StateMachine)}.
+ * All methods are thread-safe.
  */
 public final class Quorate {
     private Quorate() {}

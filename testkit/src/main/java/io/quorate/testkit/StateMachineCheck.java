@@ -39,12 +39,13 @@ import java.util.function.Function;
  *
  * <p>With {@linkplain StateMachine#migration migrations}, all commands run after the last one. For each migration after version
  * 1, the older commands also run before it, and it then migrates their data. Reads run only in the newest version. An exception
- * fails the check, even with {@link StateMachine#failingAlone}. With migrations, the check misses the order of a map whose keys
- * contain enums.
+ * fails the check, even with {@link StateMachine#failingAlone}.
  *
  * <p>Each copy of a {@linkplain StateMachine#stored stored state} is a real store in a temporary directory. The check compares
- * {@linkplain io.quorate.api.Store#inspect their bytes}, so it cannot name the row that differs. Here too, it misses the order of
- * a map whose keys contain enums.
+ * {@linkplain io.quorate.api.Store#inspect their bytes}, so it cannot name the row that differs.
+ *
+ * <p>The check can miss the order of a map whose keys contain enums if the state is stored, has migrations or a custom snapshot
+ * format, or lacks a no-argument constructor.
  *
  * @param <S> the state's type
  */
@@ -80,9 +81,9 @@ public final class StateMachineCheck<S> {
 
     /**
      * Checks that extreme values cannot make a command throw. Such a command would stop or delay all replicas, so call this with
-     * the commands that remote clients may send. One value at a time is replaced, including within records and collections: by
-     * its type's limits, by zero and -1, or by an empty, long or unusual string. The changed command is applied twice in place of
-     * the original. The remaining commands and the timers follow.
+     * the commands that remote clients may send. One value at a time is replaced, including within records and each collection's
+     * first element: by its type's limits, by zero and -1, or by an empty, long or unusual string. The changed command is applied
+     * twice in place of the original. The remaining commands and the timers follow.
      *
      * <p>Values that a constructor refuses are skipped, and so is null where nodes refuse it from a client. A command whose work
      * grows with a number, without limit, may keep this method from returning.

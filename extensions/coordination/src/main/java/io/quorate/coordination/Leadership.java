@@ -10,9 +10,9 @@ import org.slf4j.LoggerFactory;
  * This node's candidacy for a role. While the node has the role, a thread runs the task. The role is unrelated to the consensus
  * protocol's leader. Thread-safe.
  *
- * <p>If the role's lease cannot be renewed, the thread is interrupted after 90 % of the lease. Another node gets the role after
- * 100 % at the earliest. A process that pauses, or a task that ignores the interrupt, may run longer, so the task's resources
- * must check the {@link Lease}'s fencing number.
+ * <p>If the role's 10-second lease cannot be renewed, the thread is interrupted a second before its expiry. No other node gets
+ * the role until the lease expires, unless the cluster loses history. A process that pauses, or a task that ignores the interrupt,
+ * may run longer, so the task's resources must check the {@link Lease}'s fencing number.
  */
 public final class Leadership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
@@ -178,8 +178,8 @@ public final class Leadership implements AutoCloseable {
     }
 
     /**
-     * Interrupts the task, and gives up the role once the task has finished. Waits up to 10 seconds for that, unless called by
-     * the task itself. Idempotent.
+     * Interrupts the task, and gives up the role once the task has finished. Waits up to 10 seconds for that. A call from the
+     * task itself neither interrupts nor waits. Idempotent.
      */
     @Override
     public void close() {

@@ -21,14 +21,15 @@ public interface Lease extends AutoCloseable {
     /**
      * Returns whether this node still holds the lease, by its own clock. The answer may be outdated before the caller uses it.
      *
-     * @return permanently false once 90 % of the lease has elapsed since the node sent its last confirmed renewal
+     * @return permanently false once 90 % of the lease has elapsed since the node sent its last confirmed renewal, the lease or
+     *     its coordination is closed, or this node notices lost history
      */
     boolean held();
 
     /**
-     * Returns a stage that signals the lease's loss, so that the application can stop its work. Another node gets the lock a
-     * tenth of the lease later at the earliest. The stage completes on a callback thread. A callback may block or close the
-     * {@link Coordination}: it delays this stage's other callbacks, but no other lease.
+     * Returns a stage that signals the lease's loss, so that the application can stop its work. Unless the cluster has lost
+     * history, no other node gets the lock for another tenth of the lease. The stage completes on a callback thread. A callback
+     * may block or close the {@link Coordination}: it delays this stage's other callbacks, but no other lease.
      *
      * @return a stage that completes when {@link #held} becomes false, unless the lease is closed first
      */

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * <p>The lock is not a {@link java.util.concurrent.locks.Lock}, because the cluster can revoke it; see {@link Lease}. It is not
  * reentrant: a second request from the same thread waits for the first.
  *
- * <p>If the cluster's leader fails, a holder may lose a short lease before the next leader is elected. Ten seconds are enough for
+ * <p>If the cluster's leader fails, a holder may lose a short lease before the next leader is elected. Ten seconds is enough with
  * the usual settings.
  */
 public final class LeaseLock {
@@ -37,9 +37,9 @@ public final class LeaseLock {
      * @param lease the time after which another node may get the lock if this one is silent; at least a second
      * @return the lease; the caller closes it
      * @throws InterruptedException if the thread is interrupted; it then leaves the queue
-     * @throws IllegalStateException if the replica or this object is closed, if the replica has halted, if the name does not fit
-     *     into a command, or if this node is not the leader and has {@code forwarding = false}; on a remote client, also if a
-     *     node refuses the request, for instance for a missing right
+     * @throws IllegalStateException if the replica or the coordination is closed, if the replica is halted, degraded or removed,
+     *     if the name does not fit into a command, or if this node is not the leader and has {@code forwarding = false}; on a
+     *     remote client, also if a node refuses the request, for instance for a missing right
      */
     public Lease acquire(Duration lease) throws InterruptedException {
         CompletableFuture<Lease> request = request(lease);
