@@ -64,7 +64,7 @@ public interface Change {
         public enum Step {
             /** Identifies the nodes, chooses the mechanism, and checks which nodes are reachable. */
             PLANNING,
-            /** The future voters are learners and fetch the entries that they lack. */
+            /** Future voters fetch missing data, new ones as learners, until enough of them can serve. */
             CATCHING_UP,
             /** The old and the new voters must both agree. */
             JOINT,
@@ -110,7 +110,7 @@ public interface Change {
         }
 
         /**
-         * This replica does not know the result, because it was closed or lost contact with the others.
+         * This replica does not know the result, for instance because it was closed or lost contact with the others.
          *
          * @param reason explains the cause and tells the operator where to look
          */

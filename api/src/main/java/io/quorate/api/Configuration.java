@@ -45,8 +45,8 @@ public record Configuration(
     /**
      * Sorts the members and checks the configuration.
      *
-     * @throws IllegalArgumentException if there is no voter, a node is listed twice, or two quorums may have no voter
-     *     in common
+     * @throws IllegalArgumentException if there is no voter, a node is listed twice, or the quorums do not
+     *     {@linkplain Quorums#fit fit}
      */
     public Configuration {
         Objects.requireNonNull(protocol, "protocol");

@@ -9,7 +9,7 @@ public enum Consistency {
     LINEARIZABLE,
     /**
      * The answer reflects the commands that this replica has applied so far. It may be arbitrarily old, because an
-     * isolated replica does not know that it is isolated. It costs nothing.
+     * isolated replica does not know that it is isolated. It needs no round trip.
      */
     LOCAL
 }

@@ -90,13 +90,13 @@ public enum Metric {
 
     /** Connected nodes. */
     CONNECTIONS(Kind.GAUGE, "quorate_connections", "Other nodes to which this node is connected"),
-    /** Whether each member reported recently. */
+    /** Whether each peer reported recently. */
     PEER_REACHABLE(
             Kind.GAUGE,
             "quorate_peer_reachable",
             "peer",
             "1 if the member has reported in the last 3 seconds, otherwise 0"),
-    /** Each member's unapplied decided entries. */
+    /** Each peer's unapplied decided entries. */
     PEER_LAG(
             Kind.GAUGE,
             "quorate_peer_lag_entries",

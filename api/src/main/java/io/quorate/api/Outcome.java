@@ -55,8 +55,8 @@ public sealed interface Outcome<R> {
      * or reads before their deadline, or the limit on waiting bytes, reads or callbacks is reached. Retry later, or send
      * fewer commands.
      *
-     * @param pendingBytes the bytes currently waiting. If reads or callbacks are refused, both components are a limit on
-     *     their number instead
+     * @param pendingBytes the bytes currently waiting. If reads or callbacks are refused, both components are counts
+     *     instead
      * @param limitBytes the configured limit. If the command would have waited too long, it equals {@code pendingBytes}
      * @param <R> the result type
      */

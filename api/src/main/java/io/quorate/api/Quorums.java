@@ -34,8 +34,8 @@ public record Quorums(int prepare, int accept) {
     }
 
     /**
-     * Returns whether these quorums are safe for a number of voters. Each quorum must be reachable, and any two must
-     * overlap.
+     * Returns whether these quorums are safe for a number of voters. Each quorum must be reachable, and every prepare
+     * quorum must overlap every accept quorum.
      *
      * @param voters number of voters
      * @return true if these quorums are safe

@@ -23,8 +23,8 @@ import java.util.function.Function;
  *   <li>otherwise once a result has waited for 3 s, and from then on until the callbacks have caught up.
  * </ul>
  *
- * <p>If too many callbacks are queued or blocked, new commands and reads are {@link Outcome.Overloaded}, and other futures
- * fail with an {@link IllegalStateException}.
+ * <p>If too many callbacks are queued or blocked, new commands and reads are {@link Outcome.Overloaded}, session commands
+ * are refused, and other futures fail with an {@link IllegalStateException}.
  *
  * <p>Each node starts its replica with {@code io.quorate.Quorate}, for instance from a configuration file:
  *
@@ -58,7 +58,8 @@ public interface Replica<S> extends Client<S> {
      * session is open or you cancel the future.
      *
      * @return the session, once its opening is decided. The future fails with an {@link IllegalStateException} if this
-     *     replica is closed, halts, or is no longer a member, or if too many session commands are waiting
+     *     replica is closed, halted, degraded or removed, if it is a follower with forwarding off, or if too many session
+     *     commands are waiting
      */
     @Override
     CompletableFuture<Session<S>> session();
@@ -188,7 +189,7 @@ public interface Replica<S> extends Client<S> {
      * @param maxBytes the total payload limit, above 0; the first entry is returned even if it is larger. One call returns
      *     at most {@code limits.tail-bytes}
      * @return consecutive entries starting at {@code from}; empty if none is decided yet. The future fails with an
-     *     {@link java.io.IOException} if the storage cannot be read
+     *     {@link java.io.IOException} if a snapshot has replaced that entry, or if the entries cannot be read
      */
     CompletableFuture<List<DecidedEntry>> decided(long from, int maxBytes);
 
@@ -204,8 +205,8 @@ public interface Replica<S> extends Client<S> {
     /**
      * Changes the members, the protocol or other replicated settings. Derive the new configuration from the current one:
      * {@code reconfigure(current.withVoters("n1", "n2", "n4"))}. New voters first become learners, and the change waits
-     * until they have caught up and can serve. If a required member cannot serve, the change is refused, and the reason
-     * names that member. Any replica accepts the call, but it runs one change at a time.
+     * until they have caught up and can serve. If a required member cannot serve and is not recovering, the change is
+     * refused, and the reason names that member. Any replica accepts the call, but it runs one change at a time.
      *
      * @param next the requested configuration, derived from {@link ReplicaStatus#configuration}
      * @return the running change; a refusal is its result
@@ -222,7 +223,7 @@ public interface Replica<S> extends Client<S> {
     Change addLearner(NodeId node, boolean waitUntilCaughtUp);
 
     /**
-     * Removes a learner. If the node is not a member, the change succeeds immediately, so retrying is safe.
+     * Removes a learner. If the node is not a member, the change still succeeds, so retrying is safe.
      *
      * @param node its name
      * @return the running change
@@ -234,7 +235,7 @@ public interface Replica<S> extends Client<S> {
      * 3 seconds.
      *
      * @param node the name of the new leader
-     * @return the running transfer; it is done when that voter leads
+     * @return the running transfer; it is done when that voter leads, or {@link Change.Result.Unknown} after 10 seconds
      */
     Change transferLeadership(NodeId node);
 
@@ -263,9 +264,9 @@ public interface Replica<S> extends Client<S> {
     Metrics metrics();
 
     /**
-     * Registers a listener that is called after every change of role, leader, configuration or health. Calls arrive in
-     * order, one at a time, and {@link #status} may already be newer. A listener that blocks misses all but the newest 256
-     * changes.
+     * Registers a listener that is called after every change of role, leader, configuration or health state. Calls arrive
+     * in order, one at a time, and {@link #status} may already be newer. A listener that blocks misses all but the newest
+     * 256 changes.
      *
      * @param listener the listener
      */

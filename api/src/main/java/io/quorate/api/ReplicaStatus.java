@@ -71,14 +71,17 @@ public record ReplicaStatus(
             WAITING_FOR_MEMBERS,
             /** Answers commands and reads. */
             SERVING,
-            /** Reaches enough voters, but they have not elected a leader yet. This lasts a few seconds at most. */
+            /** Reaches enough voters, but they have not elected a leader yet. This usually lasts a few seconds at most. */
             NO_LEADER,
             /**
              * Reaches too few voters, or cannot reach the leader, or must wait until a voter has fetched a snapshot. This
              * replica cannot get commands decided.
              */
             NO_QUORUM,
-            /** Is a member, but its state machine lags by more than a second, or has not caught up since the start. */
+            /**
+             * Is a member, but its state machine lags behind another member by more than a second, or has not caught up
+             * since the start.
+             */
             CATCHING_UP,
             /** Fetches a snapshot, because the other members no longer have the log entries that it lacks. */
             FETCHING_SNAPSHOT,

@@ -14,9 +14,9 @@ import java.util.concurrent.CompletableFuture;
  *
  * <p>An unused session costs nothing, and clients do not close sessions in the cluster. When there are more sessions than
  * configured, the cluster forgets the least recently used one. Log order decides, not a clock. Sessions without a command
- * fill at most a quarter of the slots, so a burst of new sessions does not evict the others.
+ * are evicted first while they fill over a quarter of the slots, so a burst of them cannot evict all others.
  *
- * <p>A session is thread-safe, and no method blocks. Futures complete on the replica's own threads.
+ * <p>A session is thread-safe, and no method blocks. Futures complete on the client's own threads.
  *
  * <p>This process saves the token before it proposes a command:
  *
@@ -97,8 +97,9 @@ public interface Session<S> extends AutoCloseable {
 
         /**
          * The command was not accepted. It is too large, too much data is queued, its sequence number is not the next one,
-         * or the session was closed. Alternatively, a second client resumed from the same token, and its command used up
-         * this number. A remote client also gets this answer if the command needs an application version that a member lacks.
+         * it needs an application version that a member lacks, the client lacks the right, or the session was closed.
+         * Alternatively, a second client resumed from the same token, and its command was applied under this number, which
+         * is now used up.
          *
          * @param reason names the cause and tells the operator what to do
          * @param <R> the result type
@@ -126,9 +127,11 @@ public interface Session<S> extends AutoCloseable {
         }
 
         /**
-         * The session stopped waiting for the answer: the session or the replica was closed, the replica has halted, is
-         * degraded or was removed, or one of the commands needs a newer application version than a member has. The command may have been
-         * applied, or may be applied later. Retry it on another replica with this session's token. Without a quorum, the session keeps waiting.
+         * The session stopped waiting for the answer: the session or its client was closed; the replica is halted,
+         * degraded, removed or a follower with forwarding off; or a pending command needs an application version that a
+         * member lacks. The command may have been applied, or may be applied later. Retry it on another replica with this
+         * session's token. Without a quorum, the session keeps waiting. A remote client also gets this answer after lost
+         * history: then read the state and open a new session instead.
          *
          * @param reason explains the cause to operators
          * @param <R> the result type

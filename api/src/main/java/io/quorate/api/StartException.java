@@ -2,13 +2,16 @@ package io.quorate.api;
 
 import java.util.Objects;
 
-/** Thrown if a replica cannot start. The message tells the operator the problem and the next step. */
+/**
+ * Thrown if a replica cannot start, or a remote client cannot connect. The message tells the operator the problem and the
+ * next step.
+ */
 public final class StartException extends RuntimeException {
     /** What prevented the start. */
     public enum Subject {
         /** The storage is in use, damaged, or cannot be created. */
         STORAGE,
-        /** This node cannot listen on its address. */
+        /** This node cannot listen on its address, or a client reaches no node. */
         ADDRESS,
         /** The transport cannot start for another reason, for instance an unusable certificate. */
         TRANSPORT,
@@ -16,7 +19,10 @@ public final class StartException extends RuntimeException {
         NODE,
         /** Another protocol has written the storage. */
         PROTOCOL,
-        /** The other members have refused this storage permanently, because it is a copy or outdated. */
+        /**
+         * The other members have refused this storage permanently, because it is a copy or outdated. Also used if a node
+         * refuses a client.
+         */
         REFUSED,
         /**
          * This application release would misread the stored commands or state, because a type has changed.
