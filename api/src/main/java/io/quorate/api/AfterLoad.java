@@ -6,12 +6,12 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method that rebuilds the state's {@code transient} fields, such as indexes, from its stored fields. A replica calls
- * it on the initial empty state and after loading each snapshot, before any command or read.
+ * Marks a method that rebuilds an in-memory state's {@code transient} fields, such as indexes, from its stored fields. A
+ * replica calls it on the initial empty state and after loading each snapshot, before any command or read.
  *
- * <p>The method takes no parameters. Each class may have one, and a superclass's method runs first. It must not modify stored
- * fields, and must build exactly what the commands would have built, including collection order. If it throws after a load, the
- * replica stops applying and answering until it is restarted.
+ * <p>The state's class and each superclass may have one such instance method, without parameters. A superclass's method runs
+ * first. The method must not modify stored fields, and must build exactly what the commands would have built, including
+ * collection order. If it throws after a load, the replica stops applying and answering until it is restarted.
  *
  * <p>If the state has a Kotlin delegate or a captured collection, the method may also run on a temporary copy, to check that it
  * rebuilds that data.

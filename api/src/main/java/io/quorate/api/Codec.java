@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
  * Converts commands or values to and from bytes. Must be thread-safe, because client threads and the applier use it
  * concurrently. Never called with null.
  *
- * <p>Encoded commands stay in the log as long as the cluster exists. Never change the meaning of old bytes.
+ * <p>Encoded commands can stay in the log as long as the cluster exists. Never change the meaning of old bytes.
  *
  * <p><strong>{@link StateMachine#version(int)} does not hold back a new field within these bytes.</strong> If the codec ignores
  * unknown fields, as protobuf does, older nodes apply the command without the field during a rolling upgrade, and the replicas
@@ -33,7 +33,7 @@ public interface Codec<T> {
      * <p>If a logged command cannot be decoded, operators see the exception's message. A replica cannot skip a command without
      * diverging, so it stops applying and answering until restarted with a release that can read it.
      *
-     * @param bytes a read-only buffer whose remaining bytes are exactly one encoded value
+     * @param bytes a buffer whose remaining bytes are exactly one encoded value; do not modify them
      * @return the value, never null
      * @throws IllegalArgumentException if the bytes are invalid, for example because a newer release wrote them
      */

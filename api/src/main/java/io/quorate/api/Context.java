@@ -24,7 +24,7 @@ public interface Context {
      *
      * <p>After {@code quorate recover} or {@code quorate restore}, new commands reuse the indexes of lost ones.
      *
-     * @return at least 1
+     * @return at least 1 in a command; 0 in a migration that does not know the {@link #date}
      */
     long index();
 
@@ -36,7 +36,7 @@ public interface Context {
      * nanoseconds, and has 19 digits. It therefore exceeds every lost command's number, even if the same backup is restored
      * twice. For a repeated recovery or restore, the voters' clocks must be later than the last lost command.
      *
-     * @return at least 1
+     * @return at least 1 in a command
      * @since 0.2.0
      */
     default long fencingNumber() {
@@ -63,13 +63,13 @@ public interface Context {
      * 1970-01-01. It should schedule work that needs the date with {@link #after}. A later migration sees the current date,
      * unless it runs before {@link StateMachine#convertingFrom} converts a snapshot.
      *
-     * @return the time, in milliseconds since 1970
+     * @return the instant, in whole milliseconds
      */
     Instant date();
 
     /**
      * Returns the application version in force at this index. All members have it. Use it to change a command's effects:
-     * {@code if (context.version() >= 2)}.
+     * {@code if (context.version() >= 2)}. A part's command sees the part's version instead.
      *
      * @return at least 1; see {@link StateMachine#version(int)}
      */
@@ -82,7 +82,8 @@ public interface Context {
      * @param delay the delay, rounded up to milliseconds; a negative one counts as zero
      * @param command a command of this application
      * @return the timer's unique number, for {@link #cancel}
-     * @throws IllegalArgumentException if the command is not registered. This is a bug, so do not catch it
+     * @throws IllegalArgumentException if the command is not registered, cannot be encoded, or requires a version that is not
+     *     in force. This is a bug, so do not catch it
      */
     long after(Duration delay, Command<?, ?> command);
 

@@ -14,7 +14,7 @@ package io.quorate.api;
  * </pre>
  *
  * <p>A report is as consistent as a query: all its reads see the state at its outcome's index. It may wait about 50 ms for a
- * commit, so small queries should not be reports. A replica runs four reports at a time.
+ * commit, so small queries should not be reports. A replica runs up to four reports at a time.
  *
  * <p>On a {@link Replica}, {@code limits.deadline} limits only the wait for a report to start. To stop a report, cancel or
  * complete its future, for example with {@code orTimeout}. A {@link Client} also stops it at the client's deadline. The

@@ -23,14 +23,16 @@ import java.util.function.Supplier;
  * </pre>
  *
  * <p>Every replica applies the same commands in the same order, and must therefore reach the same state. The state lives in
- * memory or in an {@linkplain #stored embedded database}. One replica thread, the applier, runs all code that uses it. Slow
- * code delays this replica's results and reads, but not elections or replication.
+ * memory or in an {@linkplain #stored embedded database}. One replica thread, the applier, runs all code that uses it, except
+ * for reports and snapshots that read a view. Slow code delays this replica's results and reads, but not elections or
+ * replication.
  *
  * <p>Quorate generates the formats of commands, results and snapshots. They may contain primitives, strings, arrays,
- * {@link java.nio.ByteBuffer}, {@link java.math.BigDecimal}, {@link java.math.BigInteger}, {@code java.time} values,
- * {@link java.util.UUID}, {@link java.util.Optional}, collections with a defined order, and classes registered with
- * {@link #value}. The state's collection fields must be final. Never change the meaning of a released number or component, and add new components last. Each replica
- * remembers these types, and refuses to start with a release that would read stored data differently.
+ * {@link java.nio.ByteBuffer}, {@link java.util.BitSet}, {@link java.math.BigDecimal}, {@link java.math.BigInteger},
+ * {@code java.time} values, {@link java.util.UUID}, {@link java.util.Optional}, collections with a defined order, and classes
+ * registered with {@link #value}. The state's collection fields must be final. Never change the meaning of a released number or
+ * component, and add new components last. Each replica remembers these types, and refuses to start with a release that would
+ * read stored data differently.
  *
  * @param <S> the state's type
  */
@@ -219,7 +221,8 @@ public final class StateMachine<S> {
     }
 
     /**
-     * Registers a command with a custom encoding, for programs that count every byte.
+     * Registers a command with a custom encoding, for example to save bytes. Quorate cannot detect if a later release changes
+     * the encoding.
      *
      * @param number a positive number, never used for another of this application's types
      * @param type its class
@@ -316,10 +319,11 @@ public final class StateMachine<S> {
     }
 
     /**
-     * Accepts one type change with which a replica refused to start. Use it only if no stored data has the old form, or if that
+     * Accepts one type change that made a replica refuse to start. Use it only if no stored data has the old form, or if that
      * data means the same in the new form. Otherwise replicas silently misread it.
      *
-     * @param change the code in the refusal. It identifies one change to one type, so it hides no later change
+     * @param change the code in the refusal. It covers only this change, except that the code for a field's initial value
+     *     accepts any initial value
      * @return a copy that accepts this change
      * @since 0.2.0
      */
@@ -356,7 +360,8 @@ public final class StateMachine<S> {
 
     /**
      * Promises that commands replace values instead of modifying them in place, so that generated snapshots do not delay
-     * commands. Only values that contain arrays, buffers, collections, or classes with a codec or mapping need this promise.
+     * commands. Only values that contain arrays, buffers, bit sets, collections, or classes with a codec or mapping need this
+     * promise. A snapshot of directly nested collections still delays commands.
      *
      * <p><strong>The promise covers every such value in the state</strong>, including a list within a record. Breaking it
      * corrupts snapshots and backups, which can then contain a change that a restart applies again. {@code StateMachineCheck}
@@ -370,7 +375,7 @@ public final class StateMachine<S> {
     }
 
     /**
-     * Makes every replica keep the latest commands' results for {@link Client#subscribeWithResults}. This costs 16 MiB of
+     * Makes every replica keep the latest commands' results for {@link Client#subscribeWithResults}. This costs up to 16 MiB of
      * memory and the encoding of each result. It also covers parts, but calling it on a part has no effect.
      *
      * @return a copy that keeps results
@@ -426,7 +431,8 @@ public final class StateMachine<S> {
 
     /**
      * Keeps the cluster running when a command throws. The command has no effect on any replica, its future fails with a
-     * {@link CommandFailedException}, and the replicas continue with the next command.
+     * {@link CommandFailedException}, and the replicas continue with the next command. A full heap or a database failure still
+     * degrades the replica.
      *
      * <p>This applies from the version being declared, including to timer commands and the commands of parts. Calling it on a
      * part has no effect. If the application is already in use, call it after a new {@link #version(int)}.
@@ -437,7 +443,8 @@ public final class StateMachine<S> {
      *   <li>Every command waits for the leader's state machine, even if none throws.
      *   <li>To undo a command, the leader returns to its last commit or snapshot, and replays the later commands. All clients
      *       wait meanwhile, so return expected rejections as results.
-     *   <li>With an in-memory state, a silent leader is replaced only after the ordinary election timeout.
+     *   <li>With an in-memory state, or over 4 MiB of sessions, timers and parts, a silent leader is replaced only after the
+     *       ordinary election timeout.
      * </ul>
      *
      * @return a copy whose commands fail alone

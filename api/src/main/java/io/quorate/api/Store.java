@@ -14,8 +14,8 @@ import java.util.Optional;
  *
  * <p>One thread at a time calls a store and its state, but not always the same one. Other threads may concurrently use its
  * {@linkplain #freeze views} or {@link #interrupt} it. Methods may block. After an {@link IOException}, or any exception from
- * {@link #commit}, {@link #clear} or {@link #load}, the replica only closes the store. The testkit's {@code StoreContract}
- * checks an implementation.
+ * {@link #commit}, {@link #clear} or {@link #load}, the replica only closes the store, unless the method says otherwise. The
+ * testkit's {@code StoreContract} checks an implementation.
  *
  * <p><b>Never put existing data into one node's store and then add other nodes.</b> They replay the log, which lacks that data,
  * so they never receive it, yet look healthy. {@code docs/porting.md} shows how to import it.

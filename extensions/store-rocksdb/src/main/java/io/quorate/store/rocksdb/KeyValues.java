@@ -8,7 +8,8 @@ import java.util.function.BiPredicate;
  * are copied. Use it only within a command, a query or a read; only a command may change it.
  *
  * <p>If the database fails, each method throws an {@link java.io.UncheckedIOException}, and the replica applies no more commands,
- * even if the exception is caught. After the replica is closed, the methods throw an {@link IllegalStateException}.
+ * even if the exception is caught. A failure in a report's view affects only that report. After the replica is closed, the
+ * methods throw an {@link IllegalStateException}.
  *
  * @since 0.2.0
  */

@@ -21,13 +21,13 @@ import java.util.Optional;
  *       {@code StateMachine.failingAlone}, a command also gets it for the other errors that values cause;
  *   <li>{@link IllegalArgumentException} for a mistake in the statement, its values or the type. This includes SQL that
  *       is not deterministic, that ends the transaction, or that writes or takes more than 5 s within a read. A
- *       {@link io.quorate.api.Report} has no such limit;
+ *       {@link io.quorate.api.Report} has no time limit;
  *   <li>{@link java.io.UncheckedIOException} if the database fails.
  * </ul>
  *
- * <p>A command may catch only the first. A mistake fails the command even if it is caught: with {@code failingAlone}, it has no
- * effect, and otherwise the replica applies no further commands. A database failure always stops the replica. A mistake in a read
- * fails only that read.
+ * <p>A command may catch only the first. A mistake fails the command even if it is caught: with {@code failingAlone}, the
+ * command has no effect, and otherwise the replica applies no further commands. A database failure degrades the replica, unless
+ * it occurs in a report's view. A mistake in a read fails only that read.
  *
  * @since 0.2.0
  */
