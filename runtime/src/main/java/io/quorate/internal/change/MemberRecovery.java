@@ -38,9 +38,11 @@ final class MemberRecovery {
     /** Until then, {@link LearnerCatchUp} judges a learner. */
     private boolean hasDownloaded;
 
+    private boolean hasReported;
     private long mostApplied;
     private long leastBacklog = UNKNOWN;
     private boolean tellsReplay;
+    private long ticks;
     private long stillTicks;
     private long losingTicks;
     private long failingTicks;
@@ -58,6 +60,7 @@ final class MemberRecovery {
 
     /** Advances time by one tick. */
     void tick(Use use) {
+        hasReported |= replica.peerReports().hasReported(member, ++ticks);
         progress().filter(CatchUpProgress::isFetching).ifPresent(own -> downloads.add(own.held()));
         hasDownloaded |=
                 progress().filter(own -> own.held() >= target || own.isWhole()).isPresent();
@@ -121,6 +124,11 @@ final class MemberRecovery {
     /** True if less load would cure the member. */
     boolean isOutpaced() {
         return isTooSlow() || downloadsInVain();
+    }
+
+    /** True if the member has reported during this change, but never that it has applied the target. */
+    boolean wasLastSeenLoading() {
+        return hasReported && mostApplied < target;
     }
 
     boolean hasFailed() {

@@ -145,7 +145,14 @@ final class ServiceCheck {
                     + ", or remove or replace " + first.member.id() + " first");
         }
         String reason = cause + ". It stays a learner; then ask again";
-        return first.isOutpaced() ? ChangeRefusedException.busy(reason) : new ChangeRefusedException(reason);
+        return first.isOutpaced() || isMerelyAbsent(first)
+                ? ChangeRefusedException.busy(reason)
+                : new ChangeRefusedException(reason);
+    }
+
+    /** A learner that falls silent while it loads the state may have died of it, and would die again. Any other one may come back. */
+    private boolean isMerelyAbsent(MemberRecovery learner) {
+        return !use(learner.member).isConnected() && !learner.wasLastSeenLoading();
     }
 
     /** Describes the members for which the change waits. */

@@ -214,6 +214,34 @@ class ServingMembersTest {
                 .contains(silent);
     }
 
+    /** Scripts retry on exit code 6, so the answer must not depend on whether the learner's last report is still fresh. */
+    @ParameterizedTest
+    @EnumSource
+    void thePromotionOfAStoppedLearnerCanBeRetriedHoweverLongAgoItStopped(Protocols protocol) {
+        for (int stoppedMillis : new int[] {200, 1_500, 2_500, 6_000}) {
+            for (boolean missesAWrite : new boolean[] {false, true}) {
+                start(setup(protocol));
+                assertThat(whileWriting(replica().addLearner(NodeId.of("n4"), true)))
+                        .isInstanceOf(Result.Done.class);
+                cluster.runFor(2_000);
+                cluster.crash("n4");
+                if (missesAWrite) {
+                    write();
+                }
+                cluster.runFor(stoppedMillis);
+                Configuration next = voters(leader, followers.get(0), "n4");
+
+                Result.Refused refused = refusal(replica().reconfigure(next));
+
+                assertThat(refused.retry())
+                        .as("after %d ms: %s", stoppedMillis, refused)
+                        .isTrue();
+                cluster.restart("n4");
+                assertIsDone(next);
+            }
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void aNewNodeThatRunsButCannotBeReachedIsNamed(Protocols protocol) {
