@@ -33,7 +33,7 @@ public interface Codec<T> {
      * <p>If a logged command cannot be decoded, operators see the exception's message. A replica cannot skip a command without
      * diverging, so it stops applying and answering until restarted with a release that can read it.
      *
-     * @param bytes a buffer whose remaining bytes are exactly one encoded value; do not modify them
+     * @param bytes a buffer, usually read-only, whose remaining bytes are exactly one encoded value; do not modify them
      * @return the value, never null
      * @throws IllegalArgumentException if the bytes are invalid, for example because a newer release wrote them
      */

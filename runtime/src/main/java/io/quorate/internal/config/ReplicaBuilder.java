@@ -97,14 +97,14 @@ public final class ReplicaBuilder {
      *
      * @param part the type that the plugin creates
      * @param module binds this type
-     * @return a copy with this part
+     * @return a copy with this component
      */
     public ReplicaBuilder replace(Class<?> part, Module module) {
         return new ReplicaBuilder(plugins, loader, observer, overrides.replacing(part, module));
     }
 
     /**
-     * Wraps the parts of one kind; see {@link io.quorate.QuorateBuilder#decorate}.
+     * Wraps the components of one kind; see {@link io.quorate.QuorateBuilder#decorate}.
      *
      * @param part their type
      * @param around the decorator
@@ -119,12 +119,12 @@ public final class ReplicaBuilder {
      * Starts a replica from a file; see {@link io.quorate.Quorate#read}.
      *
      * @param file the configuration file
-     * @param machine describes the application
+     * @param machine the state machine
      * @param <S> the type of its state
      * @return the running replica; the caller closes it
      * @throws ConfigurationException if settings are invalid; lists all problems
      * @throws IllegalArgumentException if a type of the application has no format
-     * @throws StartException if the storage or the address cannot be used, or another node uses it
+     * @throws StartException if the storage or the address is unusable or in use, or the types do not fit the stored data
      */
     public <S> Replica<S> start(Path file, StateMachine<S> machine) {
         return start(ConfigurationFiles.read(file), machine);
@@ -135,12 +135,12 @@ public final class ReplicaBuilder {
      *
      * @param config the configuration. The library reads only the section {@code quorate}. Unresolved references are
      *     resolved with the environment
-     * @param machine describes the application
+     * @param machine the state machine
      * @param <S> the type of its state
      * @return the running replica; the caller closes it
      * @throws ConfigurationException if settings are invalid; lists all problems
      * @throws IllegalArgumentException if a type of the application has no format
-     * @throws StartException if the storage or the address cannot be used, or another node uses it
+     * @throws StartException if the storage or the address is unusable or in use, or the types do not fit the stored data
      */
     public <S> Replica<S> start(Config config, StateMachine<S> machine) {
         return start(config, machine, HeapCheck.PROCESS);
