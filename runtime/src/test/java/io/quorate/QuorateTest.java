@@ -92,7 +92,8 @@ class QuorateTest extends ConfCase {
             assertThat(replica.snapshot().toCompletableFuture())
                     .failsWithin(10, TimeUnit.SECONDS)
                     .withThrowableThat()
-                    .withMessageContaining("the state machine failed at index");
+                    .withMessageContainingAll(
+                            "the state machine failed at index", "a restart replays this command", "failingAlone()");
             assertThat(degraded.get(10, TimeUnit.SECONDS)).containsPattern("at index \\d+: .*unlucky");
             assertThat(replica.decided(2, 100).toCompletableFuture().get(10, TimeUnit.SECONDS))
                     .as("the log is correct")

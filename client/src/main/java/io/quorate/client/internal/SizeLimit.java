@@ -30,9 +30,9 @@ final class SizeLimit {
         OptionalInt largest = link.largest;
         return largest.isPresent()
                 ? size + largest.getAsInt()
-                        + " bytes (limits.command-bytes); divide it, or raise that setting on all nodes"
+                        + " bytes (limits.command-bytes); split it, or raise that setting on all nodes"
                 : size + RemoteLimits.CONTENT_BYTES
-                        + " bytes, because it runs a release before 0.6.0; upgrade the nodes, or divide it";
+                        + " bytes, because it runs a release before 0.6.0; upgrade the nodes, or split it";
     }
 
     /** Returns the reason why a new request must end at once; null if it may wait for its turn. */

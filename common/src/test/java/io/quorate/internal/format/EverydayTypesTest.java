@@ -215,6 +215,16 @@ class EverydayTypesTest {
                         "field currency");
     }
 
+    @Test
+    void anUnsupportedListIsNotBlamedForItsOrder() {
+        class Fixed {
+            final List<String> names = List.of();
+        }
+        assertThatThrownBy(() -> new Application<>(StateMachine.of(Fixed::new)))
+                .hasMessageContainingAll("field names", "which is not supported", "ArrayList")
+                .hasMessageNotContaining("can differ");
+    }
+
     record Job(long id, byte[] payload) {}
 
     @Test

@@ -106,6 +106,7 @@ public final class Reads {
     private Optional<String> closedReason = Optional.empty();
     private Optional<String> removedReason = Optional.empty();
     private Optional<JoinWait> joinWait = Optional.empty();
+    private Optional<String> formingReason = Optional.empty();
     private long request;
     private long askedAt;
     private long applied;
@@ -265,7 +266,8 @@ public final class Reads {
                         .leader()
                         .map(node -> "the leader " + node + " did not confirm the read")
                         .orElse("no leader is known")
-                + inTime();
+                + inTime()
+                + formingReason.map(reason -> ": " + reason).orElse("");
     }
 
     private String inTime() {
@@ -385,6 +387,10 @@ public final class Reads {
             askAgain();
             dropWaiting(reason.get());
         }
+    }
+
+    public void forming(Optional<String> reason) {
+        formingReason = reason;
     }
 
     public void waitToJoin(Optional<JoinWait> known) {

@@ -38,8 +38,16 @@ public final class ApplyFailure extends RuntimeException {
     }
 
     /** Creates the failure of a command or a migration that has thrown. */
-    static ApplyFailure ofCommand(long index, String values, Throwable cause) {
-        return thrown(index, cause).ofEntry(values);
+    static ApplyFailure ofCommand(long index, String values, boolean mayFailAlone, Throwable cause) {
+        // A migration may always fail alone, and a full heap never does.
+        ApplyFailure failure = mayFailAlone || CommandFailure.isOfFullHeap(cause)
+                ? thrown(index, cause)
+                : thrown(
+                        index,
+                        cause,
+                        "a restart replays this command, so deploy a release in which it does not throw."
+                                + " See also failingAlone()");
+        return failure.ofEntry(values);
     }
 
     /** Creates the failure of the migration that prepares an empty state. */
@@ -68,12 +76,13 @@ public final class ApplyFailure extends RuntimeException {
     /** Creates the failure of a state machine that has thrown. */
     static ApplyFailure thrown(long index, Throwable cause) {
         String advice = CommandFailure.isOfFullHeap(cause) ? "give the process more heap (-Xmx), or " : "";
+        return thrown(
+                index, cause, "a restart repeats this, so " + advice + "deploy a release that does not fail here");
+    }
+
+    private static ApplyFailure thrown(long index, Throwable cause, String advice) {
         return new ApplyFailure(
-                index,
-                "the state machine failed at index " + index + ": " + described(cause)
-                        + "; a restart replays this command, so " + advice
-                        + "deploy a release in which it does not throw. See also failingAlone()",
-                cause);
+                index, "the state machine failed at index " + index + ": " + described(cause) + "; " + advice, cause);
     }
 
     /** The health and each refusal repeat this text, so its length has a limit. */

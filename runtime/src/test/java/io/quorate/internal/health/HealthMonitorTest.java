@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A new leader may be silent for a while. But what it does report counts at once. */
 class HealthMonitorTest {
@@ -95,17 +97,28 @@ class HealthMonitorTest {
         assertThat(healthAfterATick().state()).isEqualTo(Health.State.NO_QUORUM);
     }
 
-    private static EpochRun newLeader() {
-        return Epochs.withStatus(
-                hello(SELF),
-                new Status(Role.LEADER, Optional.of(SELF.id()), Ballot.BOTTOM, Ballot.BOTTOM, GENESIS, 0, 0, 0));
+    private static String firstDetail(HealthMonitor fresh) {
+        return leaderDetail(fresh, 1, 0);
     }
 
-    private static String firstDetail(HealthMonitor fresh) {
-        EpochRun leading = newLeader();
-        fresh.tick(leading, 0);
-        HealthMonitor.Facts facts =
-                new HealthMonitor.Facts(true, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of);
+    /** Returns the health text of a node that has led for some ticks, and has applied all decided entries. */
+    private static String leaderDetail(HealthMonitor fresh, int ticks, long decided) {
+        EpochRun leading = Epochs.withStatus(
+                hello(SELF),
+                new Status(
+                        Role.LEADER,
+                        Optional.of(SELF.id()),
+                        Ballot.BOTTOM,
+                        Ballot.BOTTOM,
+                        GENESIS,
+                        decided,
+                        decided,
+                        decided));
+        for (int i = 0; i < ticks; i++) {
+            fresh.tick(leading, decided);
+        }
+        HealthMonitor.Facts facts = new HealthMonitor.Facts(
+                true, decided, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of);
         return fresh.judge(leading, facts).detail();
     }
 
@@ -115,9 +128,11 @@ class HealthMonitorTest {
                 .startsWith("cannot reach a quorum");
     }
 
-    @Test
-    void aNewLeaderDoesNotWaitForItsOwnReport() {
-        assertThat(firstDetail(new HealthMonitor(hello(SELF), reports, member -> true)))
+    /** An election usually ends between two ticks, and a restarted node already has decided entries. */
+    @ParameterizedTest
+    @CsvSource({"0, 0", "1, 0", "0, 5", "1, 5"})
+    void aNewLeaderDoesNotWaitForItsOwnReport(int ticks, long decided) {
+        assertThat(leaderDetail(new HealthMonitor(hello(SELF), reports, member -> true), ticks, decided))
                 .isEqualTo("has just become the leader, and is confirming its log");
     }
 

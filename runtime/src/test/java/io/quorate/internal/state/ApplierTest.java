@@ -370,6 +370,19 @@ class ApplierTest {
     }
 
     @Test
+    void aSnapshotThatExhaustsTheHeapIsNotBlamedOnACommand() {
+        InputStream tooLarge = new InputStream() {
+            @Override
+            public int read() {
+                throw new OutOfMemoryError("Java heap space");
+            }
+        };
+        assertThatThrownBy(() -> applier.load(new Mark(9, 1), tooLarge))
+                .hasMessageContainingAll("the state machine failed at index 9", "more heap (-Xmx)")
+                .hasMessageNotContainingAny("command", "failingAlone");
+    }
+
+    @Test
     void aSnapshotOfANewerReleaseIsNotRead() {
         byte[] snapshot = {0, 0, 0, 1, 99};
         assertThatThrownBy(() -> applier.load(new Mark(9, 1), new ByteArrayInputStream(snapshot)))

@@ -210,6 +210,6 @@ class ApplierTrialTest {
     void anExceptionAsksForAVerdictOnlyWithinATrial() {
         assertThatThrownBy(() -> add(-1)).isInstanceOf(Thrown.class);
         undoTrial();
-        assertThatThrownBy(() -> add(-1)).isInstanceOf(ApplyFailure.class);
+        assertThatThrownBy(() -> add(-1)).isInstanceOf(ApplyFailure.class).hasMessageNotContaining("failingAlone");
     }
 }

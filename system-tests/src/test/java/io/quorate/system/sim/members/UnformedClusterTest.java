@@ -14,16 +14,21 @@ import org.junit.jupiter.params.provider.EnumSource;
 class UnformedClusterTest {
     @ParameterizedTest
     @EnumSource
-    void aCommandNamesTheMembersThatHaveNotStarted(Protocols protocol) {
+    void aCommandAndAReadNameTheMembersThatHaveNotStarted(Protocols protocol) {
         SimCluster cluster = new SimCluster(SimSetup.of(protocol.factory(), 1).withNodes(3));
         cluster.isolate("n1");
         cluster.runFor(1_000);
 
         Operation write = cluster.propose("n1", "early");
+        Operation read = cluster.read("n1");
 
         assertThat(cluster.runUntil(() -> write.outcome().isPresent(), 30_000)).isTrue();
         assertThat(write.outcome().orElseThrow())
                 .asString()
                 .contains("no leader is known: waits for [n2, n3] to start", "(a retry can help)");
+        assertThat(cluster.runUntil(() -> read.outcome().isPresent(), 30_000)).isTrue();
+        assertThat(read.outcome().orElseThrow())
+                .asString()
+                .contains("no leader is known", "waits for [n2, n3] to start", "(a retry can help)");
     }
 }
