@@ -31,7 +31,7 @@ class PublishedDependenciesTest {
                         .filter(module -> published.contains(module.artifactId()))
                         .filter(module -> !libraries(module).isEmpty())
                         .map(module -> module.artifactId() + ": " + libraries(module)))
-                .as("after a change, update \"Shared libraries\" in docs/embedding.md")
+                .as("after a change, update \"Shared libraries\" in docs/builds.md")
                 .containsExactlyInAnyOrder(
                         "quorate-cli: logback-classic picocli",
                         "quorate-coordination: slf4j-api",
