@@ -32,8 +32,7 @@ final class MemberRecovery {
     /** The member's processes since it last applied a further entry. */
     private final Set<Long> starts = new HashSet<>();
 
-    /** The ends of the member's log at which it has needed a snapshot. */
-    private final Set<Long> downloads = new HashSet<>();
+    private final DownloadCount downloads = new DownloadCount();
 
     /** Until then, {@link LearnerCatchUp} judges a learner. */
     private boolean hasDownloaded;
@@ -61,7 +60,7 @@ final class MemberRecovery {
     /** Advances time by one tick. */
     void tick(Use use) {
         hasReported |= replica.peerReports().hasReported(member, ++ticks);
-        progress().filter(CatchUpProgress::isFetching).ifPresent(own -> downloads.add(own.held()));
+        progress().ifPresent(downloads::observe);
         hasDownloaded |=
                 progress().filter(own -> own.held() >= target || own.isWhole()).isPresent();
         if (!isVoter && !hasDownloaded) {
@@ -118,7 +117,7 @@ final class MemberRecovery {
 
     /** True if the log has moved past each snapshot before the member had it. */
     private boolean downloadsInVain() {
-        return downloads.size() > MAX_DOWNLOADS;
+        return downloads.begun() > MAX_DOWNLOADS;
     }
 
     /** True if less load would cure the member. */
