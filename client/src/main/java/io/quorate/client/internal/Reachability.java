@@ -37,7 +37,12 @@ final class Reachability {
 
     void answered(String address) {
         timedOut.remove(address);
-        hasReachedMember |= members.contains(address);
+        hasReachedMember |= isOfMember(address);
+    }
+
+    /** Includes former members, whose addresses stay in the client's round until it ends. */
+    private boolean isOfMember(String address) {
+        return members.contains(address) || !seeds.contains(address);
     }
 
     /** Notes that an address has led to a member of the client's cluster. */
@@ -51,7 +56,7 @@ final class Reachability {
     boolean isDoubtful(String address) {
         return !entrance.isEmpty()
                 && !address.equals(entrance)
-                && (timedOut.contains(address) || (!hasReachedMember && members.contains(address)));
+                && (timedOut.contains(address) || (!hasReachedMember && isOfMember(address)));
     }
 
     /** Returns the address to dial in place of a doubtful one. */

@@ -30,6 +30,35 @@ class NodeChoiceTest {
         assertThat(choice.isRoundOver()).isTrue();
     }
 
+    /** Returns a choice that has reconnected through its balancer, and has learned there that all members have moved. */
+    private static NodeChoice afterAMoveBehindABalancer() {
+        NodeChoice balanced = new NodeChoice(List.of("balancer:1"), new Randomness(1));
+        balanced.next();
+        balanced.members(List.of("a:1", "b:1", "c:1"));
+        balanced.reached("a:1");
+        balanced.served();
+        balanced.next();
+        balanced.members(List.of("d:1", "e:1", "f:1"));
+        balanced.reached("d:1");
+        return balanced;
+    }
+
+    @Test
+    void aFormerMemberThatWasNeverReachedIsNotDialled() {
+        NodeChoice balanced = afterAMoveBehindABalancer();
+
+        assertThat(Stream.generate(balanced::next).limit(8)).containsOnly("balancer:1");
+    }
+
+    @Test
+    void aFormerMemberThatAnswersAKnockIsDialled() {
+        NodeChoice balanced = afterAMoveBehindABalancer();
+        balanced.next();
+
+        assertThat(balanced.recall("a:1")).isTrue();
+        assertThat(balanced.next()).isEqualTo("a:1");
+    }
+
     @Test
     void theNodeThatWasLeftComesLast() {
         choice.members(List.of("c:1"));
