@@ -36,7 +36,7 @@ public final class Quorate {
     /**
      * Starts a replica from a configuration file. Blocks until the storage is recovered.
      *
-     * @param file the configuration file; see {@link #read}
+     * @param file the configuration file; see {@link #read read}
      * @param machine the state machine
      * @param <S> the state's type
      * @return the running replica; the caller closes it

@@ -167,7 +167,7 @@ public final class QuorateBuilder {
     }
 
     /**
-     * Returns the same choices in the form that {@link Quorate#with} returns. The operator commands use it.
+     * Returns the same choices in the form that {@link Quorate#with Quorate.with} returns. The operator commands use it.
      *
      * @return the runtime's builder
      */

@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>The injector creates a class that is bound as a component, so that class can inject the {@link NodeId} and your
  * application's objects. If this module has a qualifier, the {@code NodeId} parameter needs it, too. For a protocol that needs
- * the chosen election, pass a builder with {@link QuorateBuilder#replace(Class, Class)} to {@link #using} instead.
+ * the chosen election, pass a builder with {@link QuorateBuilder#replace(Class, Class)} to {@link #using using} instead.
  *
  * @param <S> the state's type
  * @since 0.2.0
@@ -71,7 +71,7 @@ public final class QuorateModule<S> implements Module {
      *
      * @param state the state's class
      * @param machine the state machine
-     * @param config as for {@link Quorate#start(Config, StateMachine)}; {@link Quorate#read} reads a file
+     * @param config as for {@link Quorate#start(Config, StateMachine)}; {@link Quorate#read Quorate.read} reads a file
      * @param <S> the state's type
      * @return the module
      */

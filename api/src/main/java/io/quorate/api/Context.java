@@ -60,8 +60,8 @@ public interface Context {
      * the clocks are correct. It never goes backwards, but may jump forward.
      *
      * <p>Version 1's {@linkplain StateMachine#migration migration} runs before the cluster has a time, and always sees
-     * 1970-01-01. It should schedule work that needs the date with {@link #after}. A later migration sees the current date,
-     * unless it runs before {@link StateMachine#convertingFrom} converts a snapshot.
+     * 1970-01-01. It should schedule work that needs the date with {@link #after after}. A later migration sees the current date,
+     * unless it runs before {@link StateMachine#convertingFrom StateMachine.convertingFrom} converts a snapshot.
      *
      * @return the instant, in whole milliseconds
      */
@@ -88,7 +88,7 @@ public interface Context {
     long after(Duration delay, Command<?, ?> command);
 
     /**
-     * Sets a timer that applies a command once {@link #date} reaches an instant. Otherwise like {@link #after}.
+     * Sets a timer that applies a command once {@link #date} reaches an instant. Otherwise like {@link #after after}.
      *
      * @param date the instant, rounded up to milliseconds; may be in the past
      * @param command a command of this application

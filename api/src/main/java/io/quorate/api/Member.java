@@ -34,7 +34,7 @@ public record Member(NodeId id, UUID incarnation, String address) implements Com
     /**
      * Returns whether the incarnation is known, and not only the name.
      *
-     * @return false for {@link #unknown}
+     * @return false for {@link #unknown unknown}
      */
     public boolean isKnown() {
         return incarnation.getMostSignificantBits() != 0 || incarnation.getLeastSignificantBits() != 0;

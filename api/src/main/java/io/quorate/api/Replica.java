@@ -10,7 +10,7 @@ import java.util.function.Function;
  * confirms reads with it.
  *
  * <p>A replica is thread-safe, and only {@link #close} blocks. Commands and reads get an outcome within
- * {@code limits.deadline}. Sessions, {@link #await}, {@link #watch} and a running {@link Report} have no deadline. When the
+ * {@code limits.deadline}. Sessions, {@link #await await}, {@link #watch watch} and a running {@link Report} have no deadline. When the
  * replica closes or halts, all futures complete: pending commands and reads as {@link Outcome.Unknown} or
  * {@link Outcome.Dropped}.
  *
@@ -105,7 +105,7 @@ public interface Replica<S> extends Client<S> {
      * <p>The question sees this replica's state, like a {@link Consistency#LOCAL} read. If it concerns a command, propose
      * that command here first: its outcome arrives after this replica has applied it.
      *
-     * <p>There is no deadline: use {@link CompletableFuture#orTimeout}, or cancel the future. A timeout in {@code get} does
+     * <p>There is no deadline: use {@link CompletableFuture#orTimeout CompletableFuture.orTimeout}, or cancel the future. A timeout in {@code get} does
      * not cancel the wait.
      *
      * <p>Keep the question quick. Waiting questions share about a fifth of the state machine's time, and are asked less
@@ -173,7 +173,7 @@ public interface Replica<S> extends Client<S> {
     /**
      * Returns a view of this replica for a state machine that shares its log.
      *
-     * @param part an object passed to {@link StateMachine#with}, or this replica's own state machine
+     * @param part an object passed to {@link StateMachine#with StateMachine.with}, or this replica's own state machine
      * @param <P> the part's state type
      * @return the same replica with the part's commands, reads and sessions; closing the view has no effect
      * @throws IllegalArgumentException if this replica does not contain the part
@@ -183,7 +183,7 @@ public interface Replica<S> extends Client<S> {
 
     /**
      * Reads raw decided entries, including Quorate's own. A command that was proposed twice may appear twice, but it is
-     * applied once. Use {@link #subscribe} to follow the applied commands.
+     * applied once. Use {@link #subscribe subscribe} to follow the applied commands.
      *
      * @param from the index of the first entry, at least 1
      * @param maxBytes the total payload limit, above 0; the first entry is returned even if it is larger. One call returns

@@ -1,14 +1,14 @@
 package io.quorate.api;
 
 /**
- * Receives the applied commands together with their results. See {@link Client#subscribeWithResults}. It is called like a
+ * Receives the applied commands together with their results. See {@link Client#subscribeWithResults Client.subscribeWithResults}. It is called like a
  * {@link Subscriber}, on a dedicated thread.
  *
  * @since 0.2.0
  */
 public interface ResultSubscriber extends SubscriptionEnd {
     /**
-     * Handles one command, as {@link Subscriber#applied} does.
+     * Handles one command, as {@link Subscriber#applied Subscriber.applied} does.
      *
      * @param index the command's log index
      * @param command a copy of the command

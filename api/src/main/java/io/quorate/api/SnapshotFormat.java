@@ -29,7 +29,7 @@ public interface SnapshotFormat<S> {
      * <p>If loading fails, operators see the exception's message, and the replica stops applying and answering until restarted
      * with a release that can read the state.
      *
-     * @param in the bytes that {@link #save} or a {@link Frozen} wrote, in this or an older application release
+     * @param in the bytes that {@link #save save} or a {@link Frozen} wrote, in this or an older application release
      * @return the state
      * @throws IOException if {@code in} fails or holds other data, such as a newer release's state
      */
@@ -40,7 +40,7 @@ public interface SnapshotFormat<S> {
      * method should be quick.
      *
      * @param state the state
-     * @return the view, or empty to make the replica call {@link #save} while commands wait
+     * @return the view, or empty to make the replica call {@link #save save} while commands wait
      */
     default Optional<Frozen> freeze(S state) {
         return Optional.empty();
@@ -50,7 +50,7 @@ public interface SnapshotFormat<S> {
     @FunctionalInterface
     interface Frozen extends AutoCloseable {
         /**
-         * Writes the frozen state in the format of {@link SnapshotFormat#save}.
+         * Writes the frozen state in the format of {@link SnapshotFormat#save SnapshotFormat.save}.
          *
          * @param out the target; do not close it
          * @throws IOException if {@code out} fails

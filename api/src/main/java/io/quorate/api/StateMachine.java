@@ -30,7 +30,7 @@ import java.util.function.Supplier;
  * <p>Quorate generates the formats of commands, results and snapshots. They may contain primitives, strings, arrays,
  * {@link java.nio.ByteBuffer}, {@link java.util.BitSet}, {@link java.math.BigDecimal}, {@link java.math.BigInteger},
  * {@code java.time} values, {@link java.util.UUID}, {@link java.util.Optional}, collections with a defined order, and classes
- * registered with {@link #value}. The state's collection fields must be final. Never change the meaning of a released number or
+ * registered with {@link #value value}. The state's collection fields must be final. Never change the meaning of a released number or
  * component, and add new components last. Each replica remembers these types, and refuses to start with a release that would
  * read stored data differently.
  *
@@ -70,7 +70,7 @@ public final class StateMachine<S> {
     /**
      * A state machine that shares the log.
      *
-     * @param machine the object passed to {@link #with}
+     * @param machine the object passed to {@link #with with}
      * @param versions maps each part version in use to the first application version that uses it
      */
     public record Part(StateMachine<?> machine, SortedMap<Integer, Integer> versions) {
@@ -375,7 +375,7 @@ public final class StateMachine<S> {
     }
 
     /**
-     * Makes every replica keep the latest commands' results for {@link Client#subscribeWithResults}. This costs up to 16 MiB of
+     * Makes every replica keep the latest commands' results for {@link Client#subscribeWithResults Client.subscribeWithResults}. This costs up to 16 MiB of
      * memory and the encoding of each result. It also covers parts, but calling it on a part has no effect.
      *
      * @return a copy that keeps results
@@ -467,7 +467,7 @@ public final class StateMachine<S> {
 
     /**
      * Adds version 1 of a part: another state machine that shares the log, snapshots and replica. Access it with
-     * {@link Replica#part}.
+     * {@link Replica#part Replica.part}.
      *
      * <p>A part has its own state, so no command changes both states. Its command and value numbers never conflict with the
      * application's.
@@ -556,7 +556,7 @@ public final class StateMachine<S> {
     /**
      * Returns the supplier behind {@link #empty}. The type check inspects its code to detect a changed initial value.
      *
-     * @return the object passed to {@link #of}; a supplier that throws if the state is stored
+     * @return the object passed to {@link #of of}; a supplier that throws if the state is stored
      * @since 0.3.0
      */
     public Supplier<S> supplier() {
@@ -576,7 +576,7 @@ public final class StateMachine<S> {
     /**
      * Returns the conversion from an earlier in-memory state.
      *
-     * @return empty without {@link #convertingFrom}
+     * @return empty without {@link #convertingFrom convertingFrom}
      * @since 0.2.0
      */
     public Optional<Conversion<?, S>> conversion() {
@@ -624,7 +624,7 @@ public final class StateMachine<S> {
     /**
      * Returns the state machines that share the log.
      *
-     * @return all parts that {@link #with} added, by number
+     * @return all parts that {@link #with with} added, by number
      */
     public SortedMap<Integer, Part> parts() {
         return Collections.unmodifiableSortedMap(parts);
@@ -672,7 +672,7 @@ public final class StateMachine<S> {
     /**
      * Returns the accepted type changes.
      *
-     * @return the codes passed to {@link #accepting}
+     * @return the codes passed to {@link #accepting accepting}
      * @since 0.2.0
      */
     public Set<String> accepted() {

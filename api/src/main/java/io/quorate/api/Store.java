@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * An embedded database that holds one replica's state; see {@link StateMachine#stored}.
+ * An embedded database that holds one replica's state; see {@link StateMachine#stored StateMachine.stored}.
  *
  * <p>A store always has one open transaction, in which all commands run. The replica periodically commits it together with a
  * <em>position</em>: its log index, sessions and timers. After a crash, the store contains exactly its last commit, and the
@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * <p>One thread at a time calls a store and its state, but not always the same one. Other threads may concurrently use its
  * {@linkplain #freeze views} or {@link #interrupt} it. Methods may block. After an {@link IOException}, or any exception from
- * {@link #commit}, {@link #clear} or {@link #load}, the replica only closes the store, unless the method says otherwise. The
+ * {@link #commit}, {@link #clear} or {@link #load load}, the replica only closes the store, unless the method says otherwise. The
  * testkit's {@code StoreContract} checks an implementation.
  *
  * <p><b>Never put existing data into one node's store and then add other nodes.</b> They replay the log, which lacks that data,
@@ -58,7 +58,7 @@ public interface Store<S> extends AutoCloseable {
 
     /**
      * Numbered pieces of a large position. Like the content, they belong to the open transaction, but no view contains them,
-     * and {@link Store#clear} and {@link Store#load} keep them. After an exception, the replica only closes the store.
+     * and {@link Store#clear} and {@link Store#load Store.load} keep them. After an exception, the replica only closes the store.
      *
      * @since 0.3.0
      */
@@ -182,7 +182,7 @@ public interface Store<S> extends AutoCloseable {
 
     /**
      * Discards the open transaction with its pieces, and begins the next one. Open views are unaffected. This may follow a
-     * {@link RuntimeException} from a command, {@link #check} or {@link #migrate}, which the store then forgets.
+     * {@link RuntimeException} from a command, {@link #check} or {@link #migrate migrate}, which the store then forgets.
      *
      * <p>Without rollback, an application can neither let commands fail alone nor have a migration after version 1.
      *
@@ -198,7 +198,7 @@ public interface Store<S> extends AutoCloseable {
      * Asks the store to abort a hanging command or migration. The running call on the {@link #state} should soon throw a
      * {@link RuntimeException}, as should every later call until the next {@link #rollback}. That rollback always follows once
      * the command has returned or thrown, and leaves the store as healthy as after any other failed command, so {@link #check}
-     * and {@link #migrate} must not report an interrupt as an {@link IOException}.
+     * and {@link #migrate migrate} must not report an interrupt as an {@link IOException}.
      *
      * <p>Another thread calls this method, possibly several times, and possibly just after the command has finished. It must
      * neither block nor throw. By default it does nothing, and only restarting the node stops such a command.
@@ -254,7 +254,7 @@ public interface Store<S> extends AutoCloseable {
     /**
      * Opens a view of the last commit for a {@link Report}. The open transaction may have changes. Commands wait for this
      * method, so it must be quick. Several views may be open concurrently, and they outlast commits, rollbacks, interrupts and
-     * migrations. The replica closes them before {@link #clear}, {@link #load} and {@link #close}.
+     * migrations. The replica closes them before {@link #clear}, {@link #load load} and {@link #close}.
      *
      * <p>A store may refuse a view, for example to shorten its write-ahead log. The report then waits, or runs like a query if
      * no other view is open. A store that has committed with open views gets one commit without any before the next view.
@@ -297,7 +297,7 @@ public interface Store<S> extends AutoCloseable {
 
     /**
      * Removes all content, but not the position. The replica has committed a position that marks the content as
-     * incomplete, so this method and {@link #load} may use any number of transactions.
+     * incomplete, so this method and {@link #load load} may use any number of transactions.
      *
      * @throws IOException if the database fails
      */

@@ -2,7 +2,7 @@ package io.quorate.api;
 
 /**
  * Receives a replica's applied commands, for example to keep a copy of the state in a database. See
- * {@link Replica#subscribe}.
+ * {@link Replica#subscribe Replica.subscribe}.
  *
  * <p>Calls arrive one at a time on a dedicated thread, so they may block and use the replica.
  *

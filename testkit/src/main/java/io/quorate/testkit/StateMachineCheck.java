@@ -35,7 +35,7 @@ import java.util.function.Function;
  * terminate.
  *
  * <p>{@code Set.of}, {@code Map.of} and their copies keep their order within a process, but not across processes. To find code
- * that depends on it, compare the result of {@link #run} with a constant.
+ * that depends on it, compare the result of {@link #run run} with a constant.
  *
  * <p>With {@linkplain StateMachine#migration migrations}, all commands run after the last one. For each migration after version
  * 1, the older commands also run before it, and it then migrates their data. Reads run only in the newest version. An exception

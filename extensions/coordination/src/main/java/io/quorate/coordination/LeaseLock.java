@@ -56,10 +56,10 @@ public final class LeaseLock {
     /**
      * Takes the lock if it is free, without queueing. Blocks until the cluster answers.
      *
-     * @param lease as for {@link #acquire}
+     * @param lease as for {@link #acquire acquire}
      * @return the lease, which the caller closes; empty if the lock is taken
      * @throws InterruptedException if the thread is interrupted; it then does not keep the lock
-     * @throws IllegalStateException as for {@link #acquire}, or if the cluster does not answer for the duration of the lease
+     * @throws IllegalStateException as for {@link #acquire acquire}, or if the cluster does not answer for the duration of the lease
      * @since 0.2.0
      */
     public Optional<Lease> tryAcquire(Duration lease) throws InterruptedException {
@@ -67,14 +67,14 @@ public final class LeaseLock {
     }
 
     /**
-     * Queues for the lock for a limited time. Unlike a {@link #request} that times out, this distinguishes a taken lock from a
+     * Queues for the lock for a limited time. Unlike a {@link #request request} that times out, this distinguishes a taken lock from a
      * slow cluster: at the end of the wait, it asks the cluster once more.
      *
-     * @param lease as for {@link #acquire}
+     * @param lease as for {@link #acquire acquire}
      * @param wait the longest wait for other holders; zero or less for none
      * @return the lease, which the caller closes; empty if the cluster has answered after the wait that the lock is taken
      * @throws InterruptedException if the thread is interrupted; it then does not keep the lock
-     * @throws IllegalStateException as for {@link #acquire}; with a {@link TimeoutException} as its cause if the cluster has
+     * @throws IllegalStateException as for {@link #acquire acquire}; with a {@link TimeoutException} as its cause if the cluster has
      *     answered neither within 10 seconds of the call nor within 3 seconds after the wait
      * @since 0.3.0
      */
@@ -123,15 +123,15 @@ public final class LeaseLock {
 
     /**
      * Requests the lock without blocking. To leave the queue, cancel the returned future, or let it time out with
-     * {@link CompletableFuture#orTimeout}. A caller that merely stops waiting, for instance with {@code get(5, SECONDS)}, still
+     * {@link CompletableFuture#orTimeout CompletableFuture.orTimeout}. A caller that merely stops waiting, for instance with {@code get(5, SECONDS)}, still
      * gets the lock later, and keeps it.
      *
      * <p>The future completes on a callback thread. A callback may block: it occupies that thread, but delays no other lease.
      * After {@code orTimeout}, it can run on a JDK timer thread, so use an {@code Async} method if it blocks.
      *
-     * @param lease as for {@link #acquire}
+     * @param lease as for {@link #acquire acquire}
      * @return the lease, once this node holds the lock. The future fails with an {@link IllegalStateException} as
-     *     {@link #acquire} does
+     *     {@link #acquire acquire} does
      */
     public CompletableFuture<Lease> request(Duration lease) {
         return coordination.compete(name, lease).granted();

@@ -1,6 +1,6 @@
 package io.quorate.coordination;
 
-/** Work that runs on one node at a time; see {@link Coordination#lead}. */
+/** Work that runs on one node at a time; see {@link Coordination#lead Coordination.lead}. */
 @FunctionalInterface
 public interface Task {
     /**
