@@ -29,6 +29,10 @@ import java.util.Objects;
  * <p>Each jar's {@code reference.conf} lists its settings and their defaults. Only the given configuration overrides them, not
  * {@code application.conf} or system properties. For the default settings, use {@link #start(String, Map, Path, StateMachine)}.
  * All methods are thread-safe.
+ *
+ * <p>{@code start} does not wait for other nodes; {@link io.quorate.api.ReplicaStatus#canServe} shows when the replica serves. To add a
+ * node later, start it with an empty directory, the existing {@code members} and its own {@code address}. It then waits to join until
+ * you call {@link Replica#reconfigure Replica.reconfigure} on a member. The other nodes keep their settings.
  */
 public final class Quorate {
     private Quorate() {}
@@ -71,7 +75,7 @@ public final class Quorate {
      * equivalent configuration can replace this call later. Blocks until the storage is recovered.
      *
      * @param node this node's name
-     * @param members each node's address, {@code host:port}; identical on all nodes
+     * @param members each node's address, {@code host:port}; identical on all initial nodes. A later node adds itself
      * @param directory this node's data directory; a stored state goes in its {@code state} subdirectory
      * @param machine the state machine
      * @param <S> the state's type

@@ -97,6 +97,7 @@ public sealed interface Outcome<R> {
      * Returns whether a retry can help: the command was not applied, and the same command or read can succeed later. This is
      * true for {@link Overloaded}, for {@link NotLeader}, and for a {@link Dropped} with a temporary cause, such as an
      * election or a rolling upgrade. It is false for {@link Unknown}, because a retry could apply the command twice.
+     * It is also false if this replica is closed, removed or degraded, although another replica may succeed.
      *
      * @return true if the caller should retry after a pause
      * @since 0.3.0

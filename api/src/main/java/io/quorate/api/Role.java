@@ -16,6 +16,6 @@ public enum Role {
     CANDIDATE,
     /** Follows a leader, or waits for one. */
     FOLLOWER,
-    /** Receives the log but does not vote. */
+    /** Receives the log but does not vote. A removed replica can also report this role. */
     LEARNER
 }

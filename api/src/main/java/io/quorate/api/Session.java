@@ -67,7 +67,8 @@ public interface Session<S> extends AutoCloseable {
     <R> CompletableFuture<Answer<R>> propose(long sequence, Command<S, R> command);
 
     /**
-     * Returns the token that resumes this session. Save it before proposing a command that you may need to retry.
+     * Returns the token that resumes this session. Save it before proposing a command that you may need to retry. Once the
+     * session has continued past that command's answer, a retry is {@link Answer.Forgotten}.
      *
      * @return the session number and the first sequence number without an answer
      */
