@@ -11,7 +11,7 @@ function rows(index) {
 }
 
 function label(text) {
-    return text.replaceAll('`', '').replace(/^./, (first) => first.toUpperCase());
+    return text.replaceAll('`', '').replace(/^.(?![A-Z])/, (first) => first.toUpperCase());
 }
 
 /**
