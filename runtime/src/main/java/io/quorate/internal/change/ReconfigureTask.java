@@ -220,7 +220,11 @@ final class ReconfigureTask implements ChangeTask {
         if (planned.handsOver()) {
             Configuration sealed =
                     led(ConfigurationProposal.settled(reached, next).nextEpoch());
-            bringIntoForce(sealed, Step.SEALING, () -> waitUntilOpen(sealed, then));
+            bringIntoForce(sealed, Step.SEALING, () -> {
+                // Listeners see this step even if the voters' reports are already here.
+                change.at(Step.OPENING, "the next voters open epoch " + sealed.epoch());
+                waitUntilOpen(sealed, then);
+            });
         } else {
             // The first leader of the epoch stays. So a node that joins late with a snapshot begins in its round, too.
             Configuration within = next.withLeader(reached.leader().filter(next::isVoter));
