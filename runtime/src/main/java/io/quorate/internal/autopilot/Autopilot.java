@@ -85,9 +85,19 @@ public final class Autopilot implements Pilot {
             if (acts(run) && run.isSettled() && (isStuck ? changes.drivesNone() : changes.isIdle()) && leads(run)) {
                 watch.hadVoters(run.configuration().voters().size(), false);
                 pauses.firstDue(Rules.steps(watch.situation(run.configuration(), me.node())), now)
+                        .filter(step -> !isPrematureTransfer(step, run))
                         .ifPresent(this::take);
             }
         }
+    }
+
+    /** An election can end before the paused leader counts as silent. A transfer would wait for it, and so bypass its back-off. */
+    private boolean isPrematureTransfer(Step step, EpochRun run) {
+        return step.request() instanceof ChangeRequest.TransferLeadership transfer
+                && run.configuration()
+                        .member(transfer.to())
+                        .filter(voter -> reports.namesAsLeader(voter, me.node()))
+                        .isEmpty();
     }
 
     /** A leader whose state machine has failed stays only if no other voter works. It must then give a vote to a standby that does. */

@@ -295,6 +295,11 @@ public final class PeerReports implements Component {
         return missing(configuration, needed, helps);
     }
 
+    /** True if a member's last report names this leader. */
+    public boolean namesAsLeader(Member member, NodeId leader) {
+        return report(member).flatMap(StateReport::leader).equals(Optional.of(leader));
+    }
+
     /** True if a voter that can be reached has named a leader in its last report. */
     public boolean anyVoterHasLeader(Configuration configuration) {
         return configuration.voters().stream()

@@ -291,8 +291,10 @@ class GoodVotersStayTest {
         assertSameMembers();
     }
 
-    @Test
-    void aPreferredLeaderThatKeepsPausingGetsTheLeadBackEverMoreRarely() {
+    /** The time in office varies the age of the leader's last report, which may still be fresh after the election. */
+    @ParameterizedTest
+    @ValueSource(ints = {1_000, 1_150, 1_300, 1_450})
+    void aPreferredLeaderThatKeepsPausingGetsTheLeadBackEverMoreRarely(int leadingMillis) {
         preferred = "n2";
         start(setup());
         BooleanSupplier leads = () -> cluster.leader().equals(Optional.of(preferred));
@@ -300,7 +302,7 @@ class GoodVotersStayTest {
         List<Long> waits = new ArrayList<>();
 
         for (int i = 0; i < 3; i++) {
-            cluster.runFor(1_000);
+            cluster.runFor(leadingMillis);
             node(cluster, preferred).pause(3_000_000);
             cluster.runFor(3_000);
             assertThat(leader()).isNotEqualTo(preferred);
