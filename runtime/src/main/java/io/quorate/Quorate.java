@@ -31,7 +31,7 @@ import java.util.Objects;
  * All methods are thread-safe.
  *
  * <p>{@code start} does not wait for other nodes; {@link io.quorate.api.ReplicaStatus#canServe} shows when the replica serves. To add a
- * node later, start it with an empty directory, the existing {@code members} and its own {@code address}. It then waits to join until
+ * node later, start it with an empty directory, its own {@code address}, and a list of member addresses in {@code join}. It waits until
  * you call {@link Replica#reconfigure Replica.reconfigure} on a member. The other nodes keep their settings.
  */
 public final class Quorate {
@@ -75,7 +75,7 @@ public final class Quorate {
      * equivalent configuration can replace this call later. Blocks until the storage is recovered.
      *
      * @param node this node's name
-     * @param members each node's address, {@code host:port}; identical on all initial nodes. A later node adds itself
+     * @param members each node's address, {@code host:port}; identical on all initial nodes. A later node also lists itself
      * @param directory this node's data directory; a stored state goes in its {@code state} subdirectory
      * @param machine the state machine
      * @param <S> the state's type
