@@ -204,6 +204,15 @@ final class LostHistoryTrial {
         cluster.names().forEach(cluster::crash);
         runFor(random.between(100, 1_500));
         event.run();
+        if (loss == Loss.PUT_BACK) {
+            inheritWhatTheImagesHold();
+        }
+    }
+
+    /** An image lacks the entries that were not synced yet, so the new history can begin before the old log's end. */
+    private void inheritWhatTheImagesHold() {
+        await("start", () -> cluster.names().stream().map(cluster::status).allMatch(Optional::isPresent));
+        inherited = Math.min(inherited, last());
     }
 
     /** The survivor may have missed the last entries. It serves alone afterwards. */
