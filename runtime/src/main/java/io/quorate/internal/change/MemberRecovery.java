@@ -125,9 +125,9 @@ final class MemberRecovery {
         return isTooSlow() || downloadsInVain();
     }
 
-    /** True if the member has reported during this change, but never that it has applied the target. */
-    boolean wasLastSeenLoading() {
-        return hasReported && mostApplied < target;
+    /** True if the member has reported during this change, and has fallen silent or restarted before it applied the target. */
+    boolean mayHaveDiedLoading(Use use) {
+        return hasReported && mostApplied < target && (use == Use.SILENT || starts.size() > 1);
     }
 
     boolean hasFailed() {

@@ -150,9 +150,10 @@ final class ServiceCheck {
                 : new ChangeRefusedException(reason);
     }
 
-    /** A learner that falls silent while it loads the state may have died of it, and would die again. Any other one may come back. */
+    /** A learner that has died of the state would die again. Any other one may come back. */
     private boolean isMerelyAbsent(MemberRecovery learner) {
-        return !use(learner.member).isConnected() && !learner.wasLastSeenLoading();
+        Use use = use(learner.member);
+        return !use.isConnected() && !learner.mayHaveDiedLoading(use);
     }
 
     /** Describes the members for which the change waits. */

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The voters n1, n2 and n3 serve, and the learner n4 has the log. */
 class ServiceCheckTest {
@@ -110,6 +112,42 @@ class ServiceCheckTest {
         assertThatThrownBy(() -> run(25, now -> now)).hasMessageContaining("n4 cannot serve");
     }
 
+    /** Scripts retry on exit code 6. Only a learner that may have died of the state would fail in the same way again. */
+    @ParameterizedTest
+    @CsvSource({
+        "UNREACHED, false, true",
+        "DEAF,      false, true",
+        "SILENT,    false, false",
+        "UNREACHED, true,  false",
+        "DEAF,      true,  false"
+    })
+    void aLearnerThatIsCutOffDuringItsImportCanBeRetriedIfItsProcessSurvives(Use link, boolean restarts, boolean retry)
+            throws ChangeRefusedException {
+        changeTo(Use.RECOVERING, "n1", "n2", "n4");
+        assertThat(run(5, any -> 0)).isFalse();
+
+        replica.uses.put(N4.id(), link);
+        if (restarts) {
+            restartLearner();
+        }
+
+        assertThatThrownBy(() -> run(25, any -> 0))
+                .isInstanceOfSatisfying(
+                        ChangeRefusedException.class,
+                        refused -> assertThat(refused.isForNow()).isEqualTo(retry));
+    }
+
+    private void restartLearner() {
+        long start = process.start().number() + 1;
+        process = new Hello(
+                process.cluster(),
+                N4.id(),
+                N4.incarnation(),
+                new Hello.Start(start, 100 + start, 0),
+                N4.address(),
+                process.protocols());
+    }
+
     @Test
     void aFollowerLeavesAVoterThatItDoesNotHearToTheLeader() throws ChangeRefusedException {
         changeTo(Use.USABLE, "n2", "n3");
@@ -125,13 +163,7 @@ class ServiceCheckTest {
         assertThatThrownBy(() -> {
                     for (int start = 2; start < 10; start++) {
                         run(1, any -> 0);
-                        process = new Hello(
-                                process.cluster(),
-                                N4.id(),
-                                N4.incarnation(),
-                                new Hello.Start(start, 100 + start, 0),
-                                N4.address(),
-                                process.protocols());
+                        restartLearner();
                     }
                 })
                 .hasMessageContaining("n4 cannot serve, because its process ends again and again");
