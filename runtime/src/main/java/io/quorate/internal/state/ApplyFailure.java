@@ -45,8 +45,8 @@ public final class ApplyFailure extends RuntimeException {
                 : thrown(
                         index,
                         cause,
-                        "a restart replays this command, so deploy a release in which it does not throw."
-                                + " See also failingAlone()");
+                        "a restart replays this command, so deploy a release in which it does not throw"
+                                + " (see also failingAlone())");
         return failure.ofEntry(values);
     }
 

@@ -128,6 +128,25 @@ class HealthMonitorTest {
                 .startsWith("cannot reach a quorum");
     }
 
+    @Test
+    void aStartingReplicaNamesMissingVotersOnceTheirReportsAreOverdue() {
+        HealthMonitor fresh = new HealthMonitor(hello(SELF), new PeerReports(), member -> true);
+        EpochRun leaderless = Epochs.withStatus(
+                hello(SELF),
+                new Status(Role.FOLLOWER, Optional.empty(), Ballot.BOTTOM, Ballot.BOTTOM, GENESIS, 0, 0, 0));
+        HealthMonitor.Facts facts =
+                new HealthMonitor.Facts(false, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of);
+
+        for (int i = 0; i < PeerReports.REACHABLE_TICKS; i++) {
+            fresh.tick(leaderless, 0);
+            assertThat(fresh.judge(leaderless, facts).detail()).startsWith("has just started or joined");
+        }
+        fresh.tick(leaderless, 0);
+
+        assertThat(fresh.judge(leaderless, facts).detail())
+                .startsWith("nothing can be decided until this node hears 1 more of [n2]");
+    }
+
     /** An election usually ends between two ticks, and a restarted node already has decided entries. */
     @ParameterizedTest
     @CsvSource({"0, 0", "1, 0", "0, 5", "1, 5"})
