@@ -31,8 +31,8 @@ import java.util.Objects;
  * All methods are thread-safe.
  *
  * <p>{@code start} does not wait for other nodes; {@link io.quorate.api.ReplicaStatus#canServe} shows when the replica serves. To add a
- * node later, start it with an empty directory, its own {@code address}, and a list of member addresses in {@code join}. It waits until
- * you call {@link Replica#reconfigure Replica.reconfigure} on a member. The other nodes keep their settings.
+ * node later, start it with an empty directory, its own {@code address}, and {@code join}, a list of member addresses, instead of
+ * {@code members}. It waits until you call {@link Replica#reconfigure Replica.reconfigure} on a member. The other nodes keep their settings.
  */
 public final class Quorate {
     private Quorate() {}

@@ -44,8 +44,8 @@ public interface Context {
     }
 
     /**
-     * Returns the time during which the cluster had a leader with a quorum. Use it for leases and timeouts. It advances in
-     * steps of 50 ms.
+     * Returns the time during which the cluster had a leader with a quorum. Use it for leases and timeouts. It is updated
+     * at most every 50 ms.
      *
      * <p>It never goes backwards. It stops without a quorum, when no client could renew a lease, and may lose some time in a
      * leader change. A lease may therefore outlast its duration. No lease expires more than 50 ms early, even if the leader's
@@ -56,8 +56,8 @@ public interface Context {
     long time();
 
     /**
-     * Returns the calendar time: the median of the voters' clocks. Use it for records and schedules. It is accurate to 50 ms if
-     * the clocks are correct. It never goes backwards, but may jump forward.
+     * Returns the calendar time: the median of the voters' clocks. Use it for records and schedules. With correct clocks, it
+     * lags by up to 50 ms plus the network delay between the voters. It never goes backwards, but may jump forward.
      *
      * <p>Version 1's {@linkplain StateMachine#migration migration} runs before the cluster has a time, and always sees
      * 1970-01-01. It should schedule work that needs the date with {@link #after after}. A later migration sees the current date,

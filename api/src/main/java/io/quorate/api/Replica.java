@@ -206,7 +206,7 @@ public interface Replica<S> extends Client<S> {
      * Changes the members, the protocol or other replicated settings. Derive the new configuration from the current one:
      * {@code reconfigure(current.withVoters("n1", "n2", "n4"))}. New voters first become learners, and the change waits
      * until they have caught up and can serve. If a required member cannot serve and is not recovering, the change is
-     * refused, and the reason names that member. Any replica accepts the call, but it runs one change at a time.
+     * refused, and the reason names that member. You can call any replica. It refuses a second change until the first has ended.
      *
      * @param next the requested configuration, derived from {@link ReplicaStatus#configuration}
      * @return the running change; a refusal is its result

@@ -13,11 +13,11 @@ package io.quorate.api;
  * }
  * </pre>
  *
- * <p>A report is as consistent as a query: all its reads see the state at its outcome's index. It may wait about 50 ms for a
- * commit, so small queries should not be reports. A replica runs up to four reports at a time.
+ * <p>A report is as consistent as a query: all its reads see the state at its outcome's index. With the supplied stores, it
+ * may wait about 50 ms for a commit, so small queries should not be reports. A replica runs up to four reports at a time.
  *
  * <p>On a {@link Replica}, {@code limits.deadline} limits only the wait for a report to start. To stop a report, cancel or
- * complete its future, for example with {@code orTimeout}. A {@link Client} also stops it at the client's deadline. The
+ * complete its future, for example with {@code orTimeout}. A remote {@link Client} also stops it at its own deadline. The
  * report's next use of the state then throws, but its thread is not interrupted.
  *
  * <p>With an in-memory state, in a part, or in a watch, a report is an ordinary query.

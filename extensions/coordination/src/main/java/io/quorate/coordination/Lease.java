@@ -28,8 +28,10 @@ public interface Lease extends AutoCloseable {
 
     /**
      * Returns a stage that signals the lease's loss, so that the application can stop its work. Unless the cluster has lost
-     * history, no other node gets the lock for another tenth of the lease. The stage completes on a callback thread. A callback
-     * may block or close the {@link Coordination}: it delays this stage's other callbacks, but no other lease.
+     * history or an operator has ended the lease, the lock stays taken for another tenth of the lease, minus up to 50 ms.
+     *
+     * <p>The stage completes on a callback thread. A callback may block or close the {@link Coordination}: it delays this
+     * stage's other callbacks, but no other lease.
      *
      * @return a stage that completes when {@link #held} becomes false, unless the lease is closed first
      */
