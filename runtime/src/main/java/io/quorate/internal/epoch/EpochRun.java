@@ -48,6 +48,9 @@ public final class EpochRun {
     /** True if {@link #nodes} has changed since the last turn. */
     private boolean hasNewPeers;
 
+    /** False until the first turn of this epoch has passed the core's leader to {@link #requests}. */
+    private boolean hasRouted;
+
     /** After this node was removed: the last index of its log, and the number of ticks since the log last grew. */
     private long learned;
 
@@ -300,8 +303,17 @@ public final class EpochRun {
      * @param cutOff true if this node cannot use its leader, or leads without a quorum; then commands and reads wait
      */
     public void route(Status status, boolean cutOff) {
+        hasRouted = true;
         requests.route(
                 cutOff ? KnownLeader.NONE : requests.leadership().updated(status), status, executor.appendedBytes());
+    }
+
+    /**
+     * Returns the leader that this node names in its reports. A report can precede the epoch's first turn, and the followers
+     * would take a leader that names nobody for one that has resigned.
+     */
+    public Optional<NodeId> reportedLeader() {
+        return hasRouted ? requests.leadership().leader() : status().leader();
     }
 
     private static boolean isSame(Optional<Member> before, Optional<Member> now) {

@@ -9,8 +9,10 @@ import ch.qos.logback.core.AppenderBase;
 import io.quorate.api.Change.Result;
 import io.quorate.api.Replica;
 import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,6 +101,30 @@ class MemberLogTest {
                 .anyMatch(line -> line.endsWith("as a learner"))
                 .contains("n4 serves clients")
                 .noneMatch(line -> line.contains("nothing can be decided") || line.contains("is not a member"));
+    }
+
+    /** After a pause, as in a cold JVM, the leader opens the epoch and sends its report in the same turn. */
+    @ParameterizedTest
+    @EnumSource
+    void followersDoNotDoubtALeaderThatStaysInTheNextEpoch(Protocols protocol) throws InterruptedException {
+        for (int delayMillis = 0; delayMillis < 40; delayMillis++) {
+            cluster = new SimCluster(
+                    SimSetup.of(protocol.factory(), 1).withNodes(3).changing(Voters.STOP_SIGN));
+            cluster.runFor(3_000);
+            String leader = cluster.leader().orElseThrow();
+            String follower = cluster.others(leader).get(0);
+            Replica<?> replica = cluster.replica(leader).orElseThrow();
+
+            replica.reconfigure(replica.status().configuration().orElseThrow().withVoters(leader, follower));
+            cluster.runFor(delayMillis);
+            SimInternals.node(cluster, leader).pause(30_000);
+            cluster.runFor(1_000);
+
+            assertThat(logOf(follower))
+                    .as("with a pause after %d ms", delayMillis)
+                    .anyMatch(line -> line.contains("opens epoch 1"))
+                    .noneMatch(line -> line.contains("does not lead any more"));
+        }
     }
 
     @ParameterizedTest
