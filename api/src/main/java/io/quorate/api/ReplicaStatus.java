@@ -71,7 +71,7 @@ public record ReplicaStatus(
             WAITING_FOR_MEMBERS,
             /** Answers commands and reads. */
             SERVING,
-            /** Reaches enough voters, but they have not elected a leader yet. This usually lasts a few seconds at most. */
+            /** Has recently heard from enough voters, but knows no leader. This usually lasts a few seconds at most. */
             NO_LEADER,
             /**
              * Reaches too few voters, or cannot reach the leader, or must wait until a voter has fetched a snapshot. This

@@ -131,20 +131,37 @@ class HealthMonitorTest {
     @Test
     void aStartingReplicaNamesMissingVotersOnceTheirReportsAreOverdue() {
         HealthMonitor fresh = new HealthMonitor(hello(SELF), new PeerReports(), member -> true);
+
+        for (int i = 0; i < PeerReports.REACHABLE_TICKS; i++) {
+            assertThat(leaderlessAfterATick(fresh).detail()).startsWith("has just started or joined");
+        }
+
+        assertThat(leaderlessAfterATick(fresh).detail())
+                .startsWith("nothing can be decided until this node hears 1 more of [n2]");
+    }
+
+    /** Reports stay fresh for seconds after their senders have closed, and a restarted node hears of the leader late. */
+    @ParameterizedTest
+    @CsvSource({
+        "true,  false, the voters have not elected a leader yet",
+        "true,  true,  knows no leader yet",
+        "false, false, cannot reach a quorum"
+    })
+    void aReplicaWithoutALeaderBlamesTheElectionOnlyIfThereIsOne(boolean isConnected, boolean otherLeads, String text) {
+        HealthMonitor fresh = new HealthMonitor(hello(SELF), reports, member -> isConnected);
+        leaderReports(Optional.of(LEADER.id()).filter(any -> otherLeads), true);
+
+        assertThat(leaderlessAfterATick(fresh)).isEqualTo(new Health(Health.State.NO_LEADER, text));
+    }
+
+    private static Health leaderlessAfterATick(HealthMonitor fresh) {
         EpochRun leaderless = Epochs.withStatus(
                 hello(SELF),
                 new Status(Role.FOLLOWER, Optional.empty(), Ballot.BOTTOM, Ballot.BOTTOM, GENESIS, 0, 0, 0));
-        HealthMonitor.Facts facts =
-                new HealthMonitor.Facts(false, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of);
-
-        for (int i = 0; i < PeerReports.REACHABLE_TICKS; i++) {
-            fresh.tick(leaderless, 0);
-            assertThat(fresh.judge(leaderless, facts).detail()).startsWith("has just started or joined");
-        }
         fresh.tick(leaderless, 0);
-
-        assertThat(fresh.judge(leaderless, facts).detail())
-                .startsWith("nothing can be decided until this node hears 1 more of [n2]");
+        return fresh.judge(
+                leaderless,
+                new HealthMonitor.Facts(false, 0, Optional.empty(), "", Optional.empty(), Optional.empty(), List::of));
     }
 
     /** An election usually ends between two ticks, and a restarted node already has decided entries. */
