@@ -392,7 +392,8 @@ public final class StateMachine<S> {
      * <p>Once every member has the version, the cluster switches to it at one log index, and never switches back. Until then,
      * replicas refuse the newer commands as {@link Outcome.Dropped}, naming the node to upgrade. This outcome is retryable,
      * unless the switch has failed, or a remote client gets it from a node whose release does not know the command.
-     * After the switch, a node with an older release is degraded.
+     * A session answers {@link Session.Answer.Refused} instead, and stays usable. After the switch, a node with an older
+     * release is degraded.
      *
      * <p>A version may add a state field, which has its initial value until a migration or a new command changes it.
      *

@@ -90,7 +90,7 @@ class MetadataTest {
                 .allSatisfy(property ->
                         assertThat(property.description()).as(property.name()).isNotEmpty());
         assertThat(FILE)
-                .as("./quorate test MetadataTest -Dmetadata=write updates this file")
+                .as("./quorate test spring-boot-starter/MetadataTest -Dmetadata=write updates this file")
                 .usingCharset("UTF-8")
                 .hasContent(expected);
     }
