@@ -57,6 +57,7 @@ class ForeignCodeTest {
         hosts.forEach(host -> host.replica().close());
         statusLog.detachAndStopAllAppenders();
         statusLog.setLevel(null);
+        statusLog.setAdditive(true);
     }
 
     @Test
