@@ -30,6 +30,7 @@ public final class Baseline {
             0.5.0 924d4a83
             0.6.0 7dca1bca
             0.7.0 713e918e
+            0.8.0 b3ea3ced
             """;
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");
