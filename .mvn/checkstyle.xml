@@ -27,7 +27,11 @@
       <property name="max" value="5"/>
       <property name="ignoreAnnotatedBy" value="ParameterizedTest"/>
     </module>
-    <module name="CyclomaticComplexity"><property name="max" value="10"/></module>
+    <!-- A switch is a table, and counts once. -->
+    <module name="CyclomaticComplexity">
+      <property name="max" value="10"/>
+      <property name="switchBlockAsSingleDecisionPoint" value="true"/>
+    </module>
     <module name="MissingJavadocType"><property name="scope" value="public"/></module>
     <module name="AvoidStarImport"/>
     <module name="EmptyCatchBlock"/>

@@ -74,7 +74,8 @@ public interface ReconfigurationPolicy {
     Plan plan(Configuration current, Configuration next, Capabilities capabilities);
 
     /**
-     * Returns the number of decided entries that a learner may lack when it becomes a voter.
+     * Returns the number of decided entries that a learner may lack when it becomes a voter. With the default of 1,000, it also
+     * suffices that the learner lacks only the entries of the last few seconds. Any other value is kept exactly.
      *
      * @return at least 0
      */

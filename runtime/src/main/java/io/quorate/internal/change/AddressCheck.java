@@ -16,8 +16,8 @@ import java.util.stream.Collectors;
  * majorities could form among nodes that do not check their peers.
  */
 final class AddressCheck {
-    private static final int AGAIN_TICKS = Ticks.ofMillis(300);
-    private static final int PATIENCE_TICKS = Ticks.ofMillis(3_000);
+    private static final int RETRY_TICKS = Ticks.ofMillis(300);
+    private static final int TIMEOUT_TICKS = Ticks.ofMillis(3_000);
 
     private final ChangeContext replica;
     /** The members without an answer from their address. */
@@ -44,7 +44,7 @@ final class AddressCheck {
 
     /** Advances time by one tick. Returns true if all members have answered. */
     boolean tick() throws ChangeRefusedException {
-        if (now % AGAIN_TICKS == 0) {
+        if (now % RETRY_TICKS == 0) {
             for (Member member : List.copyOf(open)) {
                 replica.probes().apply(member.address()).whenComplete((there, failure) -> seen(member, there, failure));
             }
@@ -53,7 +53,7 @@ final class AddressCheck {
         if (stranger.isPresent()) {
             throw stranger.get();
         }
-        if (!open.isEmpty() && now > PATIENCE_TICKS) {
+        if (!open.isEmpty() && now > TIMEOUT_TICKS) {
             throw unreachable(open.get(0));
         }
         return open.isEmpty();

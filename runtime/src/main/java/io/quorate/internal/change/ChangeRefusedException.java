@@ -12,7 +12,7 @@ final class ChangeRefusedException extends Exception {
     private static final int DECIDING_TICKS = Ticks.ofMillis(30_000);
 
     private final boolean retry;
-    private final int patience;
+    private final int graceTicks;
 
     ChangeRefusedException(String reason) {
         this(reason, false, 0);
@@ -22,10 +22,10 @@ final class ChangeRefusedException extends Exception {
         this(refused.reason(), refused.retry(), 0);
     }
 
-    private ChangeRefusedException(String reason, boolean retry, int patience) {
+    private ChangeRefusedException(String reason, boolean retry, int graceTicks) {
         super(reason, null, false, false);
         this.retry = retry;
-        this.patience = patience;
+        this.graceTicks = graceTicks;
     }
 
     /** Creates a refusal for a request that can succeed at an unknown later time. */
@@ -65,7 +65,7 @@ final class ChangeRefusedException extends Exception {
     }
 
     /** Returns the ticks to wait for a change of the situation before the caller gets the refusal. */
-    int patience() {
-        return patience;
+    int graceTicks() {
+        return graceTicks;
     }
 }

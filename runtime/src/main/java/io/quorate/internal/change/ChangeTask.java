@@ -7,11 +7,6 @@ interface ChangeTask {
     /** Advances time by one tick. */
     void tick();
 
-    /**
-     * Handles the answer of a leader.
-     *
-     * @param number the number of the request; it may belong to another task
-     * @param admission the answer
-     */
+    /** Handles a leader's answer. The number may belong to another task's request. */
     void answered(long number, Admission admission);
 }

@@ -22,12 +22,12 @@ public final class LeadershipRelease {
     private static final GuardedLogger LOG = new GuardedLogger(LeadershipRelease.class);
 
     /** The time after which the next voter is asked. A voter that does not lead by then may hang. */
-    private static final long AGAIN_TICKS = Ticks.ofMillis(150);
+    private static final long RETRY_TICKS = Ticks.ofMillis(150);
     /** A replica that still serves gives each voter eight times as long, because a slow transfer is better than a broken one. */
     private static final int CALM_DOUBLINGS = 3;
 
     /** The number of attempts after which the time between them no longer grows. It is more than a minute then. */
-    private static final int MOST_DOUBLINGS = 9;
+    private static final int MAX_DOUBLINGS = 9;
     /** The longest time for which a closing replica waits for another leader. */
     private static final long CLOSING_TICKS = Ticks.ofMillis(500);
 
@@ -130,14 +130,14 @@ public final class LeadershipRelease {
      * election, because only this replica reaches a quorum. So a replica that stays up waits longer after each attempt.
      */
     private long pause() {
-        return leaving.isEmpty() ? AGAIN_TICKS << Math.min(Math.max(0, begun - 1), MOST_DOUBLINGS) : AGAIN_TICKS;
+        return leaving.isEmpty() ? RETRY_TICKS << Math.min(Math.max(0, begun - 1), MAX_DOUBLINGS) : RETRY_TICKS;
     }
 
     /** Completes all waiting requests to close. */
     public void end() {
         asked = 0;
         begun = 0;
-        askAt = now + AGAIN_TICKS;
+        askAt = now + RETRY_TICKS;
         closeAt = Long.MAX_VALUE;
         leaving.forEach(left -> left.complete(null));
         leaving.clear();

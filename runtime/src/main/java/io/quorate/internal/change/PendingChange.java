@@ -71,11 +71,7 @@ public final class PendingChange implements Change {
         }
     }
 
-    /**
-     * Refuses the change. Nothing was done.
-     *
-     * @param reason the reason and the next step, as text for the operator
-     */
+    /** Refuses the change before anything was done. The reason tells the operator the next step. */
     public void refuse(String reason) {
         end(new Result.Refused(reason));
     }

@@ -218,6 +218,11 @@ public final class PeerReports implements Component {
         return hello(member).isPresent();
     }
 
+    /** True if a member or a recently removed node has reported under this name. */
+    public boolean reaches(NodeId name) {
+        return !heldByEach(Set.of(name)).isEmpty();
+    }
+
     /**
      * True if a member does not hear this node, although this node hears it. One report is not enough: this node may have
      * just returned, and answers such a report at once.

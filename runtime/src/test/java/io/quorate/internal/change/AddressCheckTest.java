@@ -40,7 +40,7 @@ class AddressCheckTest {
 
     private String refusal() {
         assertThat(change.result().toCompletableFuture().getNow(null)).isInstanceOf(Result.Refused.class);
-        assertThat(replica.wishes).as("proposed").isEmpty();
+        assertThat(replica.requests).as("proposed").isEmpty();
         return ((Result.Refused) change.result().toCompletableFuture().join()).reason();
     }
 
@@ -53,10 +53,10 @@ class AddressCheckTest {
         answers(Nodes.hello(Nodes.member("n2")));
         changes.begin(change, new ChangeRequest.UpdateAddress(N2, THERE));
         assertThat(replica.probes).containsExactly(THERE);
-        Configuration asked = replica.lastWish().next();
+        Configuration asked = replica.lastRequest().next();
         assertThat(asked.member(N2)).contains(moved());
         assertThat(asked.epoch()).isEqualTo(replica.newest.epoch());
-        changes.answered(replica.lastWish().number(), Admission.ACCEPTED);
+        changes.answered(replica.lastRequest().number(), Admission.ACCEPTED);
         replica.inForce(asked);
         ticks(1);
         assertThat(change.result().toCompletableFuture()).isCompletedWithValue(new Result.Done(replica.newest));
@@ -103,7 +103,7 @@ class AddressCheckTest {
         ticks(100);
         answers(Nodes.hello(Nodes.member("n2")));
         ticks(100);
-        assertThat(replica.lastWish().next().member(N2)).contains(moved());
+        assertThat(replica.lastRequest().next().member(N2)).contains(moved());
     }
 
     @Test
@@ -136,7 +136,7 @@ class AddressCheckTest {
     @Test
     void theAddressThatItHasAlreadyIsDecidedAgainWithoutAProbe() {
         changes.begin(change, new ChangeRequest.UpdateAddress(N2, "n2:7400"));
-        changes.answered(replica.lastWish().number(), Admission.ACCEPTED);
+        changes.answered(replica.lastRequest().number(), Admission.ACCEPTED);
         replica.inForce(replica.newest);
         ticks(1);
         assertThat(change.result().toCompletableFuture()).isCompletedWithValue(new Result.Done(replica.newest));
@@ -171,6 +171,6 @@ class AddressCheckTest {
         assertThat(change.progress().detail()).contains("no node named n4 waits");
         replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n4")), true);
         ticks(1);
-        assertThat(replica.lastWish().next().learners()).containsExactly(Nodes.member("n4"));
+        assertThat(replica.lastRequest().next().learners()).containsExactly(Nodes.member("n4"));
     }
 }

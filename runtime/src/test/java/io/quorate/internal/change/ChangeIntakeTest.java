@@ -12,9 +12,9 @@ class ChangeIntakeTest {
     private final FakeChangeContext leader = new FakeChangeContext();
     private final ChangeIntake intake = new ChangeIntake(leader.context);
 
-    private static Configuration known(Configuration wish) {
-        Configuration next = wish;
-        for (var member : wish.members()) {
+    private static Configuration known(Configuration requested) {
+        Configuration next = requested;
+        for (var member : requested.members()) {
             next = next.withMember(member(member.id().text()));
         }
         return next;

@@ -63,7 +63,7 @@ class DryRunTest {
     private List<String> steps(ChangeRequest request) {
         DryRun dryRun = changes.dryRun(request);
         assertThat(dryRun.possible()).as("%s", dryRun).isTrue();
-        assertThat(replica.wishes).isEmpty();
+        assertThat(replica.requests).isEmpty();
         return dryRun.steps();
     }
 
@@ -130,7 +130,7 @@ class DryRunTest {
                         "wait until they have caught up: [n4]",
                         "by joint consensus: voters [n1, n2, n3] -> [n1, n2, n4]",
                         "remove: [n3]");
-        assertThat(replica.wishes).isEmpty();
+        assertThat(replica.requests).isEmpty();
     }
 
     @Test
@@ -147,7 +147,7 @@ class DryRunTest {
                         "second change: make learners: [n3]",
                         "second change: wait until they have caught up: [n3]",
                         "second change: by joint consensus: voters [n1, n2] -> [n1, n2, n3]");
-        assertThat(replica.wishes).isEmpty();
+        assertThat(replica.requests).isEmpty();
     }
 
     /** The policy judges the result of both changes, not the two voters in between. */

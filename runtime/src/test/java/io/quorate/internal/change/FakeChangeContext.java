@@ -40,7 +40,7 @@ final class FakeChangeContext {
     static final NodeId SELF = NodeId.of("n1");
 
     final PeerReports peerReports = new PeerReports();
-    final List<ConfigurationRequest> wishes = new ArrayList<>();
+    final List<ConfigurationRequest> requests = new ArrayList<>();
     final List<String> probes = new ArrayList<>();
     final Map<String, CompletionStage<Hello>> sightings = new TreeMap<>();
     Configuration newest = Configuration.genesis("raft", List.of(member("n1"), member("n2"), member("n3")));
@@ -71,8 +71,8 @@ final class FakeChangeContext {
         newest = next.at(decided);
     }
 
-    ConfigurationRequest lastWish() {
-        return wishes.get(wishes.size() - 1);
+    ConfigurationRequest lastRequest() {
+        return requests.get(requests.size() - 1);
     }
 
     /** The members that run a release before 0.4.0. */
@@ -133,10 +133,10 @@ final class FakeChangeContext {
     }
 
     private void asked(NodeId to, RuntimeMessage request) {
-        if (request instanceof RuntimeMessage.ConfigurationRequest wish) {
-            wishes.add(new ConfigurationRequest(to, wish.number(), wish.next()));
+        if (request instanceof RuntimeMessage.ConfigurationRequest asked) {
+            requests.add(new ConfigurationRequest(to, asked.number(), asked.next()));
         } else if (request instanceof RuntimeMessage.Transfer transfer) {
-            wishes.add(new ConfigurationRequest(
+            requests.add(new ConfigurationRequest(
                     to, transfer.number(), newest.withLeader(transfer.to().text())));
         }
     }

@@ -3,13 +3,17 @@ package io.quorate.system.assembly;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import io.quorate.internal.verdict.Judgement;
 import io.quorate.system.Repository;
 import java.io.IOException;
@@ -136,6 +140,26 @@ class StructureTest {
                 .content(UTF_8)
                 .containsSubsequence(
                         LAYERS.stream().map(layer -> "| [`" + layer + "`](").toList());
+    }
+
+    @Test
+    void theClassesOfAMembershipChangeFormNoCycle() {
+        slices().assignedFrom(new SliceAssignment() {
+                    @Override
+                    public SliceIdentifier getIdentifierOf(JavaClass type) {
+                        return type.getPackageName().equals(INTERNAL + ".change")
+                                ? SliceIdentifier.of(type.getName().replaceAll("\\$.*", ""))
+                                : SliceIdentifier.ignore();
+                    }
+
+                    @Override
+                    public String getDescription() {
+                        return "the top-level classes of the package change";
+                    }
+                })
+                .should()
+                .beFreeOfCycles()
+                .check(RUNTIME);
     }
 
     @Test

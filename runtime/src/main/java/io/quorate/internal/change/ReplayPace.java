@@ -1,0 +1,49 @@
+package io.quorate.internal.change;
+
+import io.quorate.internal.peers.PeerReports;
+
+/**
+ * Tells from a member's reports whether it gains on the log. Only a backlog that is smaller than ever before counts, because even a
+ * hopelessly slow member gains between bursts of commands. After a pause, however, the comparison begins anew: at 90 % load, a healthy
+ * member needs nine times as long as the pause to make up for it.
+ */
+final class ReplayPace {
+    /** The pauses that are excused before the member has made up for them. */
+    private static final int MAX_PAUSES = 3;
+
+    private long applied;
+    private long stillTicks;
+    private int pauses;
+    private long leastBacklog = Long.MAX_VALUE;
+    private long leastSincePause = Long.MAX_VALUE;
+
+    /** Notes the last entry that the member has applied. Called at each tick. */
+    void observe(long reported) {
+        if (reported > applied && !isMoving() && pauses++ < MAX_PAUSES) {
+            leastSincePause = Long.MAX_VALUE;
+        }
+        stillTicks = reported > applied ? 0 : stillTicks + 1;
+        applied = reported;
+    }
+
+    /** True if the member has applied an entry within the last few reports. */
+    boolean isMoving() {
+        return applied > 0 && stillTicks < PeerReports.REACHABLE_TICKS;
+    }
+
+    /** Returns true if the backlog has reached a new low. */
+    boolean gains(long decided) {
+        long backlog = decided - applied;
+        boolean isNewLow = backlog < leastSincePause;
+        pauses = backlog < leastBacklog ? 0 : pauses;
+        leastBacklog = Math.min(leastBacklog, backlog);
+        leastSincePause = Math.min(leastSincePause, backlog);
+        return isNewLow;
+    }
+
+    /** Forgets the lows, because the member is not working off a backlog. */
+    void clear() {
+        leastBacklog = Long.MAX_VALUE;
+        leastSincePause = Long.MAX_VALUE;
+    }
+}
