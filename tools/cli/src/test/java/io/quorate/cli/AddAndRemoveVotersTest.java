@@ -6,6 +6,8 @@ import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.ReplicaStatus.Health.State;
 import io.quorate.testkit.internal.fake.Relay;
+import io.quorate.testkit.internal.platform.Child;
+import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -120,6 +122,40 @@ class AddAndRemoveVotersTest {
         assertThat(reconfigure("n1", "--remove n1,n2").ended(ExitCode.FAILED)).contains("no voter would remain");
         assertThat(reconfigure("n1", "--add n3 --require-learners").ended(ExitCode.OK))
                 .contains("voters [n1, n2, n3], learners []");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aRemovedNodeCanBeAddedAgainAfterTheRetention(String protocol) throws IOException {
+        start(protocol);
+        reconfigure("n1", "--remove n3").ended(ExitCode.OK);
+
+        assertThat(reconfigure("n1", "--add n3").ended(ExitCode.TRY_AGAIN))
+                .contains("n3 has just been removed", "reconfiguration-policy.retention, which is 10 s")
+                .doesNotContain("empty directory");
+
+        await(() -> !nodes.status("n1").waiting().isEmpty());
+        assertThat(reconfigure("n1", "--add n3").ended(ExitCode.OK)).contains("voters [n1, n2, n3]");
+    }
+
+    @Test
+    void anInterruptedCommandSaysThatTheChangeContinues() throws IOException, InterruptedException {
+        Linux.assume("signals");
+        start("raft");
+        reconfigure("n1", "--remove n3 --retain").ended(ExitCode.OK);
+        nodes.stop("n3");
+
+        try (Child admin = Child.java(Main.class)
+                .add("admin", "--connect", nodes.address("n1"), "reconfigure", "--add", "n3")
+                .start(directory.resolve("admin.log"))) {
+            await(() -> admin.output().contains("n3 cannot serve"));
+            admin.signal("TERM");
+
+            assertThat(admin.exitCode()).isEqualTo(143);
+            assertThat(admin.output()).contains("the change continues", nodes.address("n1") + " status");
+        }
+        nodes.start("n3");
+        await(() -> voters("n1").contains("n3"));
     }
 
     /** Follows the steps for a permanently lost voter in docs/upgrades.md. */
