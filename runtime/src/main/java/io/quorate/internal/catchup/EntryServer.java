@@ -6,6 +6,7 @@ import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.Ranges;
 import io.quorate.internal.wire.RuntimeMessage.Want;
+import io.quorate.spi.EntryBlock;
 import io.quorate.spi.EntryRange;
 import io.quorate.spi.logging.GuardedLogger;
 import java.util.Collection;
@@ -159,7 +160,9 @@ public final class EntryServer {
             entries.block(before, before, 1, found -> compare(asker, want, found.round(0)));
             return;
         }
-        entries.block(want.first(), Math.min(want.last(), held), maxBytes, found -> {
+        // Each short answer would cost the learner a round trip, so even large blocks are joined.
+        entries.blocks(want.first(), Math.min(want.last(), held), maxBytes, blocks -> {
+            EntryBlock found = blocks.size() == 1 ? blocks.get(0) : EntryBlock.joined(blocks);
             reading = false;
             rate.take(found.size());
             give(asker, EntryRange.of(want.first(), found));
