@@ -42,12 +42,7 @@ public final class LeadershipRelease {
     /** The number of transfers that the protocol has begun for the present reason. */
     private int begun;
 
-    /**
-     * Creates a release that is not needed yet.
-     *
-     * @param replica the replica
-     * @param connected the nodes that this one can ask to lead
-     */
+    /** {@code connected} has the nodes that this one can ask to lead. */
     public LeadershipRelease(ChangeContext replica, ConnectedNodes connected) {
         this.replica = replica;
         this.connected = connected;
@@ -78,11 +73,7 @@ public final class LeadershipRelease {
         }
     }
 
-    /**
-     * Transfers leadership before the replica closes.
-     *
-     * @param left completes as soon as another replica leads or none can, and after half a second at the latest
-     */
+    /** Transfers leadership before the replica closes. Completes {@code left} once another replica leads or none can, within half a second. */
     public void leave(CompletableFuture<Void> left) {
         asked = 0;
         leaving.add(left);

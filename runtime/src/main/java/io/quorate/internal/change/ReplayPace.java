@@ -1,6 +1,7 @@
 package io.quorate.internal.change;
 
 import io.quorate.internal.peers.PeerReports;
+import io.quorate.spi.support.Ticks;
 
 /**
  * Tells from a member's reports whether it gains on the log. Only a backlog that is smaller than ever before counts, because even a
@@ -10,6 +11,8 @@ import io.quorate.internal.peers.PeerReports;
 final class ReplayPace {
     /** The pauses that are excused before the member has made up for them. */
     private static final int MAX_PAUSES = 3;
+
+    private static final long MAX_PAUSE_TICKS = Ticks.ofMillis(15_000);
 
     private long applied;
     private long stillTicks;
@@ -29,6 +32,11 @@ final class ReplayPace {
     /** True if the member has applied an entry within the last few reports. */
     boolean isMoving() {
         return applied > 0 && stillTicks < PeerReports.REACHABLE_TICKS;
+    }
+
+    /** True if the member has stopped so recently that it may still go on, or say that it hangs. It says so after 10 s. */
+    boolean hasJustStopped() {
+        return !isMoving() && stillTicks < MAX_PAUSE_TICKS;
     }
 
     /** Returns true if the backlog has reached a new low. */
