@@ -86,8 +86,8 @@ final class AddressCheck {
                         + " cannot connect to it. Open that port in the firewall,"
                         + " or restart it with an address that the members can reach"
                 : "Start " + member.id() + " at this address, check that " + replica.self() + " can reach it";
-        return new ChangeRefusedException("no node answers as " + member.id() + " at " + member.address() + " (" + last
-                + "); nothing was changed. " + advice + ", and ask again");
+        return new ChangeRefusedException("no node answers as " + member.id() + " at " + member.address() + " ("
+                + (last.isEmpty() ? "no reply" : last) + "); nothing was changed. " + advice + ", and ask again");
     }
 
     String waitsFor() {
