@@ -12,10 +12,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -40,6 +42,7 @@ final class KvCluster implements AutoCloseable {
     private final String settings;
     private final Map<String, KvHost> hosts;
     private final Map<String, Child> processes = new TreeMap<>();
+    private final Set<String> laterNodes = new HashSet<>();
 
     KvCluster(Path directory, String protocol) {
         this(directory, protocol, name -> Map.of());
@@ -80,6 +83,12 @@ final class KvCluster implements AutoCloseable {
         return hosts.get(node);
     }
 
+    /** Adds the host of a node that is not a first member, and so waits to join when it starts. */
+    void addLaterNode(String node, KvHost host) {
+        hosts.put(node, host);
+        laterNodes.add(node);
+    }
+
     /** Returns the configuration of a node, which tests may change. */
     String config(String node) {
         return config(node, host(node));
@@ -87,6 +96,7 @@ final class KvCluster implements AutoCloseable {
 
     private String config(String node, KvHost host) {
         String members = names().stream()
+                .filter(name -> !laterNodes.contains(name))
                 .map(name -> name + " = \"" + (name.equals(node) ? host : host(name)).address() + "\"")
                 .collect(Collectors.joining(", "));
         return String.format(
@@ -106,7 +116,7 @@ final class KvCluster implements AutoCloseable {
                 protocol,
                 members,
                 host.disk().resolve(node),
-                settings,
+                laterNodes.contains(node) ? "address = \"" + host.address() + "\"\n" + settings : settings,
                 host.ip(),
                 host.redis());
     }
