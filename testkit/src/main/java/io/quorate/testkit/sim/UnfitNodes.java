@@ -40,6 +40,7 @@ final class UnfitNodes {
     private void afflict(SimNode machine) {
         switch (unfitness) {
             case DEGRADED -> limitHeap(machine, () -> {});
+            case DEGRADED_LATE -> limitHeap(machine, () -> SlowTask.spend(SHORTEST_WAIT_MILLIS * 1_000));
             case RESTARTING -> restartAtFullHeap(machine, life.choices.between(200, 4_000));
             case OLDER_RELEASE -> restart(machine, SimRelease.of(life.releases.inForce() - 1));
             case SLOW -> slowDown(machine);

@@ -6,6 +6,8 @@ import java.util.Locale;
 enum Unfitness {
     /** The first command or snapshot fills the heap, which degrades the replica. */
     DEGRADED,
+    /** The first snapshot fills the heap only after some seconds. A dead voter's successor has its vote by then. */
+    DEGRADED_LATE,
     /** The full heap also ends the process, and a supervisor restarts it. */
     RESTARTING,
     /** The application's release lacks the version that is in force. */

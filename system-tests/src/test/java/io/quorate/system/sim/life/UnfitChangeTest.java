@@ -16,7 +16,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the first lives whose plans have a membership change with unfit nodes. */
 @Tag("slow")
 class UnfitChangeTest {
-    private static final List<String> OUTCOMES = List.of("unfit change refused", "unfit change delayed");
+    private static final List<String> OUTCOMES = Level.isDeep()
+            ? List.of("unfit change refused", "unfit change delayed", "unfit change unknown")
+            : List.of("unfit change refused", "unfit change delayed");
     private static final int LAST_SEED = 2_000;
 
     @ParameterizedTest
