@@ -132,7 +132,7 @@ public final class EntryServer {
     }
 
     private void serve() {
-        while (!reading && rate.isOpen()) {
+        while (!reading && rate.isOpenForEntries()) {
             Optional<NodeId> next = wants.entrySet().stream()
                     .filter(entry ->
                             !entry.getValue().isEmpty() && entry.getValue().firstKey() <= held)

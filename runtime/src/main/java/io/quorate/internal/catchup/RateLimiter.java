@@ -15,6 +15,8 @@ public final class RateLimiter {
     /** The available bytes, multiplied by {@link #TICKS_PER_SECOND}. So slow rates are not rounded to 0. */
     private long tokens;
 
+    private boolean wasLastForSnapshot;
+
     /**
      * Creates a limiter with one tick of saved bandwidth.
      *
@@ -39,6 +41,11 @@ public final class RateLimiter {
         return tokens > 0;
     }
 
+    /** True also after each part of a snapshot. Downloads take new tokens first, and would otherwise starve all other learners. */
+    boolean isOpenForEntries() {
+        return isOpen() || wasLastForSnapshot;
+    }
+
     /** True if no bytes were taken for some ticks. */
     public boolean isIdle() {
         return tokens == SAVED * bytesPerSecond;
@@ -51,5 +58,11 @@ public final class RateLimiter {
      */
     public void take(long bytes) {
         tokens -= bytes * TICKS_PER_SECOND;
+        wasLastForSnapshot = false;
+    }
+
+    void takeForSnapshot(long bytes) {
+        take(bytes);
+        wasLastForSnapshot = true;
     }
 }

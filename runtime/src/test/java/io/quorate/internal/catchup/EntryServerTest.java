@@ -79,6 +79,20 @@ class EntryServerTest {
     }
 
     @Test
+    void entriesGetOneAnswerAfterEachPartOfASnapshotThatExhaustsTheRate() {
+        rate = new RateLimiter(SIZE);
+        donor = donor(cache);
+        log(2);
+        donor.want(A, new Want(1, 1));
+        donor.want(A, new Want(2, 2));
+
+        rate.takeForSnapshot(MOST);
+        turn(2);
+
+        assertThat(given).extracting(Given::last).containsExactly(1L);
+    }
+
+    @Test
     void aDonorThatLoadsASnapshotOffersItForNoRequestOfBefore() {
         donor.want(A, new Want(5, 5));
         donor.turn(3, 0, LED);
