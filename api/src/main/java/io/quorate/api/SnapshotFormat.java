@@ -36,8 +36,8 @@ public interface SnapshotFormat<S> {
     S load(InputStream in) throws IOException;
 
     /**
-     * Returns a view of the state that later commands do not change, so that clients need not wait for the snapshot. This
-     * method should be quick.
+     * Returns a view of the state that later commands do not change, so that clients need not wait for a snapshot or a
+     * state check. This method should be quick. A replica opens one view at a time.
      *
      * @param state the state
      * @return the view, or empty to make the replica call {@link #save save} while commands wait
@@ -50,7 +50,7 @@ public interface SnapshotFormat<S> {
     @FunctionalInterface
     interface Frozen extends AutoCloseable {
         /**
-         * Writes the frozen state in the format of {@link SnapshotFormat#save SnapshotFormat.save}.
+         * Writes the frozen state as {@link SnapshotFormat#save SnapshotFormat.save} would. Replicas compare these bytes.
          *
          * @param out the target; do not close it
          * @throws IOException if {@code out} fails

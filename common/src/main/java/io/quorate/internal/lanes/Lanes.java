@@ -29,14 +29,14 @@ public interface Lanes {
     Executor applier();
 
     /**
-     * Returns the lane that writes and reads snapshots. So neither the log nor the state machine waits for them.
+     * Returns the lane that sends, receives and publishes snapshots. So neither the log nor the state machine waits for them.
      *
      * @return the snapshots' lane
      */
     Executor snapshots();
 
     /**
-     * Returns the lane that reads whole databases. Its tasks take minutes, in which the snapshots' lane goes on serving
+     * Returns the lane that reads views of the whole state, for snapshots and checks. Its tasks take minutes, in which the snapshots' lane goes on serving
      * other nodes. Only the applier may call this.
      *
      * @return the lane for exports

@@ -184,7 +184,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
 
     /**
      * Lets all members compute a digest of their state at the same log index. To compute it, a member serializes its
-     * whole state without storing it. With a state in memory, it applies no commands meanwhile.
+     * whole state without storing it. If its state offers no view for snapshots, it applies no commands meanwhile.
      *
      * @return the reported digests
      * @throws IOException as for all calls

@@ -20,8 +20,7 @@
  *   <li>{@code CommitTimes} decides when a commit is due, and {@code DatabaseCommits} carries it out.
  *   <li>{@code Reports} asks for early commits, and runs reports on views of them.
  *   <li>{@code DatabaseRetention} decides which entries the log keeps for other members.
- *   <li>{@code DatabaseSnapshots} exports and imports the database, with {@code StoreTraffic}. {@code StoreDigests} reads
- *       it for a check.
+ *   <li>{@code DatabaseSnapshots} exports and imports the database, with {@code StoreTraffic}, and has it read for a check.
  * </ul>
  */
 package io.quorate.internal.database;

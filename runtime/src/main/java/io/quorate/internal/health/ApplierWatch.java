@@ -67,7 +67,23 @@ final class ApplierWatch {
                                 + ". This replica answers no clients until that ends. Wait, because a restart repeats this work");
     }
 
+    /** The same while a snapshot is loaded. */
+    Optional<String> longLoad() {
+        return busyWith("loading a snapshot. This replica answers no clients until that ends. Wait, because a restart"
+                + " repeats this work");
+    }
+
+    /** The same while the applier saves a state that has no view. */
+    Optional<String> longSave() {
+        return busyWith("a snapshot or a check. This replica answers no clients until that ends, so wait. To avoid such"
+                + " pauses, see docs/state-machines.md#snapshots. If it does not end, a thread dump (jstack) shows the"
+                + " code, in the thread whose name ends with -applier");
+    }
+
     private Optional<String> busyWith(String work) {
-        return Optional.of("the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with " + work);
+        return !isBusy()
+                ? Optional.empty()
+                : Optional.of(
+                        "the state machine has been busy for " + ticks * Ticks.MILLIS / 1_000 + " s with " + work);
     }
 }

@@ -7,6 +7,7 @@ import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.peers.Usability.Use;
 import io.quorate.internal.state.ApplierActivity;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
+import io.quorate.spi.support.Ticks;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ObjLongConsumer;
@@ -17,6 +18,9 @@ import java.util.function.Supplier;
  * of progress. The autopilot takes the vote from a replica that is stuck without such a task. Owned by the loop.
  */
 public final class ProgressWatch implements Component {
+    /** A state in memory that takes longer to save counts as hung. */
+    private static final long MAX_SAVING_TICKS = Ticks.ofMillis(300_000);
+
     /**
      * The work of this replica.
      *
@@ -37,6 +41,7 @@ public final class ProgressWatch implements Component {
     private final CurrentEpoch epoch;
     private final PeerReports peers;
     private final ObjLongConsumer<Use> judged;
+    private long savingTicks;
 
     /** Creates a watch. {@code judged} gets the judgement and the last applied entry, or 0 during a long task. */
     public ProgressWatch(
@@ -55,6 +60,7 @@ public final class ProgressWatch implements Component {
         long applied = Math.max(work.applied.getAsLong(), work.applier.current() - 1);
         monitor.tick(epoch.get(), applied);
         State state = monitor.state();
+        savingTicks = work.applier.isSaving() ? savingTicks + 1 : 0;
         DownloadProgress download = work.download.get();
         boolean hasLongTask = !state.canServe() && hasLongTask(state, download);
         judged.accept(ownUse.tick(state, applied + download.bytes(), hasLongTask), hasLongTask ? 0 : applied);
@@ -64,10 +70,15 @@ public final class ProgressWatch implements Component {
         return work.lacksVerdict.getAsBoolean() && work.applier.current() == 0;
     }
 
-    /** True while this replica, or the member that it waits for, does work that may take any time. */
-    private boolean hasLongTask(State state, DownloadProgress download) {
+    private boolean hasLongTaskOnApplier() {
         return work.applier.isMigrating()
                 || work.applier.isLoading()
+                || (savingTicks > 0 && savingTicks < MAX_SAVING_TICKS);
+    }
+
+    /** True while this replica, or the member that it waits for, does work that may take any time. */
+    private boolean hasLongTask(State state, DownloadProgress download) {
+        return hasLongTaskOnApplier()
                 || awaitsVerdict()
                 || work.imports.getAsBoolean()
                 || (download.length() > 0 && download.bytes() >= download.length())

@@ -7,8 +7,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 
 /**
- * Lets several lanes call a store, one at a time. Most calls come from the lane for snapshots. The lane of the applier
- * writes a state that offers no frozen view, and reads the state at the start.
+ * Lets several lanes call a store, one at a time. Most calls come from the lane for snapshots. The lane for exports
+ * writes a frozen view. The lane of the applier writes a state that offers none, and loads snapshots.
  */
 final class SerializedSnapshotStore {
     private SerializedSnapshotStore() {}

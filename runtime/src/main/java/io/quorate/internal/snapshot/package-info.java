@@ -40,7 +40,7 @@
  *
  * <p>The package {@code apply} describes what this means for subscribers.
  *
- * <p>Several threads may use the store, but only one at a time ({@code SerializedSnapshotStore}). Without a frozen
- * view, the applier's thread writes the snapshot, while the snapshot thread serves other nodes.
+ * <p>Several threads may use the store, but only one at a time ({@code SerializedSnapshotStore}). The thread for exports
+ * writes a frozen view, or else the applier's thread writes the state, while the snapshot thread serves other nodes.
  */
 package io.quorate.internal.snapshot;

@@ -1,0 +1,193 @@
+package io.quorate.internal.health;
+
+import io.quorate.api.Configuration;
+import io.quorate.api.Member;
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome.Decided;
+import io.quorate.internal.peers.Fitness;
+import io.quorate.internal.peers.PeerReports;
+import io.quorate.internal.peers.Usability.Use;
+import io.quorate.internal.snapshot.SnapshotScheduler;
+import io.quorate.internal.state.ApplierActivity;
+import io.quorate.spi.Mark;
+import io.quorate.spi.support.Ticks;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Follows the checks, for which all members compute a digest of their state at one log entry, and answers the clients that have asked
+ * this node for one. Owned by the loop.
+ *
+ * <p>A state in memory has one view at a time, so a member that is writing a snapshot misses the entry. So does one that loads a later
+ * snapshot. The node that was asked then repeats the check, and all members postpone their scheduled snapshots until it has done so.
+ */
+final class StateChecks {
+    /** The time for which a check waits while no member reads its state or recovers. */
+    private static final long TIMEOUT_TICKS = Ticks.ofMillis(10_000);
+
+    /** Half of the administrator's default timeout, so that a member which never gets ready still leaves a partial result. */
+    private static final long MAX_WAIT_TICKS = Ticks.ofMillis(300_000);
+
+    /** A quicker digest needs no announcement. */
+    private static final long BRIEF_TICKS = Ticks.ofMillis(1_000);
+
+    private static final int MAX_ATTEMPTS = 4;
+
+    private final NodeId self;
+    private final StateComparison comparison;
+    private final PeerReports peers;
+    private final Fitness fitness;
+    private final SnapshotScheduler scheduler;
+    private final ApplierActivity applier;
+    private final List<Request> requests = new ArrayList<>();
+
+    /** The last check's entry, until no repetition is expected; otherwise 0. */
+    private long lastEntry;
+
+    private long lastEntryAt;
+    private long lastExport;
+    /** A proposal can time out behind a snapshot that the applier writes itself. Its entry has until this tick to turn up. */
+    private long blockedUntil;
+
+    private long now;
+
+    private final class Request {
+        final CompletableFuture<Decided<SortedMap<NodeId, String>>> result = new CompletableFuture<>();
+        final Supplier<CompletableFuture<?>> proposer;
+        final long began = now;
+        CompletableFuture<?> proposal;
+        /** The entry of the present attempt; 0 until this replica has reached it. */
+        long index;
+
+        long waitsSince;
+        int attempts;
+
+        Request(Supplier<CompletableFuture<?>> proposer) {
+            this.proposer = proposer;
+        }
+
+        void propose() {
+            attempts++;
+            index = 0;
+            proposal = proposer.get();
+            var unused = proposal.whenComplete((any, failure) -> failIfUndecided()); // A halted replica gets no ticks.
+        }
+
+        void failIfUndecided() {
+            if (index == 0 && proposal.isCompletedExceptionally() && now >= blockedUntil) {
+                var unused = proposal.whenComplete((any, failure) -> result.completeExceptionally(failure));
+            }
+        }
+    }
+
+    StateChecks(
+            NodeId self,
+            StateComparison comparison,
+            PeerReports peers,
+            Fitness fitness,
+            SnapshotScheduler scheduler,
+            ApplierActivity applier) {
+        this.self = self;
+        this.comparison = comparison;
+        this.peers = peers;
+        this.fitness = fitness;
+        this.scheduler = scheduler;
+        this.applier = applier;
+    }
+
+    /**
+     * Returns the index of a new check, and the members' digests there. A member without a report has an empty text. So has one with a
+     * database if this replica has its state in memory, and the reverse.
+     *
+     * @param proposer proposes a check's entry. Its future completes on the loop, and fails unless the entry is decided
+     */
+    CompletionStage<Decided<SortedMap<NodeId, String>>> ask(Supplier<CompletableFuture<?>> proposer) {
+        Request request = new Request(proposer);
+        requests.add(request);
+        request.propose();
+        return request.result;
+    }
+
+    /** Notes that the applier has reached a check's entry. Without a view, that is long before the proposal has its outcome. */
+    void reached(long index, boolean isOwn) {
+        lastEntry = index;
+        lastEntryAt = now;
+        for (Request request : requests) {
+            if (isOwn && request.index == 0) {
+                request.index = index;
+                request.waitsSince = now;
+            }
+        }
+    }
+
+    /** Advances time by one tick. {@code isBusy} is true if the applier has not returned for seconds. */
+    void tick(Configuration members, boolean isBusy) {
+        now++;
+        lastExport = peers.exporters().isEmpty() ? lastExport : now;
+        blockedUntil = isBusy && applier.isSaving() ? now + TIMEOUT_TICKS : blockedUntil;
+        if (lastEntry > 0) {
+            long end =
+                    Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + 2 * MAX_WAIT_TICKS);
+            lastEntry = now < end && !comparison.haveAllReported(lastEntry, members) ? lastEntry : 0;
+        }
+        scheduler.postpone(lastEntry > 0 && isMissed(lastEntry, members));
+        for (int i = 0; i < requests.size(); i++) {
+            advance(requests.get(i), members);
+        }
+        requests.removeIf(request -> request.result.isDone());
+    }
+
+    /** True if a check should wait for this member, which is computing its digest, or must finish a snapshot before it can. */
+    boolean needsTime() {
+        return lastEntry > 0
+                && now > lastEntryAt + BRIEF_TICKS
+                && (scheduler.content().hasOpenView() || applier.isSaving());
+    }
+
+    /** Returns the first index whose digests are still needed. */
+    long awaitedIndex() {
+        long first = lastEntry > 0 ? lastEntry : Long.MAX_VALUE;
+        for (int i = 0; i < requests.size(); i++) {
+            first = requests.get(i).index > 0 ? Math.min(first, requests.get(i).index) : first;
+        }
+        return first;
+    }
+
+    private void advance(Request request, Configuration members) {
+        if (request.index == 0) {
+            request.failIfUndecided();
+            return;
+        }
+        if (now < request.began + MAX_WAIT_TICKS
+                && missing(request.index, members).anyMatch(one -> fitness.of(one) == Use.RECOVERING)) {
+            request.waitsSince = now;
+        }
+        boolean isLate = now >= Math.max(request.waitsSince, lastExport) + TIMEOUT_TICKS;
+        if (isLate && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
+            request.propose();
+        } else if (isLate || comparison.haveAllReported(request.index, members)) {
+            Mark mark = new Mark(request.index, scheduler.content().digestRound());
+            request.result.complete(new Decided<>(request.index, comparison.at(mark, members)));
+        }
+    }
+
+    /** True if a member has passed an entry that this one has reached, but has not reported a digest for it. */
+    private boolean isMissed(long index, Configuration members) {
+        return missing(index, members).anyMatch(one -> one.id().equals(self) || peers.applied(one) >= index);
+    }
+
+    private Stream<Member> missing(long index, Configuration members) {
+        return members.members().stream().filter(one -> !comparison.hasReported(index, one));
+    }
+
+    void end(String reason) {
+        requests.forEach(request -> request.result.completeExceptionally(new IllegalStateException(reason)));
+        requests.clear();
+        blockedUntil = 0;
+    }
+}

@@ -1,0 +1,250 @@
+package io.quorate.system.sim.state;
+
+import static io.quorate.testkit.sim.SimInternals.admin;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorate.Quorate;
+import io.quorate.api.Change;
+import io.quorate.api.Metric;
+import io.quorate.api.NodeId;
+import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
+import io.quorate.api.ReplicaStatus;
+import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.internal.admin.StateCheck;
+import io.quorate.internal.catchup.TransferSettings;
+import io.quorate.internal.state.SnapshotPolicy;
+import io.quorate.testkit.sim.SimCluster;
+import io.quorate.testkit.sim.SimInternals;
+import io.quorate.testkit.sim.SimSetup;
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Checks, snapshots and new members of a state in memory that takes longer to save or load than any timeout. Writes arrive all the time. */
+@Tag("slow")
+class SlowStateTest {
+    private static final long SLOW_MILLIS = 45_000;
+    private static final int WRITE_PERIOD_MILLIS = 100;
+    private static final long NEVER = 1_000_000;
+
+    private final Map<String, SlowState> states = new TreeMap<>();
+    private SimCluster cluster;
+    private String leader;
+    private String follower;
+    private long lastAnswer;
+    private long longestPause;
+
+    private void start(String protocol, long snapshotEntries, Supplier<SlowState> state) {
+        SimInternals.World world = SimInternals.World.of(
+                SimSetup.of(Quorate.with().protocol(protocol), 1)
+                        .withSnapshots(
+                                new SnapshotPolicy(snapshotEntries, 1 << 30, 1, 0, 1 << 30, 1 << 30, 1 << 30),
+                                TransferSettings.DEFAULT),
+                state.get().machine);
+        world.slowTasks(true);
+        world.atSetUp(node -> node.install(states.computeIfAbsent(node.id().text(), any -> state.get()).machine));
+        cluster = world.start();
+        cluster.runFor(4_000);
+        leader = cluster.leader().orElseThrow();
+        follower = cluster.others(leader).get(0);
+        lastAnswer = cluster.nowMillis();
+        keepWriting();
+        cluster.runFor(3_000);
+    }
+
+    private void startWithViews(String protocol, long snapshotEntries) {
+        start(protocol, snapshotEntries, () -> new SlowState(true, false));
+    }
+
+    private void keepWriting() {
+        cluster.replica(leader)
+                .ifPresent(replica -> replica.part(states.get(leader).machine)
+                        .propose(new SlowState.Add())
+                        .thenAccept(this::answered));
+        cluster.at(cluster.nowMillis() + WRITE_PERIOD_MILLIS, this::keepWriting);
+    }
+
+    private void answered(Outcome<Long> outcome) {
+        if (outcome instanceof Outcome.Decided) {
+            longestPause = Math.max(longestPause, cluster.nowMillis() - lastAnswer);
+            lastAnswer = cluster.nowMillis();
+        }
+    }
+
+    @AfterEach
+    void endSlowTasks() {
+        cluster.names().forEach(cluster::crash);
+    }
+
+    private void slowDownSaving() {
+        states.values().forEach(state -> state.saveMillis = SLOW_MILLIS);
+    }
+
+    private Replica<?> replica(String node) {
+        return cluster.replica(node).orElseThrow();
+    }
+
+    private ReplicaStatus status(String node) {
+        return replica(node).status();
+    }
+
+    private void await(String what, BooleanSupplier condition, long maxMillis) {
+        SimInternals.await(cluster, () -> what, condition, maxMillis);
+    }
+
+    private void assertThatCheckSucceedsAt(String node) throws IOException {
+        StateCheck check = admin(cluster, node).check();
+        assertThat(check.digests()).doesNotContainValue("");
+        assertThat(check.isEqual()).as("%s", check).isTrue();
+    }
+
+    private void assertThatNoWriteHasWaited() {
+        assertThat(Math.max(longestPause, cluster.nowMillis() - lastAnswer)).isLessThan(1_000);
+        assertThat(states.values()).allMatch(state -> state.maxOpenViews <= 1);
+    }
+
+    /** Lets n4 join as a learner that must download a snapshot. */
+    private CompletableFuture<Change.Result> addLearner(long saveMillis, long loadMillis) {
+        assertThat(status(leader).base()).isPositive();
+        cluster.join("n4");
+        states.get("n4").saveMillis = saveMillis;
+        states.get("n4").loadMillis = loadMillis;
+        cluster.runFor(1_000);
+        return replica(leader).addLearner(NodeId.of("n4"), true).result().toCompletableFuture();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false", "raft, true"})
+    void aCheckPausesNoWrite(String protocol, boolean failsAlone) throws IOException {
+        start(protocol, NEVER, () -> new SlowState(true, failsAlone));
+        slowDownSaving();
+        long began = cluster.nowMillis();
+
+        assertThatCheckSucceedsAt(follower);
+
+        assertThat(cluster.nowMillis() - began).isBetween(SLOW_MILLIS, SLOW_MILLIS + 2_000);
+        assertThatNoWriteHasWaited();
+    }
+
+    @Test
+    void aSnapshotThatFallsDueDuringACheckFollowsIt() throws IOException {
+        startWithViews("raft", 200);
+        slowDownSaving();
+
+        assertThatCheckSucceedsAt(leader);
+
+        assertThat(status(leader).applied()).isGreaterThan(200);
+        assertThat(status(leader).snapshot()).isZero();
+        await("the snapshot", () -> status(leader).snapshot() > 0, SLOW_MILLIS + 3_000);
+        assertThat(replica(leader).metrics().value(Metric.SNAPSHOT_FAILURES, "write"))
+                .isZero();
+        assertThatNoWriteHasWaited();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aCheckSucceedsAlthoughOneSnapshotFollowsTheOther(String protocol) throws IOException {
+        startWithViews(protocol, 20);
+        slowDownSaving();
+        states.get(follower).saveMillis = SLOW_MILLIS / 3;
+        await("open views", () -> states.values().stream().allMatch(state -> state.openViews == 1), 5_000);
+
+        assertThatCheckSucceedsAt(follower);
+
+        long before = status(leader).snapshot();
+        await("the next snapshot", () -> status(leader).snapshot() > before, SLOW_MILLIS + 3_000);
+        assertThatNoWriteHasWaited();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aCheckWaitsForOneMembersSnapshot(boolean offersView, boolean asksThatMember) throws IOException {
+        start("omnipaxos", NEVER, () -> new SlowState(offersView, false));
+        slowDownSaving();
+        CompletableFuture<Long> snapshot = replica(follower).snapshot().toCompletableFuture();
+        cluster.runFor(1_000);
+
+        assertThatCheckSucceedsAt(asksThatMember ? follower : leader);
+
+        assertThat(snapshot).isCompleted();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, false, true", "raft, false, false", "omnipaxos, true, false", "raft, true, true"})
+    void aCheckWithoutAViewSucceeds(String protocol, boolean failsAlone, boolean asksLeader) throws IOException {
+        start(protocol, NEVER, () -> new SlowState(false, failsAlone));
+        slowDownSaving();
+        String asked = asksLeader ? leader : follower;
+        CompletableFuture<String> detail = new CompletableFuture<>();
+        cluster.at(
+                cluster.nowMillis() + 10_000,
+                () -> detail.complete(status(leader).health().detail()));
+
+        assertThatCheckSucceedsAt(asked);
+
+        assertThat(detail.getNow("")).contains("a snapshot or a check", "wait");
+    }
+
+    @Test
+    void aCheckWithoutAQuorumIsStillRefusedAtTheDeadline() {
+        startWithViews("raft", NEVER);
+        cluster.others(leader).forEach(cluster::crash);
+        long began = cluster.nowMillis();
+
+        assertThatThrownBy(() -> admin(cluster, leader).check()).hasMessageContaining("the states were not compared");
+
+        assertThat(cluster.nowMillis() - began).isLessThan(6_000);
+    }
+
+    @Test
+    void aCheckWaitsForALearnerThatLoadsAndSaysSo() throws IOException {
+        startWithViews("omnipaxos", 20);
+        CompletableFuture<Change.Result> change = addLearner(0, SLOW_MILLIS);
+        await("a long load", () -> status("n4").health().state() == State.STATE_MACHINE_BUSY, 10_000);
+        assertThat(status("n4").health().detail())
+                .contains("loading a snapshot", "Wait")
+                .doesNotContain("jstack");
+
+        assertThatCheckSucceedsAt(leader);
+
+        await("the change", change::isDone, 5_000);
+        assertThat(change.join()).isInstanceOf(Change.Result.Done.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aDownloadDoesNotWaitForTheDonorsSnapshots(String protocol) {
+        startWithViews(protocol, 20);
+        slowDownSaving();
+        await("open views", () -> states.values().stream().allMatch(state -> state.openViews == 1), 5_000);
+
+        CompletableFuture<Change.Result> change = addLearner(0, 0);
+
+        await("the change", change::isDone, 5_000);
+        assertThat(change.join()).isInstanceOf(Change.Result.Done.class);
+        assertThat(status("n4").base()).isPositive();
+    }
+
+    @Test
+    void aLearnerThatSavesItsStateDuringTheReplayIsNotTakenForHung() {
+        start("raft", 20, () -> new SlowState(false, false));
+        CompletableFuture<Change.Result> change = addLearner(SLOW_MILLIS, 10_000);
+        await("a long save", () -> status("n4").health().detail().contains("a snapshot or a check"), 20_000);
+        states.get("n4").saveMillis = 0;
+
+        await("the change", change::isDone, 2 * SLOW_MILLIS);
+
+        assertThat(change.join()).isInstanceOf(Change.Result.Done.class);
+    }
+}
