@@ -305,7 +305,7 @@ public final class SimInternals {
         }
 
         public void hangSnapshots(long micros) {
-            machine.hang(lanes -> List.of(lanes.snapshots()), micros);
+            machine.hang(lanes -> List.of(lanes.snapshots(), lanes.exports()), micros);
         }
 
         public void hangReports(long micros) {
