@@ -62,6 +62,22 @@ class NewVoterTest {
         assertThat(cluster.votes("n4")).isTrue();
     }
 
+    /** All downloads share the donors' transfer rate, as in a move of all voters. */
+    @ParameterizedTest
+    @MethodSource(Mechanism.ALL_IF_DEEP)
+    void aNewNodeIsNotBlamedWhileOtherDownloadsExhaustTheTransferRate(Mechanism mechanism) {
+        cluster = new ChangingCluster(ChangingCluster.withSlowTransfers(mechanism.setup()));
+        cluster.write(new Add(0, ChangingCluster.bytesFor(30), ""));
+        cluster.compact();
+        List.of("n4", "n5", "n6").forEach(cluster::join);
+        cluster.change(cluster.leader(), present -> present.withLearners("n5", "n6"))
+                .endsWithoutTrouble(3_000);
+        cluster.sim.runFor(3_000);
+        assertThat(cluster.status("n5").health().state()).isEqualTo(State.FETCHING_SNAPSHOT);
+
+        replaceAFollower().endsWithoutTrouble(120_000);
+    }
+
     @ParameterizedTest
     @MethodSource(Mechanism.ALL_IF_DEEP)
     void aChosenLagIsKeptAndNamed(Mechanism mechanism) {
