@@ -228,7 +228,7 @@ class ApplicationTest {
 
     /** Otherwise, a command could change a value while a snapshot is being written. */
     @Test
-    void onlyAStateOfValuesThatNeverChangeHasAFrozenView() {
+    void onlyAStateOfValuesThatNeverChangeHasAFrozenViewAtAnySize() {
         record Fixed(Optional<String> name, Color color) {}
         class Plain {
             final TreeMap<String, Fixed> all = new TreeMap<>();
@@ -239,9 +239,12 @@ class ApplicationTest {
         StateMachine<Plain> plain =
                 StateMachine.of(Plain::new).value(1, Fixed.class).value(2, Color.class);
         assertThat(new Application<>(plain).freeze()).isPresent();
+        application.ask(state -> state.shapes.put("x".repeat(MutableFields.MAX_BYTES), SHAPE));
         assertThat(application.freeze()).as("shapes contain lists").isEmpty();
-        assertThat(new Application<>(StateMachine.of(Nested::new).replacingValues()).freeze())
-                .isEmpty();
+        Application<Nested> nested =
+                new Application<>(StateMachine.of(Nested::new).replacingValues());
+        nested.ask(state -> state.queues.put("x".repeat(MutableFields.MAX_BYTES), new ArrayDeque<>()));
+        assertThat(nested.freeze()).isEmpty();
     }
 
     @Test

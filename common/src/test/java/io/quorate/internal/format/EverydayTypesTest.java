@@ -70,8 +70,17 @@ class EverydayTypesTest {
 
     @Test
     void aMappedTypeMayChangeInPlaceUnlessTheApplicationPromisesOtherwise() {
-        assertThat(new Application<>(Ledger.MACHINE).freeze()).isEmpty();
-        assertThat(new Application<>(Ledger.MACHINE.replacingValues()).freeze()).isPresent();
+        assertThat(largeLedger(Ledger.MACHINE).freeze()).isEmpty();
+        assertThat(largeLedger(Ledger.MACHINE.replacingValues()).freeze()).isPresent();
+    }
+
+    private static Application<Ledger> largeLedger(StateMachine<Ledger> machine) {
+        Application<Ledger> application = new Application<>(machine);
+        Ledger ledger = application.ask(state -> state);
+        for (long id = 0; id < MutableFields.MAX_BYTES / 20; id++) {
+            ledger.accounts.put(id, OPEN.account);
+        }
+        return application;
     }
 
     @Test

@@ -176,7 +176,7 @@ class LargeItemsTest {
                 .hasMessageContaining("to save field books");
         assertThatThrownBy(() -> format(MIB).load(new ByteArrayInputStream(snapshot)))
                 .isInstanceOf(OutOfMemoryError.class)
-                .hasMessageContaining("to load field books");
+                .hasMessageContainingAll("to load field books", "copies a shared value");
     }
 
     @ParameterizedTest

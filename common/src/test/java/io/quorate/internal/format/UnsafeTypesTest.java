@@ -242,6 +242,50 @@ class UnsafeTypesTest {
                 .isEqualTo(application.<Box>ask(state -> state.outer));
     }
 
+    private static Box boxes(int levels) {
+        return levels == 0 ? null : new Box(boxes(levels - 1));
+    }
+
+    @Test
+    void aValueAboveFiveHundredLevelsFailsTheSnapshotWithItsFieldAndThatLimit() throws IOException {
+        class Boxes {
+            final TreeMap<String, Box> chains = new TreeMap<>();
+            Box single;
+        }
+        StateMachine<Boxes> machine = StateMachine.of(Boxes::new).value(1, Box.class);
+        Application<Boxes> application = new Application<>(machine);
+        application.ask(state -> state.chains.put("a", boxes(500)));
+        assertThat(Snapshots.restarted(application, machine).chains).hasSize(1);
+
+        application.ask(state -> state.single = boxes(501));
+        assertThatThrownBy(() -> Snapshots.of(application)).hasMessageContainingAll("field single", "500 levels");
+
+        application.ask(state -> state.chains.put("a", boxes(501)));
+        assertThatThrownBy(() -> application.freeze().orElseThrow().save(new ByteArrayOutputStream()))
+                .hasMessageContainingAll("field chains", "500 levels")
+                .hasMessageNotContaining("100");
+    }
+
+    @Test
+    void theMessageForADeepCommandOrResultStatesBothLimits() {
+        ValueFormat format = Formats.ofCommands(StateMachine.of(Object::new).value(1, Box.class), new TypeProblems())
+                .of(GenericType.of(Box.class), "a test");
+        assertThat(format.bytes(boxes(100), 0)).isNotEmpty();
+        assertThatThrownBy(() -> format.bytes(boxes(101), 0))
+                .hasMessageContainingAll("100 levels in a command", "500 in a result");
+    }
+
+    @Test
+    void anyValueThatCannotBeSavedIsReportedWithItsField() {
+        class Groups {
+            final TreeMap<String, TreeSet<String>> members = new TreeMap<>();
+        }
+        Application<Groups> application = new Application<>(StateMachine.of(Groups::new));
+        application.ask(state -> state.members.put("a", new TreeSet<>(Comparator.comparing(String::length))));
+        assertThatThrownBy(() -> Snapshots.of(application))
+                .hasMessageContainingAll("field members", "with a comparator");
+    }
+
     @Test
     void aSuperclassMayHaveTypeParameters() throws IOException {
         class Store<T> {
@@ -262,7 +306,12 @@ class UnsafeTypesTest {
             Answer<String> last;
         }
         assertThatThrownBy(() -> new Application<>(StateMachine.of(Answers::new).value(1, Found.class)))
-                .hasMessageContainingAll("component value", "the type T", "type parameters");
+                .hasMessageContainingAll(
+                        "component value",
+                        "the type T",
+                        "type parameters",
+                        "Reply<Long>",
+                        "an interface does not pass");
     }
 
     sealed interface Answer<T> {}
