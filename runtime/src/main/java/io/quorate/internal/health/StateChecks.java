@@ -13,6 +13,7 @@ import io.quorate.spi.Mark;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
  *
  * <p>A state in memory has one view at a time, so a member that is writing a snapshot misses the entry. So does one that loads a later
  * snapshot. The node that was asked then repeats the check, and all members postpone their scheduled snapshots until it has done so.
+ * Any later check serves as a repetition, so that checks at several nodes do not keep taking the view from each other.
  */
 final class StateChecks {
     /** The time for which a check waits while no member reads its state or recovers. */
@@ -60,6 +62,9 @@ final class StateChecks {
         final CompletableFuture<Decided<SortedMap<NodeId, String>>> result = new CompletableFuture<>();
         final Supplier<CompletableFuture<?>> proposer;
         final long began = now;
+        /** Its first entry, and those of all later checks. */
+        final List<Long> entries = new ArrayList<>();
+
         CompletableFuture<?> proposal;
         /** The entry of the present attempt; 0 until this replica has reached it. */
         long index;
@@ -122,6 +127,9 @@ final class StateChecks {
                 request.index = index;
                 request.waitsSince = now;
             }
+            if (request.index > 0 || !request.entries.isEmpty()) {
+                request.entries.add(index);
+            }
         }
     }
 
@@ -131,8 +139,7 @@ final class StateChecks {
         lastExport = peers.exporters().isEmpty() ? lastExport : now;
         blockedUntil = isBusy && applier.isSaving() ? now + TIMEOUT_TICKS : blockedUntil;
         if (lastEntry > 0) {
-            long end =
-                    Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + 2 * MAX_WAIT_TICKS);
+            long end = Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + MAX_WAIT_TICKS);
             lastEntry = now < end && !comparison.haveAllReported(lastEntry, members) ? lastEntry : 0;
         }
         scheduler.postpone(lastEntry > 0 && isMissed(lastEntry, members));
@@ -153,27 +160,41 @@ final class StateChecks {
     long awaitedIndex() {
         long first = lastEntry > 0 ? lastEntry : Long.MAX_VALUE;
         for (int i = 0; i < requests.size(); i++) {
-            first = requests.get(i).index > 0 ? Math.min(first, requests.get(i).index) : first;
+            List<Long> entries = requests.get(i).entries;
+            first = entries.isEmpty() ? first : Math.min(first, entries.get(0));
         }
         return first;
     }
 
     private void advance(Request request, Configuration members) {
-        if (request.index == 0) {
+        Optional<Long> complete = request.entries.stream()
+                .filter(entry -> comparison.haveAllReported(entry, members))
+                .findFirst();
+        if (complete.isPresent()) {
+            answer(request, complete.get(), members);
+        } else if (request.index == 0) {
             request.failIfUndecided();
-            return;
+        } else {
+            awaitMissing(request, members);
         }
-        if (now < request.began + MAX_WAIT_TICKS
-                && missing(request.index, members).anyMatch(one -> fitness.of(one) == Use.RECOVERING)) {
+    }
+
+    private void awaitMissing(Request request, Configuration members) {
+        boolean hasTime = now < request.began + MAX_WAIT_TICKS;
+        if (hasTime && missing(request.index, members).anyMatch(one -> fitness.of(one) == Use.RECOVERING)) {
             request.waitsSince = now;
         }
         boolean isLate = now >= Math.max(request.waitsSince, lastExport) + TIMEOUT_TICKS;
-        if (isLate && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
+        if (isLate && hasTime && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
             request.propose();
-        } else if (isLate || comparison.haveAllReported(request.index, members)) {
-            Mark mark = new Mark(request.index, scheduler.content().digestRound());
-            request.result.complete(new Decided<>(request.index, comparison.at(mark, members)));
+        } else if (isLate) {
+            answer(request, request.index, members);
         }
+    }
+
+    private void answer(Request request, long index, Configuration members) {
+        Mark mark = new Mark(index, scheduler.content().digestRound());
+        request.result.complete(new Decided<>(index, comparison.at(mark, members)));
     }
 
     /** True if a member has passed an entry that this one has reached, but has not reported a digest for it. */

@@ -20,6 +20,7 @@ final class SlowState implements SnapshotFormat<SlowState.Count> {
     long loadMillis;
     int openViews;
     int maxOpenViews;
+    boolean hasLoadedBesideView;
 
     static final class Count {
         long value;
@@ -50,6 +51,7 @@ final class SlowState implements SnapshotFormat<SlowState.Count> {
 
     @Override
     public Count load(InputStream in) throws IOException {
+        hasLoadedBesideView |= openViews > 0;
         SlowTask.spend(loadMillis * 1_000);
         Count count = new Count();
         count.value = new DataInputStream(in).readLong();

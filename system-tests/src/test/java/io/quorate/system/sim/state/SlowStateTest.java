@@ -2,6 +2,7 @@ package io.quorate.system.sim.state;
 
 import static io.quorate.testkit.sim.SimInternals.admin;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.Quorate;
@@ -19,6 +20,8 @@ import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -194,6 +197,61 @@ class SlowStateTest {
         assertThatCheckSucceedsAt(asked);
 
         assertThat(detail.getNow("")).contains("a snapshot or a check", "wait");
+    }
+
+    @Test
+    void aCheckNamesAMemberWhoseSnapshotHangsWithinTheDefaultTimeout() throws IOException {
+        startWithViews("raft", NEVER);
+        states.get(follower).saveMillis = 3_600_000;
+        CompletableFuture<Long> snapshot = replica(follower).snapshot().toCompletableFuture();
+        cluster.runFor(1_000);
+        long began = cluster.nowMillis();
+
+        StateCheck check = admin(cluster, leader).check();
+
+        assertThat(cluster.nowMillis() - began).isLessThan(330_000);
+        assertThat(check.digests().values()).containsOnlyOnce("");
+        assertThat(snapshot).isNotDone();
+    }
+
+    @Test
+    void checksThatCollideShareOneRepetition() throws IOException {
+        startWithViews("raft", NEVER);
+        slowDownSaving();
+        long began = cluster.nowMillis();
+        List<String> succeeded = new ArrayList<>();
+        for (String node : cluster.others(leader)) {
+            cluster.at(began + (node.equals(follower) ? 500 : 1_000), () -> {
+                assertThatNoException().isThrownBy(() -> assertThatCheckSucceedsAt(node));
+                succeeded.add(node);
+            });
+        }
+
+        assertThatCheckSucceedsAt(leader);
+
+        assertThat(succeeded).hasSize(2);
+        assertThat(cluster.nowMillis() - began).isLessThan(2 * SLOW_MILLIS + 15_000);
+    }
+
+    @Test
+    void aDownloadedSnapshotIsNotLoadedWhileACheckReadsTheState() throws IOException {
+        startWithViews("raft", 20);
+        await("a pause between snapshots", () -> status(follower).applied() % 20 == 5, 5_000);
+        SlowState lagging = states.get(follower);
+        lagging.saveMillis = SLOW_MILLIS;
+        long began = cluster.nowMillis();
+        cluster.at(began + 500, () -> {
+            lagging.saveMillis = 0;
+            cluster.isolate(follower);
+        });
+        cluster.at(began + 8_000, cluster::heal);
+
+        assertThatCheckSucceedsAt(leader);
+
+        assertThat(cluster.snapshotsFetched()).isPositive();
+        assertThat(lagging.hasLoadedBesideView).isFalse();
+        long decided = status(leader).applied();
+        await("the follower", () -> status(follower).applied() >= decided, 5_000);
     }
 
     @Test
