@@ -13,6 +13,9 @@ final class ApplierWatch {
 
     private boolean waits;
     private long entry;
+    /** True if the lane was loading or saving the state at the last tick. That time must not count against its next task. */
+    private boolean wasCopying;
+
     private long ticks;
 
     /** Notes that the lane has a new task. */
@@ -34,9 +37,11 @@ final class ApplierWatch {
      * Advances time by one tick.
      *
      * @param current the entry that the state machine applies; 0 if it applies none
+     * @param isCopying true while it loads or saves the state
      */
-    void tick(long current) {
-        ticks = waits && current == entry ? ticks + 1 : 0;
+    void tick(long current, boolean isCopying) {
+        ticks = waits && current == entry && (isCopying || !wasCopying) ? ticks + 1 : 0;
+        wasCopying = isCopying;
         entry = current;
     }
 
@@ -47,7 +52,7 @@ final class ApplierWatch {
 
     /** Describes the problem for an operator; empty if there is none. */
     Optional<String> problem(boolean isMigrating) {
-        return !isBusy()
+        return !isBusy() || wasCopying
                 ? Optional.empty()
                 : busyWith((entry == 0
                                 ? "a read or a snapshot"

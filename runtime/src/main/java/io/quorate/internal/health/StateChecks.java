@@ -53,6 +53,8 @@ final class StateChecks {
 
     private long lastEntryAt;
     private long lastExport;
+    /** False once this member has done its part. Its later snapshots must not prolong the wait for a member that is down. */
+    private boolean owesDigest;
     /** A proposal can time out behind a snapshot that the applier writes itself. Its entry has until this tick to turn up. */
     private long blockedUntil;
 
@@ -142,16 +144,23 @@ final class StateChecks {
             long end = Math.min(Math.max(lastEntryAt, lastExport) + 2 * TIMEOUT_TICKS, lastEntryAt + MAX_WAIT_TICKS);
             lastEntry = now < end && !comparison.haveAllReported(lastEntry, members) ? lastEntry : 0;
         }
-        scheduler.postpone(lastEntry > 0 && isMissed(lastEntry, members));
+        boolean willRepeat = lastEntry > 0 && isMissed(lastEntry, members);
+        scheduler.postpone(willRepeat);
+        owesDigest = willRepeat || lacksOwnDigest(members);
         for (int i = 0; i < requests.size(); i++) {
             advance(requests.get(i), members);
         }
         requests.removeIf(request -> request.result.isDone());
     }
 
+    private boolean lacksOwnDigest(Configuration members) {
+        return lastEntry > 0
+                && missing(lastEntry, members).anyMatch(one -> one.id().equals(self));
+    }
+
     /** True if a check should wait for this member, which is computing its digest, or must finish a snapshot before it can. */
     boolean needsTime() {
-        return lastEntry > 0
+        return owesDigest
                 && now > lastEntryAt + BRIEF_TICKS
                 && (scheduler.content().hasOpenView() || applier.isSaving());
     }

@@ -49,13 +49,15 @@ final class OpenEntrySkips {
                                             : ""));
         }
         // A finished trial keeps the gate closed, which looks like a busy state machine.
-        boolean waits = replica.applier().current() == 0 && (busy.isPresent() ? trials.isWaiting() : hasLeader());
+        boolean waits = replica.applier().current() == 0 && (busy.isPresent() ? trials.isWaiting() : lacksVerdict());
         return waits ? note().or(() -> busy) : busy;
     }
 
-    /** A new leader first gets its chance. */
-    private boolean hasLeader() {
-        return trials.waitedTicks() >= LONG_TICKS && ticksWithLeader >= Trials.PATIENCE_TICKS;
+    /** A new leader first gets its chance. If another member has applied the entry, this replica only lags behind the verdict. */
+    private boolean lacksVerdict() {
+        return trials.waitedTicks() >= LONG_TICKS
+                && ticksWithLeader >= Trials.PATIENCE_TICKS
+                && !replica.peers().hasAnotherApplied(replica.epoch().get().configuration(), trials.firstOpen());
     }
 
     /** Describes a long wait for a verdict. */

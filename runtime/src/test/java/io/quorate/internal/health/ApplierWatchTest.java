@@ -9,7 +9,7 @@ class ApplierWatchTest {
 
     private void ticks(int count, long entry) {
         for (int i = 0; i < count; i++) {
-            watch.tick(entry);
+            watch.tick(entry, false);
         }
     }
 
@@ -32,6 +32,22 @@ class ApplierWatchTest {
             ticks(200, entry);
         }
         assertThat(watch.problem(false)).isEmpty();
+    }
+
+    @Test
+    void aLongLoadDoesNotCountAgainstTheNextTask() {
+        watch.asked();
+        for (int i = 0; i < 300; i++) {
+            watch.tick(0, true);
+        }
+        assertThat(watch.longLoad()).isPresent();
+        assertThat(watch.problem(false))
+                .as("between the load's end and the next tick")
+                .isEmpty();
+        ticks(200, 0);
+        assertThat(watch.problem(false)).isEmpty();
+        ticks(100, 0);
+        assertThat(watch.problem(false)).isPresent();
     }
 
     @Test

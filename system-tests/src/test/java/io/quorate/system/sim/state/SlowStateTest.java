@@ -42,6 +42,8 @@ class SlowStateTest {
     private static final long NEVER = 1_000_000;
 
     private final Map<String, SlowState> states = new TreeMap<>();
+    private TransferSettings transfers = TransferSettings.DEFAULT;
+    private int messageBytes = 1 << 20;
     private SimCluster cluster;
     private String leader;
     private String follower;
@@ -53,7 +55,8 @@ class SlowStateTest {
                 SimSetup.of(Quorate.with().protocol(protocol), 1)
                         .withSnapshots(
                                 new SnapshotPolicy(snapshotEntries, 1 << 30, 1, 0, 1 << 30, 1 << 30, 1 << 30),
-                                TransferSettings.DEFAULT),
+                                transfers)
+                        .withMessages(messageBytes),
                 state.get().machine);
         world.slowTasks(true);
         world.atSetUp(node -> node.install(states.computeIfAbsent(node.id().text(), any -> state.get()).machine));
@@ -255,6 +258,20 @@ class SlowStateTest {
     }
 
     @Test
+    void laterSnapshotsDoNotProlongTheWaitForAMemberThatIsDown() throws IOException {
+        startWithViews("raft", 20);
+        states.values().forEach(state -> state.saveMillis = 500);
+        cluster.crash(follower);
+        long began = cluster.nowMillis();
+
+        StateCheck check = admin(cluster, leader).check();
+
+        assertThat(cluster.nowMillis() - began).isLessThan(30_000);
+        assertThat(check.digests()).containsEntry(NodeId.of(follower), "");
+        assertThat(check.digests().get(NodeId.of(leader))).isNotEmpty();
+    }
+
+    @Test
     void aCheckWithoutAQuorumIsStillRefusedAtTheDeadline() {
         startWithViews("raft", NEVER);
         cluster.others(leader).forEach(cluster::crash);
@@ -292,6 +309,22 @@ class SlowStateTest {
         await("the change", change::isDone, 5_000);
         assertThat(change.join()).isInstanceOf(Change.Result.Done.class);
         assertThat(status("n4").base()).isPositive();
+    }
+
+    @Test
+    void aLearnerThatFetchesTheLogSlowlyAdvisesNoSkip() {
+        transfers = new TransferSettings(512, 1_024, 100, 1 << 30, transfers.pinTicks());
+        messageBytes = 512;
+        start("omnipaxos", NEVER, () -> new SlowState(true, true));
+        cluster.join("n4");
+        cluster.runFor(1_000);
+        replica(leader).addLearner(NodeId.of("n4"), false);
+
+        boolean advisesSkip =
+                cluster.runUntil(() -> status("n4").health().detail().contains(" skip "), 60_000);
+
+        assertThat(advisesSkip).as("%s", status("n4").health()).isFalse();
+        assertThat(status("n4").applied()).isBetween(1L, status(leader).applied() - 100);
     }
 
     @Test
