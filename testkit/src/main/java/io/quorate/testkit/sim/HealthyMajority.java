@@ -149,12 +149,13 @@ record HealthyMajority(Life life) {
     }
 
     /**
-     * Lets the members compare their states, with all sessions, timers and parts. As docs/operations.md says, one that
-     * lags or takes a snapshot gives no answer, so the operator tries again.
+     * Lets the members compare their states, with all sessions, timers and parts. After a fault, a member may
+     * give no answer, so the operator tries again.
      */
     void haveEqualStates() {
         List<String> attempts = new ArrayList<>();
         while (!allReport(attempts)) {
+            life.check(!life.routine.isRoutine(), () -> "a check without a fault has failed: " + attempts);
             life.check(attempts.size() < MOST_CHECKS, () -> "a member never reports its state: " + attempts);
             life.pass(life.choices.between(100, 1_000));
         }

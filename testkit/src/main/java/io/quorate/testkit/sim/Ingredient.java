@@ -6,6 +6,8 @@ import java.util.Set;
 
 /** All that can meet in the {@link Life} of a service. */
 enum Ingredient {
+    /** Saving, exporting, loading and downloading the state outlast every timeout. Such a life is short, and has no faults. */
+    LARGE_STATE(Kind.FEATURE),
     STORED_STATE(Kind.FEATURE),
     MIGRATIONS(Kind.FEATURE),
     /** The migration of the third release throws. */
@@ -46,6 +48,8 @@ enum Ingredient {
     PAUSE(Kind.OPERATION),
 
     BACKUP(Kind.CHORE),
+    /** The members compare their states. */
+    CHECK(Kind.CHORE),
     /** A directory is restored from an older image, or copied. */
     OLD_DIRECTORY(Kind.CHORE),
     /** A backup is restored beside the running cluster, at an address that a client was given. */
@@ -117,7 +121,15 @@ enum Ingredient {
 
     /** True if both can happen in one run. A trouble meets a step only if it happens during that step. */
     boolean canMeet(Ingredient other) {
-        return this != other && !excludes(other) && !other.excludes(this);
+        return this != other
+                && !excludes(other)
+                && !other.excludes(this)
+                && !isFaultInLargeLife(other)
+                && !other.isFaultInLargeLife(this);
+    }
+
+    private boolean isFaultInLargeLife(Ingredient other) {
+        return isFault() && other == LARGE_STATE;
     }
 
     private boolean excludes(Ingredient other) {
@@ -128,6 +140,15 @@ enum Ingredient {
                 || (this == STORED_STATE && other == MOVE_TO_DATABASE)
                 || (other == UNFIT_CHANGE && changesMembersUnasked())
                 || (this == TIGHT_LIMITS && other.bringsLoad());
+    }
+
+    /** False for the features of a healthy service, and for the steps that an operator takes on an ordinary day or after a disaster. */
+    boolean isFault() {
+        return switch (this) {
+            case FAILING_MIGRATION, AUTOPILOT, SLOW_QUERIES, TIGHT_LIMITS, ABSENCES -> true;
+            case UPGRADE, MOVE_TO_DATABASE, RESTORE, RECOVERY, PAUSE, BACKUP, CHECK -> false;
+            default -> kind != Kind.FEATURE && kind != Kind.CHANGE;
+        };
     }
 
     private boolean changesMembersUnasked() {

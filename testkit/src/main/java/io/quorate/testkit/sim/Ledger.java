@@ -170,6 +170,7 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     private boolean isBroken;
     private boolean isHeapFull;
     private int slowness = 1;
+    private long loadEndMicros;
     private Runnable beforeCommand = () -> {};
     private Runnable beforeLoad = () -> {};
     /** True after a command that only the next release knows. */
@@ -327,6 +328,17 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     @Override
     public void save(Ledger state, OutputStream out) throws IOException {
         save(state.view, state.schema, state.extended, out);
+        saveBulk(out);
+    }
+
+    /** Writes what {@link #read} reads. */
+    void write(OutputStream out) throws IOException {
+        save(view, schema, extended, out);
+    }
+
+    /** Writes the rest of a snapshot, which takes the time of its {@link StateSize}. */
+    void saveBulk(OutputStream out) throws IOException {
+        world.size.save(out);
     }
 
     /** Writes a state. The next release uses a negative count, which the current release never does. */
@@ -351,6 +363,9 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     void replace(InputStream in) throws IOException {
         observed.beforeLoad.run();
         read(in);
+        observed.loadEndMicros = Long.MAX_VALUE;
+        world.size.load(in);
+        observed.loadEndMicros = world.scheduler.now();
         observed.view = view;
         oracle.restored(node, view);
     }
@@ -385,7 +400,10 @@ public final class Ledger implements SnapshotFormat<Ledger> {
         View now = state.view;
         int migrated = state.schema;
         boolean ofNextFormat = state.extended;
-        return Optional.of(out -> save(now, migrated, ofNextFormat, out));
+        return Optional.of(out -> {
+            save(now, migrated, ofNextFormat, out);
+            saveBulk(out);
+        });
     }
 
     /** Adds a byte to each later snapshot, so that it differs from those of other replicas. */
@@ -417,6 +435,11 @@ public final class Ledger implements SnapshotFormat<Ledger> {
     /** Sets what this process does before it loads a snapshot. */
     void beforeLoad(Runnable work) {
         beforeLoad = work;
+    }
+
+    /** True if this process loads a snapshot, or has done so after a time. */
+    boolean hasLoadedSince(long millis) {
+        return loadEndMicros > millis * 1_000;
     }
 
     boolean isHeapFull() {

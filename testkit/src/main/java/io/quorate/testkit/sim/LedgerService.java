@@ -81,6 +81,9 @@ final class LedgerService implements LifeService {
                     .forEach(any -> connect(SimRelease.of((int) random.between(1, SimRelease.VERSIONS))));
             users.forEach(this::awaitDecision);
         }
+        if (has(Ingredient.FAILING_COMMANDS) && has(Ingredient.LARGE_STATE) && mayDisturb()) {
+            proposeFaulty(random.any(life.members()).replica().orElseThrow());
+        }
     }
 
     @Override
@@ -127,10 +130,15 @@ final class LedgerService implements LifeService {
         for (long left = burst(); left > 0; left--) {
             user.ifPresentOrElse(usesSession ? this::useSession : this::call, () -> call(node));
         }
-        if (has(Ingredient.FAILING_COMMANDS) && !isCalm && random.chance(0.08)) {
+        if (has(Ingredient.FAILING_COMMANDS) && mayDisturb() && random.chance(0.08)) {
             user.map(one -> one.client).or(() -> cluster.replica(node)).ifPresent(this::proposeFaulty);
         }
         partUsers.ifPresent(PartUsers::work);
+    }
+
+    /** A command that throws makes the leader load its state, so the users of a large state send none. */
+    private boolean mayDisturb() {
+        return !isCalm && !life.routine.isRoutine() && !cluster.world.size.isLarge();
     }
 
     private long burst() {
@@ -168,7 +176,7 @@ final class LedgerService implements LifeService {
 
     private void call(RemoteUser user) {
         long kind = random.below(100);
-        if (kind < 2 && has(Ingredient.SLOW_QUERIES) && !isCalm) {
+        if (kind < 2 && has(Ingredient.SLOW_QUERIES) && mayDisturb()) {
             slowQuery(user);
         } else if (kind < 20) {
             user.query();
@@ -218,7 +226,8 @@ final class LedgerService implements LifeService {
     /** Nodes with tight limits refuse some commands. A few need several frames, and half of those lose their connection on the way. */
     private String padding(RemoteUser user) {
         int bytes = random.chance(0.05) ? (int) random.below(LARGE_COMMAND_BYTES) : 0;
-        if (bytes % 4 != 1) {
+        // The transfer rate of a large state is scaled down, and would hold up a learner for seconds with one upload.
+        if (bytes % 4 != 1 || has(Ingredient.LARGE_STATE)) {
             return "x".repeat(bytes);
         }
         history.count("upload");

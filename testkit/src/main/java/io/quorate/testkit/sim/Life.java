@@ -7,6 +7,7 @@ import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.spi.support.Randomness;
 import io.quorate.spi.support.Ticks;
+import io.quorate.testkit.sim.RoutineOracle.Impact;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,10 @@ import java.util.stream.Stream;
  */
 final class Life extends RandomScenario {
     private static final int LONGEST_PAUSE_MILLIS = 400;
+
+    /** A step with a large state lasts minutes. */
+    private static final int LONGEST_LARGE_PAUSE_MILLIS = 2_000;
+
     private static final long LOOK_MILLIS = 20;
     private static final int SMALL_COMMAND_BYTES = 1_000;
 
@@ -32,6 +37,7 @@ final class Life extends RandomScenario {
     final HealthyMajority majority = new HealthyMajority(this);
     final LifeChanges changes;
     final LifeReleases releases;
+    final RoutineOracle routine;
     final LifeTrouble trouble = new LifeTrouble(this);
     final LifeAutopilot autopilot;
     final LifeDisasters disasters = new LifeDisasters(this);
@@ -46,32 +52,48 @@ final class Life extends RandomScenario {
     private final String replay;
     private Configuration genesis;
 
-    Life(SimSetup swarm, LifePlan plan, LifeDistance distance, LifeService.Maker maker, String replay) {
-        super(Randomness.of(swarm.seed(), "life"), new SimCluster(world(distance.fit(swarm), plan, maker)));
+    Life(
+            SimSetup swarm,
+            LifePlan plan,
+            LifeDistance distance,
+            boolean judgesRoutine,
+            LifeService.Maker maker,
+            String replay) {
+        super(Randomness.of(swarm.seed(), "life"), new SimCluster(world(swarm, plan, distance, maker)));
         this.distance = distance;
         this.plan = plan;
         this.replay = replay;
         this.choices = random;
         machines = new SimMachines(cluster);
         changes = new LifeChanges(this);
+        routine = new RoutineOracle(this, judgesRoutine);
         service = maker.service().apply(this);
         releases = new LifeReleases(this, maker.releases());
         autopilot = new LifeAutopilot(this);
-        distance.moveAMachine(this);
+        distance.moveMachines(this);
     }
 
-    private static SimWorld world(SimSetup swarm, LifePlan plan, LifeService.Maker maker) {
+    private static SimWorld world(SimSetup swarm, LifePlan plan, LifeDistance distance, LifeService.Maker maker) {
         Randomness random = Randomness.of(swarm.seed(), "setup of a life");
-        SimSetup setup = swarm.withNodes(random.any(List.of(1, 3, 3, 3, 3, 3, 3, 5)))
+        SimSetup setup = distance.fit(swarm)
+                .withNodes(random.any(List.of(1, 3, 3, 3, 3, 3, 3, 5)))
                 .changing(random.chance(0.1) ? Voters.STOP_SIGN : Voters.AUTOMATIC);
         setup = plan.has(Ingredient.TIGHT_LIMITS) ? setup.with(tight(setup.limits(), random)) : setup;
         setup = plan.has(Ingredient.PART) ? setup.withPart(maker.part().orElseThrow()) : setup;
+        setup = plan.has(Ingredient.LARGE_STATE) ? StateSize.fit(setup, random) : setup;
         SimWorld world = new SimWorld(
                 setup, maker.application(), plan.has(Ingredient.REMOTE_CLIENTS), plan.has(Ingredient.STORED_STATE));
         world.features = EnumSet.of(Ingredient.PAUSE);
         plan.items().forEach(item -> world.features.add(item.what()));
-        world.hasSlowTasks = Stream.of(Ingredient.OVERLOAD, Ingredient.SLOW_MEMBER, Ingredient.UNFIT_CHANGE)
+        world.hasSlowTasks = Stream.of(
+                        Ingredient.OVERLOAD, Ingredient.SLOW_MEMBER, Ingredient.UNFIT_CHANGE, Ingredient.LARGE_STATE)
                 .anyMatch(plan::has);
+        if (maker.application().isEmpty()) {
+            world.size = StateSize.of(plan.has(Ingredient.LARGE_STATE), random);
+        }
+        if (distance.imitatesHighLoad()) {
+            world.policy = ScaledPolicy::of;
+        }
         if (plan.has(Ingredient.AUTOPILOT)) {
             world.membership = LifeAutopilot.settings(setup);
         }
@@ -117,7 +139,7 @@ final class Life extends RandomScenario {
             });
         } finally {
             disasters.close();
-            if (cluster.world.hasSlowTasks) {
+            if (cluster.world.hasSlowTasks || cluster.world.size.takesTime()) {
                 machines.all().forEach(SimNode::crash); // Releases the threads of the tasks that are under way.
             }
             cluster.world.atEnd.forEach(Runnable::run);
@@ -137,10 +159,24 @@ final class Life extends RandomScenario {
         if (service.beginsWithUpgrade()) {
             releases.upgradeToTheLast();
         }
+        if (plan.has(Ingredient.LARGE_STATE)) {
+            grow();
+        }
+    }
+
+    /** Trims the log while snapshots are still quick, so that a new node needs one. */
+    private void grow() {
+        trouble.outrunTheLog();
+        majority.allServe();
+        pass(1_000);
+        cluster.world.size.grow(random);
+        tell("the state has grown large");
+        reach.saw(Ingredient.LARGE_STATE);
     }
 
     private void loadLater() {
-        cluster.at(cluster.nowMillis() + random.between(1, LONGEST_PAUSE_MILLIS), () -> {
+        long longest = cluster.world.size.isLarge() ? LONGEST_LARGE_PAUSE_MILLIS : LONGEST_PAUSE_MILLIS;
+        cluster.at(cluster.nowMillis() + random.between(1, longest), () -> {
             if (isBusy) {
                 service.work();
             }
@@ -151,8 +187,10 @@ final class Life extends RandomScenario {
     private void take(LifePlan.Item step) {
         choices = Randomness.of(setup().seed(), "step " + step.step());
         isBusy = choices.chance(0.8);
+        routine.begin(step);
         trouble.comeAndGo();
         changes.repeatForgottenMove();
+        routine.requireAllMembers();
         tell("step " + step.number() + ", " + step.what());
         trouble.expect(plan.troubleOf(step));
         if (perform(step.what())) {
@@ -163,6 +201,7 @@ final class Life extends RandomScenario {
         }
         trouble.end();
         majority.allServe();
+        routine.end();
     }
 
     /** Returns false if the step is not possible now. */
@@ -172,6 +211,7 @@ final class Life extends RandomScenario {
                         entry(Ingredient.ROLLBACK, releases::rollBack),
                         entry(Ingredient.MOVE_TO_DATABASE, releases::moveToDatabase),
                         entry(Ingredient.BACKUP, disasters::backUp),
+                        entry(Ingredient.CHECK, this::compareStates),
                         entry(Ingredient.RESTORE, disasters::restore),
                         entry(Ingredient.RECOVERY, disasters::recover),
                         entry(Ingredient.OLD_DIRECTORY, disasters::startOldDirectory),
@@ -190,7 +230,14 @@ final class Life extends RandomScenario {
                 .getAsBoolean();
     }
 
+    private boolean compareStates() {
+        routine.watch(Impact.NONE);
+        majority.haveEqualStates();
+        return true;
+    }
+
     private boolean pause() {
+        routine.watch(Impact.NONE);
         trouble.strike();
         pass(choices.below(2_000));
         return true;
@@ -251,9 +298,15 @@ final class Life extends RandomScenario {
     }
 
     void must(Supplier<String> what, BooleanSupplier done, long mostMillis) {
-        if (!waitFor(done, mostMillis)) {
-            throw new SimFailure("not within " + mostMillis + " ms: " + what.get() + machines.statuses(), null);
+        if (!waitFor(done, patience(mostMillis))) {
+            throw new SimFailure(
+                    "not within " + patience(mostMillis) + " ms: " + what.get() + machines.statuses(), null);
         }
+    }
+
+    /** Extends a deadline by the time that a large state needs. */
+    long patience(long millis) {
+        return millis + cluster.world.size.patienceMillis();
     }
 
     void check(boolean holds, Supplier<String> mistake) {

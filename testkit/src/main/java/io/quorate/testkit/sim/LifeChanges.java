@@ -7,6 +7,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.testkit.sim.MemberChanges.Wish;
+import io.quorate.testkit.sim.RoutineOracle.Impact;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -128,7 +129,8 @@ final class LifeChanges {
 
     private void succeed(Wish wish) {
         Asked asked = ask(wish);
-        life.waitFor(() -> !asked.isOpen(), CHANGE_MILLIS);
+        life.routine.watch(Impact.ELECTION);
+        life.waitFor(() -> !asked.isOpen(), life.patience(CHANGE_MILLIS));
         life.check(
                 asked.result.getNow(null) instanceof Result.Done || hasAutopilot(),
                 () -> "a change without a fault has not succeeded: " + asked.change.progress());

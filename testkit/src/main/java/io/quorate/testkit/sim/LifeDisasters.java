@@ -6,6 +6,7 @@ import io.quorate.api.Quorums;
 import io.quorate.internal.recovery.SurvivingDirectory;
 import io.quorate.testkit.internal.platform.TemporaryDirectory;
 import io.quorate.testkit.model.CoreWatch;
+import io.quorate.testkit.sim.RoutineOracle.Impact;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -75,6 +76,7 @@ final class LifeDisasters {
         SimNode node = life.choices.any(life.members());
         boolean isLocal = life.choices.chance(0.3) || !life.majority.askable().contains(node);
         long acknowledged = isLocal ? 0 : life.service.acknowledged();
+        life.routine.watch(Impact.NONE);
         try {
             long index = new SimDisasters(life.cluster).backUp(node.place.text(), file, isLocal);
             life.tell("takes a backup of " + node.place + ", up to " + index);
@@ -84,7 +86,10 @@ final class LifeDisasters {
             life.tell("the backup of " + node.place + " fails: " + e.getCause().getMessage());
             // A command that throws lets all requests wait for the operator if its origin has crashed.
             life.check(
-                    mayFail || life.plan.has(Ingredient.FAILING_COMMANDS) || life.plan.has(Ingredient.AUTOPILOT),
+                    !life.routine.isRoutine()
+                            && (mayFail
+                                    || life.plan.has(Ingredient.FAILING_COMMANDS)
+                                    || life.plan.has(Ingredient.AUTOPILOT)),
                     () -> "a backup without a fault has failed: " + e.getMessage());
         }
     }
@@ -171,6 +176,7 @@ final class LifeDisasters {
     }
 
     private void stopAll() {
+        life.routine.watch(Impact.OUTAGE);
         life.machines.stop(life.machines.all());
         life.pass(life.choices.between(SHORTEST_DOWNTIME_MILLIS, LONGEST_DOWNTIME_MILLIS));
         life.service.stopped();

@@ -4,9 +4,10 @@ import io.quorate.internal.state.SnapshotPolicy;
 import io.quorate.spi.support.Randomness;
 
 /**
- * Makes the links of a {@link Life} unequal in a quarter of all seeds: one machine is distant, whichever role it gets.
+ * Makes the links of a {@link Life} unequal in a quarter of all seeds: one of the first machines is distant, whichever role it gets, and so
+ * is every third later one.
  *
- * @param millis the round trip to that machine; 0 if all are near
+ * @param millis the round trip to such a machine; 0 if all are near
  */
 record LifeDistance(long millis) {
     static final LifeDistance NONE = new LifeDistance(0);
@@ -16,13 +17,20 @@ record LifeDistance(long millis) {
     /** The users write about this many entries while a distant node downloads a snapshot. */
     private static final long ENTRIES_PER_DOWNLOAD = 200;
 
-    static LifeDistance of(long seed) {
+    static LifeDistance of(long seed, LifePlan plan) {
         Randomness random = Randomness.of(seed, "distances of a life");
-        return random.chance(0.25) ? new LifeDistance(random.between(10, 80)) : NONE;
+        // With longer links, an overload costs other callers their deadlines, as docs/reference/limits.md says.
+        boolean isLimited = plan.has(Ingredient.OVERLOAD) && plan.has(Ingredient.FAILING_COMMANDS);
+        return random.chance(0.25) ? new LifeDistance(random.between(10, isLimited ? 80 : 200)) : NONE;
     }
 
     boolean isLong() {
         return millis > 0;
+    }
+
+    /** True if steady writes keep more entries in flight than the lag of a {@link ScaledPolicy}. */
+    boolean imitatesHighLoad() {
+        return millis >= 120;
     }
 
     /**
@@ -46,12 +54,20 @@ record LifeDistance(long millis) {
                 .withMessages(Math.max(swarm.limits().messageBytes(), LEAST_MESSAGE_BYTES));
     }
 
-    void moveAMachine(Life life) {
+    void moveMachines(Life life) {
         if (isLong()) {
-            SimNode distant =
-                    Randomness.of(life.setup().seed(), "the distant machine").any(life.machines.all());
-            life.tell("the round trip to " + distant.place + " takes " + millis + " ms");
-            life.cluster.world.network.roundTrip(distant.place, millis);
+            Randomness random = Randomness.of(life.setup().seed(), "the distant machine");
+            move(life, random.any(life.machines.all()));
+            life.cluster.world.atSetUp = life.cluster.world.atSetUp.andThen(machine -> {
+                if (random.below(3) == 0) {
+                    move(life, machine);
+                }
+            });
         }
+    }
+
+    private void move(Life life, SimNode machine) {
+        life.tell("the round trip to " + machine.place + " takes " + millis + " ms");
+        life.cluster.world.network.roundTrip(machine.place, millis);
     }
 }

@@ -6,6 +6,7 @@ import static io.quorate.testkit.sim.Ingredient.CHURN;
 import static io.quorate.testkit.sim.Ingredient.DEAD_VOTER;
 import static io.quorate.testkit.sim.Ingredient.FAULTS;
 import static io.quorate.testkit.sim.Ingredient.INTERRUPTION;
+import static io.quorate.testkit.sim.Ingredient.LARGE_STATE;
 import static io.quorate.testkit.sim.Ingredient.LEADER;
 import static io.quorate.testkit.sim.Ingredient.PAUSE;
 import static io.quorate.testkit.sim.Ingredient.RECOVERY;
@@ -42,8 +43,12 @@ import java.util.stream.Collectors;
 record LifePlan(List<Item> items) {
     private static final int FEWEST_STEPS = 2;
     private static final int MOST_STEPS = 7;
+    private static final int MOST_LARGE_STEPS = 3;
     private static final int HEAVIEST = 6;
     private static final int MOST_DRAFTS = 2_000;
+    /** The share of large states among the aims that allow one. About a tenth of all seeds then have one. */
+    private static final double LARGE_SHARE = 0.28;
+
     /** A prime above the number of pairs. So the seeds pass all of them, and neighbours aim at different ingredients. */
     private static final int STRIDE = 7_919;
 
@@ -91,6 +96,13 @@ record LifePlan(List<Item> items) {
             return new Preset(rest, certain);
         }
 
+        /** Returns this preset with a feature in each run, if that is possible at all. */
+        private Preset insistingOn(Ingredient feature) {
+            Set<Ingredient> more = EnumSet.of(feature);
+            more.addAll(certain);
+            return new Preset(possible, more);
+        }
+
         private List<Ingredient> all(Predicate<Ingredient> kind) {
             return possible.stream().filter(kind).toList();
         }
@@ -101,9 +113,12 @@ record LifePlan(List<Item> items) {
         Randomness random = Randomness.of(seed, "plan of a life");
         List<LifeReach.Pair> pairs = LifeReach.possiblePairs(preset.possible).toList();
         LifeReach.Pair aim = pairs.get(Math.floorMod(seed % pairs.size() * STRIDE, pairs.size()));
-        LifePlan plan = any(random, preset);
+        boolean isLarge = aim.one() == LARGE_STATE
+                || (!aim.one().isFault() && !aim.other().isFault() && random.chance(LARGE_SHARE));
+        Preset sized = isLarge ? preset.insistingOn(LARGE_STATE) : preset.without(Set.of(LARGE_STATE));
+        LifePlan plan = any(random, sized);
         for (int drafts = 1; drafts < MOST_DRAFTS && !plan.has(aim); drafts++) {
-            plan = any(random, preset);
+            plan = any(random, sized);
         }
         return plan;
     }
@@ -113,20 +128,25 @@ record LifePlan(List<Item> items) {
         Set<Ingredient> features = anyFeatures(random, preset);
         features.forEach(feature -> items.add(new Item(items.size() + 1, 0, feature)));
         List<Ingredient> steps = weighted(preset.all(one -> one.isStep() && one.fits(features)), random);
-        List<Ingredient> troubles = weighted(preset.all(one -> one.kind == Ingredient.Kind.TROUBLE), random);
+        List<Ingredient> allTroubles = preset.all(one -> one.kind == Ingredient.Kind.TROUBLE && one.fits(features));
+        List<Ingredient> troubles = weighted(allTroubles, random);
         double troubled = preset.certain.contains(FAULTS) ? 1 : random.any(List.of(0.2, 0.5, 0.8));
-        int last = steps.equals(List.of(CHURN)) ? 1 : (int) random.between(FEWEST_STEPS, MOST_STEPS);
+        int last = steps.equals(List.of(CHURN)) ? 1 : (int) random.between(FEWEST_STEPS, mostSteps(features));
         for (int step = 1; step <= last; step++) {
             Ingredient what = random.any(steps);
             items.add(new Item(items.size() + 1, step, what));
             List<Ingredient> fitting = troubles.stream().filter(what::canMeet).toList();
-            if (step == last && preset.possible.contains(SMALLEST_QUORUM)) {
+            if (step == last && allTroubles.contains(SMALLEST_QUORUM)) {
                 addSmallestQuorum(items, step, what);
             } else if (!fitting.isEmpty() && random.chance(troubled)) {
                 items.add(new Item(items.size() + 1, step, random.any(fitting)));
             }
         }
         return new LifePlan(List.copyOf(items));
+    }
+
+    private static int mostSteps(Set<Ingredient> features) {
+        return features.contains(LARGE_STATE) ? MOST_LARGE_STEPS : MOST_STEPS;
     }
 
     private static Set<Ingredient> anyFeatures(Randomness random, Preset preset) {
@@ -142,7 +162,7 @@ record LifePlan(List<Item> items) {
         return features;
     }
 
-    /** Each run ends with the check of the healthy majority. */
+    /** Each run with faults ends with the check of the healthy majority. */
     private static void addSmallestQuorum(List<Item> items, int last, Ingredient what) {
         int step = what.canMeet(SMALLEST_QUORUM) ? last : last + 1;
         if (step > last) {

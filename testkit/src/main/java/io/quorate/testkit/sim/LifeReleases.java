@@ -2,6 +2,7 @@ package io.quorate.testkit.sim;
 
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
+import io.quorate.testkit.sim.RoutineOracle.Impact;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -153,6 +154,8 @@ final class LifeReleases {
 
     /** The trouble of the step comes directly after one of the starts. */
     private void rollOut(List<SimNode> machines, String what, Consumer<SimNode> install) {
+        boolean staysUp = life.members().stream().allMatch(life.trouble::canSpare);
+        life.routine.watch(staysUp && !migrates() ? Impact.ELECTION : Impact.OUTAGE);
         long troubled = life.choices.below(Math.max(1, machines.size()));
         for (SimNode machine : machines) {
             restart(machine, what, install);
@@ -165,8 +168,12 @@ final class LifeReleases {
                             || machine.replicaStatus()
                                     .filter(ReplicaStatus::canServe)
                                     .isPresent(),
-                    PATIENCE_MILLIS);
+                    life.patience(PATIENCE_MILLIS));
         }
+    }
+
+    private boolean migrates() {
+        return isStored || life.plan.has(Ingredient.MIGRATIONS);
     }
 
     /** A machine that is down gets the release for its next start. */

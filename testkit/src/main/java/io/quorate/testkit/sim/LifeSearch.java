@@ -38,7 +38,7 @@ import java.util.stream.Stream;
  * @since 0.3.0
  */
 public final class LifeSearch {
-    private static final Set<Ingredient> OF_LEDGER = EnumSet.range(Ingredient.STORED_STATE, Ingredient.PART);
+    private static final Set<Ingredient> OF_LEDGER = EnumSet.range(Ingredient.LARGE_STATE, Ingredient.PART);
     private static final Set<Ingredient> OF_ITS_USERS =
             EnumSet.range(Ingredient.REMOTE_CLIENTS, Ingredient.TIGHT_LIMITS);
     private static final int KIND_WORDS = 5;
@@ -137,7 +137,7 @@ public final class LifeSearch {
 
     /**
      * Returns this search with your application. It gets all faults and operations, except the move to a database, an overload,
-     * a slow state machine, a full heap and a change with unfit nodes. The search fails if a release is refused,
+     * a slow state machine, a large state, a full heap and a change with unfit nodes. The search fails if a release is refused,
      * its version does not come into force, a replica is degraded or does not serve, or the states differ.
      *
      * @param releases the releases in their order. With a store, each node has a real database in a temporary directory
@@ -304,12 +304,13 @@ public final class LifeSearch {
         SimSetup setup = SimSetup.swarm(protocols.get(0), seed)
                 .withLater(0, protocols.stream().skip(1).toArray(ProtocolFactory[]::new));
         String items = plan.numbers().stream().map(String::valueOf).collect(Collectors.joining(","));
-        // The contract for protocols does not demand long links, and their limits fit only the load of the simulator's
-        // application.
-        boolean mayBeDistant = preset.possible().contains(Ingredient.FAULTS)
+        // The contract for protocols demands neither long links nor smooth steps. The limits for both fit only the load
+        // of the
+        // simulator's application.
+        boolean isDemanding = preset.possible().contains(Ingredient.FAULTS)
                 && maker.application().isEmpty();
-        LifeDistance distance = mayBeDistant ? LifeDistance.of(seed) : LifeDistance.NONE;
-        return new Life(setup, plan, distance, maker, replay.apply(seed, items));
+        LifeDistance distance = isDemanding ? LifeDistance.of(seed, plan) : LifeDistance.NONE;
+        return new Life(setup, plan, distance, isDemanding, maker, replay.apply(seed, items));
     }
 
     /** Repeats a failed seed with fewer and fewer items. */

@@ -99,14 +99,17 @@ final class MemoryStore implements Store<Ledger>, Store.Pieces {
 
     private byte[] content() throws IOException {
         ByteArrayOutputStream content = new ByteArrayOutputStream();
-        ledger.save(ledger, content);
+        ledger.write(content);
         return content.toByteArray();
     }
 
     @Override
     public SnapshotFormat.Frozen freeze() {
         Commit last = disk.database.orElseThrow();
-        return out -> out.write(last.content);
+        return out -> {
+            out.write(last.content);
+            ledger.saveBulk(out);
+        };
     }
 
     @Override

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs the first lives whose plans have a half-alive, slow or degraded member, or an overload. */
+/** Runs the first lives whose plans have a half-alive, slow or degraded member, an overload, or a large state. */
 @Tag("slow")
 class LifeStrainTest {
     @ParameterizedTest
@@ -24,7 +24,8 @@ class LifeStrainTest {
         "raft, SLOW_MEMBER, the leader \\S+ is \\d+ times slower",
         "omnipaxos, DEGRADED_MEMBER, the leader \\S+ has a full heap",
         "omnipaxos, OVERLOAD, sends too much",
-        "raft, OVERLOAD, sends too much"
+        "raft, OVERLOAD, sends too much",
+        "omnipaxos, LARGE_STATE, has grown large"
     })
     void theClusterServesWithoutHelp(String protocol, String step, String event) {
         LifeSearch search = new ServiceLife(protocol, "all").search();
