@@ -258,11 +258,12 @@ class ServingMembersTest {
     @ParameterizedTest
     @EnumSource
     void aDownloadThatOutlastsTheLogIsNamed(Protocols protocol) {
+        // The window is too small for the entries that the new node could otherwise collect during a download.
         start(setup(protocol)
                 .withBallast(50_000)
                 .withSnapshots(
                         new SnapshotPolicy(10, 1 << 30, 1, 2, 1 << 30, 20, 1 << 30),
-                        new TransferSettings(1_024, 4_096, 5_000, 1 << 30, 6_000)));
+                        new TransferSettings(256, 512, 5_000, 1 << 30, 6_000)));
         for (int i = 0; i < 30; i++) {
             write();
         }
