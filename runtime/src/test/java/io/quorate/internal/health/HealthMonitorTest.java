@@ -75,11 +75,11 @@ class HealthMonitorTest {
     }
 
     @Test
-    void aReplicaStopsServingAtOnceIfItsNewLeaderHasLostItsQuorum() {
+    void aReplicaStopsServingAtOnceIfItsNewLeaderResigns() {
         leaderReports(Optional.empty(), true);
 
         Health health = healthAfterATick();
-        assertThat(health.state()).isEqualTo(Health.State.NO_QUORUM);
+        assertThat(health.state()).as("it still hears both voters").isEqualTo(Health.State.NO_LEADER);
         assertThat(health.detail()).startsWith("n2 does not lead any more");
     }
 
