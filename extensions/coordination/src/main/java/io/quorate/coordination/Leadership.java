@@ -179,7 +179,8 @@ public final class Leadership implements AutoCloseable {
 
     /**
      * Interrupts the task, and gives up the role once the task has finished. Waits up to 10 seconds for that. A call from the
-     * task itself neither interrupts nor waits. Idempotent.
+     * task itself neither interrupts nor waits. If this method returns before the task has, a later candidacy waits behind the
+     * task. Idempotent.
      */
     @Override
     public void close() {

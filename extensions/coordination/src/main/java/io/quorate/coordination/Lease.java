@@ -37,7 +37,12 @@ public interface Lease extends AutoCloseable {
      */
     CompletionStage<Void> lost();
 
-    /** Releases the lock to the next candidate. Call this when the work is done, even if the lease was lost. Idempotent. */
+    /**
+     * Releases the lock to the next candidate. Call this when the work is done, even if the lease was lost. Idempotent.
+     *
+     * <p>Later calls through the same {@link Coordination} that acquire or list locks see the release. Other processes see it once the
+     * cluster has decided it, usually a round trip later. A write to a map or a counter may overtake it.
+     */
     @Override
     void close();
 }

@@ -124,7 +124,7 @@ public final class LeaseLock {
     /**
      * Requests the lock without blocking. To leave the queue, cancel the returned future, or let it time out with
      * {@link CompletableFuture#orTimeout CompletableFuture.orTimeout}. A caller that merely stops waiting, for instance with {@code get(5, SECONDS)}, still
-     * gets the lock later, and keeps it.
+     * gets the lock later, and keeps it. A cancellation takes effect like {@link Lease#close}.
      *
      * <p>The future completes on a callback thread. A callback may block: it occupies that thread, but delays no other lease.
      * After {@code orTimeout}, it can run on a JDK timer thread, so use an {@code Async} method if it blocks.

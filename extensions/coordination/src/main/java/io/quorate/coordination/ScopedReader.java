@@ -39,7 +39,15 @@ record ScopedReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E
         }
         PrefixPage query = new PrefixPage(scope, Objects.requireNonNull(after, "after"), limit);
         Client<CoordinationState> client = owner.replica();
+        // The returned future must derive from one of the client, which knows how to wait for it.
+        CompletableFuture<Void> released = scope.map().isEmpty()
+                ? owner.own().released(CoordinationState.LOCKS + scope.prefix(), true)
+                : CompletableFuture.completedFuture(null);
+        boolean isEarly = !released.isDone();
         return client.query(query)
+                .thenCompose(outcome -> isEarly && outcome instanceof Outcome.Decided
+                        ? released.thenComposeAsync(any -> client.query(query), owner.thread()::callback)
+                        : CompletableFuture.completedFuture(outcome))
                 .thenCompose(outcome -> outcome instanceof Outcome.Decided
                                 && outcome.orThrow().orElseThrow().lacksFencingNumbers(scope)
                         ? revealFencingNumbers().thenCompose(any -> client.query(query))

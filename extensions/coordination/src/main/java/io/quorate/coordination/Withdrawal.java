@@ -13,9 +13,9 @@ final class Withdrawal implements Chore {
     private final Command<CoordinationState, ?> command;
     private final long leaseMillis;
     private final long begin;
+    private final CompletableFuture<Void> over;
     private long next;
     private Optional<CompletableFuture<? extends Outcome<?>>> answer = Optional.empty();
-    private boolean isOver;
 
     /**
      * Creates a withdrawal.
@@ -24,33 +24,38 @@ final class Withdrawal implements Chore {
      * @param begin the moment of the first attempt
      * @param leaseMillis the lease of the place. The attempts last twice as long, because the cluster may count from a later
      *     moment than this node
+     * @param over is completed when the attempts end
      */
     Withdrawal(
             Coordination coordination,
             SeenHistory<CoordinationState> history,
             Command<CoordinationState, ?> command,
             long begin,
-            long leaseMillis) {
+            long leaseMillis,
+            CompletableFuture<Void> over) {
         this.coordination = coordination;
         this.history = history;
         this.command = command;
         this.leaseMillis = leaseMillis;
         this.begin = begin;
+        this.over = over;
         this.next = begin;
     }
 
     @Override
     public void step(long now) {
-        if (answer.isPresent() && answer.get().isDone()) {
-            isOver = (!answer.get().isCompletedExceptionally()
-                            && isFinal(answer.get().join()))
-                    || (now - begin) / 2 > leaseMillis;
-            answer = Optional.empty();
-        }
-        if (!isDone() && answer.isEmpty() && now - next >= 0) {
+        Optional<CompletableFuture<? extends Outcome<?>>> done = answer.filter(CompletableFuture::isDone);
+        if (coordination.chores().isClosed() || (done.isPresent() && isLast(done.get(), now))) {
+            over.complete(null);
+        } else if (!isDone() && (answer.isEmpty() || done.isPresent()) && now - next >= 0) {
             next = now + Refusals.RETRY_MILLIS;
             answer = Optional.of(Refusals.propose(history, command));
+            coordination.chores().wakeAfter(answer.get(), this);
         }
+    }
+
+    private boolean isLast(CompletableFuture<? extends Outcome<?>> done, long now) {
+        return (!done.isCompletedExceptionally() && isFinal(done.join())) || (now - begin) / 2 > leaseMillis;
     }
 
     private boolean isFinal(Outcome<?> outcome) {
@@ -59,6 +64,6 @@ final class Withdrawal implements Chore {
 
     @Override
     public boolean isDone() {
-        return isOver || coordination.chores().isClosed();
+        return over.isDone();
     }
 }

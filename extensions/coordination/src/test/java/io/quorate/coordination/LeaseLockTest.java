@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,60 @@ class LeaseLockTest {
         assertThat(first.held()).isFalse();
         assertThat(granted(second).number()).isGreaterThan(first.number());
         assertThat(first.lost()).as("closing is no loss").isNotDone();
+    }
+
+    @Test
+    void aReleaseThatIsLostOnceStillPrecedesATryAndAListing() {
+        granted(lock.request(LEASE)).close();
+        node.breaks(true);
+        node.advance(1);
+        node.heals();
+
+        CompletableFuture<Outcome<SortedMap<String, Long>>> listing =
+                node.coordination.listLocks("a", Optional.empty(), 1);
+        node.advance(1_000);
+        assertThat(listing.getNow(null).orThrow()).isEmpty();
+
+        granted(lock.request(LEASE)).close();
+        node.breaks(true);
+        node.advance(1);
+        node.heals();
+
+        assertThat(granted(tryLock()).held()).isTrue();
+    }
+
+    /** The application's callback runs before that of the library. */
+    @Test
+    void aTryFromTheCallbackOfACancellationFindsTheLockFree() {
+        node.answerMillis = 50;
+        CompletableFuture<Lease> request = lock.request(LEASE);
+        node.advance(1);
+        CompletableFuture<CompletableFuture<Lease>> retry = request.handle((lease, failure) -> tryLock());
+
+        request.cancel(false);
+
+        assertThat(granted(retry.join()).held()).isTrue();
+    }
+
+    @Test
+    void aTryAfterAReleaseStillFindsTheNextHolder() {
+        Lease first = granted(lock.request(LEASE));
+        CompletableFuture<Lease> second = lock.request(LEASE);
+        node.advance(1_000);
+        node.answerMillis = 1;
+
+        first.close();
+        CompletableFuture<Lease> attempt = tryLock();
+        node.advance(5);
+
+        assertThat(attempt).isCompletedExceptionally();
+        assertThat(second).isCompleted();
+    }
+
+    private CompletableFuture<Lease> tryLock() {
+        return node.coordination
+                .compete(CoordinationState.LOCKS + "a", LEASE, false)
+                .granted();
     }
 
     @Test

@@ -6,9 +6,12 @@ import io.quorate.Quorate;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Future;
+import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,6 +62,25 @@ class LockHandOverTest {
         cluster.runFor(MILLIS);
         assertThat(commands).isGreaterThan(100);
         assertThat(grants).isGreaterThanOrEqualTo(commands / 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void remoteClientsWaitForNoTimer(String protocol) {
+        SimCluster cluster = new SimCluster(
+                SimSetup.of(Quorate.with().protocol(protocol), 1), Optional.of(CoordinationState.MACHINE));
+        List<Coordination> workers = LongStream.of(1, 2)
+                .mapToObj(identity -> new RemoteWorker(cluster, identity, 1_000).coordination)
+                .toList();
+        cluster.runFor(5_000);
+        add(workers.get(0).counter("a"), cluster, cluster.nowMillis() + MILLIS);
+        cluster.runFor(MILLIS);
+
+        workers.forEach(worker -> compete(worker.lock("a")));
+        cluster.runFor(MILLIS);
+
+        assertThat(commands).isGreaterThan(100);
+        assertThat(grants).isGreaterThanOrEqualTo(commands / 2);
     }
 
     private void add(SharedCounter counter, SimCluster cluster, long end) {
