@@ -10,6 +10,7 @@ import io.quorate.api.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The version of the application that a command needs on all members. */
@@ -65,6 +66,60 @@ class CommandVersionTest {
         assertThat(version(new Circle(1), Color.RED, "new")).isEqualTo(2);
         assertThat(version(new Square(1), Color.BLUE, "new")).isEqualTo(3);
         assertThat(format.version(new Clear())).isEqualTo(3);
+    }
+
+    interface NoEffect extends Command<State, Void> {
+        @Override
+        default Void apply(State state, Context context) {
+            return null;
+        }
+    }
+
+    record Note(String text, @Since(2) int size) {}
+
+    record Box<T>(T content) {}
+
+    /** Is stored as a note. */
+    static final class Label {}
+
+    record Plain(List<Circle> circles, Square square) implements NoEffect {}
+
+    record Shapes(Optional<List<Shape>> shapes) implements NoEffect {}
+
+    record Colors(Map<Color, String> names) implements NoEffect {}
+
+    record Notes(Box<Note[]> notes) implements NoEffect {}
+
+    record Labels(List<Label> labels) implements NoEffect {}
+
+    /** Each command has one way to need a version, so that the other ways cannot hide it. */
+    @Test
+    void onlyACommandThatCanContainSomethingNewIsSearched() {
+        CommandFormat commands = new Application<>(StateMachine.of(State::new)
+                        .command(1, Shapes.class)
+                        .command(2, Colors.class)
+                        .command(3, Notes.class)
+                        .command(4, Labels.class)
+                        .value(10, Circle.class)
+                        .value(11, Color.class)
+                        .value(12, Note.class)
+                        .value(13, Box.class)
+                        .value(14, Label.class, Note.class, label -> new Note("", 1), note -> new Label())
+                        .version(2)
+                        .value(15, Square.class)
+                        .command(5, Plain.class)
+                        .version(3))
+                .commands();
+
+        assertThat(commands.version(new Shapes(Optional.of(List.of(new Circle(1), new Square(1))))))
+                .isEqualTo(2);
+        assertThat(commands.version(new Colors(Map.of(Color.BLUE, "")))).isEqualTo(3);
+        assertThat(commands.version(new Notes(new Box<>(new Note[] {new Note("", 1)}))))
+                .isEqualTo(2);
+        assertThat(commands.version(new Labels(List.of(new Label())))).isEqualTo(2);
+        Plain plain = new Plain(List.of(new Circle(1)), new Square(1));
+        assertThat(commands.version(plain)).isEqualTo(2);
+        assertThat(commands.hasVersionedComponents(plain)).isFalse();
     }
 
     @Test

@@ -108,6 +108,19 @@ class LargeItemsTest {
     }
 
     @Test
+    void aStringIsCopiedOnlyOnceMoreThanAnArray() {
+        ValueFormat strings = BasicFormat.of(String.class).orElseThrow();
+        ValueFormat arrays = BasicFormat.of(byte[].class).orElseThrow();
+        String text = "x".repeat(MIB);
+        byte[] array = new byte[MIB];
+
+        long extra = Allocations.of(() -> strings.bytes(text, ValueFormat.BUILT))
+                - Allocations.of(() -> arrays.bytes(array, ValueFormat.BUILT));
+
+        assertThat(extra).isLessThan(3 * MIB / 2);
+    }
+
+    @Test
     void savingAllocatesLittleMoreThanTheLimit() {
         library.scans.put("a", new ArrayList<>(Collections.nCopies(64, new byte[MIB])));
         library.archive = library.scans.get("a").toArray(byte[][]::new);
