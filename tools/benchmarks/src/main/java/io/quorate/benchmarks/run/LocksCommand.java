@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "locks",
         description = "Takes and releases locks on three replicas: one lock, many locks at once, and one lock for which"
-                + " all nodes compete.")
+                + " all nodes compete. Also measures remote clients, and the time until a watch sees a write.")
 final class LocksCommand implements Callable<Integer> {
     @Mixin
     private SmallCluster cluster;
@@ -46,6 +46,16 @@ final class LocksCommand implements Callable<Integer> {
                     threads,
                     result.queued() / result.commands(),
                     result.commands());
+            System.out.printf(
+                    Locale.ROOT,
+                    "hand-overs per second among three remote clients that compete for one lock:%n%,10.0f%n"
+                            + "median milliseconds until a watch sees a write, and until the write has its result:%n"
+                            + "%,10.2f and %.2f on the leader%n%,10.2f and %.2f at its remote client%n",
+                    result.remotelyContended(),
+                    result.watch().watchMillis(),
+                    result.watch().writeMillis(),
+                    result.remoteWatch().watchMillis(),
+                    result.remoteWatch().writeMillis());
             System.out.println("during these measurements: " + WarmUp.label(result.jitPercent()));
         });
     }
