@@ -21,7 +21,8 @@ final class RealClientThread implements ClientThread {
             10,
             TimeUnit.SECONDS,
             new SynchronousQueue<>(),
-            task -> daemon(task, "quorate-coordination-callback"));
+            task -> daemon(task, "quorate-coordination-callback"),
+            (task, closed) -> task.run());
 
     private volatile Thread loop;
 

@@ -8,6 +8,9 @@ import java.util.concurrent.CompletableFuture;
 
 /** Repeats a command that gives up a place until it is decided, or until the place has probably expired. */
 final class Withdrawal implements Chore {
+    /** The default deadline of a request. */
+    private static final long OVERDUE_MILLIS = 5_000;
+
     private final Coordination coordination;
     private final SeenHistory<CoordinationState> history;
     private final Command<CoordinationState, ?> command;
@@ -52,6 +55,10 @@ final class Withdrawal implements Chore {
             answer = Optional.of(Refusals.propose(history, command));
             coordination.chores().wakeAfter(answer.get(), this);
         }
+    }
+
+    boolean isOverdue(long now) {
+        return now - begin >= OVERDUE_MILLIS;
     }
 
     private boolean isLast(CompletableFuture<? extends Outcome<?>> done, long now) {

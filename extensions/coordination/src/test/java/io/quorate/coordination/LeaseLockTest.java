@@ -62,6 +62,33 @@ class LeaseLockTest {
         assertThat(granted(tryLock()).held()).isTrue();
     }
 
+    @Test
+    void aListingWaitsOnlyBrieflyForAReleaseThatTheClusterRefuses() {
+        Lease lease = granted(lock.request(Duration.ofHours(1)));
+        node.breaks(true);
+        lease.close();
+
+        CompletableFuture<Outcome<SortedMap<String, Long>>> listing =
+                node.coordination.listLocks("a", Optional.empty(), 1);
+        node.advance(6_000);
+
+        assertThat(listing).isCompleted();
+        assertThat(listing.join().orThrow()).containsOnlyKeys("a");
+    }
+
+    @Test
+    void onlyRequestsThatWaitOrLeaveAreKept() {
+        Lease held = granted(lock.request(LEASE));
+        assertThat(node.coordination.own().all).isEmpty();
+
+        CompletableFuture<Lease> waiting = lock.request(LEASE);
+        node.advance(1_000);
+        waiting.complete(held);
+        node.advance(50);
+
+        assertThat(node.coordination.own().all).isEmpty();
+    }
+
     /** The application's callback runs before that of the library. */
     @Test
     void aTryFromTheCallbackOfACancellationFindsTheLockFree() {
