@@ -1,33 +1,54 @@
 package io.quorate.coordination;
 
-import java.util.Comparator;
-import java.util.NavigableMap;
-import java.util.UUID;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** The waiting requests and the closing leases of one {@link Coordination} by lock, so that a later call can wait for their releases. Thread-safe. */
+/**
+ * The waiting requests and the closing leases of one {@link Coordination} by lock, so that a later call can wait for their releases.
+ * Thread-safe: each list is used only inside an atomic operation of the map.
+ */
 final class OwnRequests {
-    private static final UUID FIRST = new UUID(Long.MIN_VALUE, Long.MIN_VALUE);
+    private final Map<String, List<RenewedLease>> byLock = new ConcurrentHashMap<>();
 
-    record Key(String lock, UUID request) {}
+    /** Adds or removes a request, as it needs now. Call this after each change of {@link RenewedLease#mayOweRelease}. */
+    void update(String lock, RenewedLease request) {
+        byLock.compute(lock, (same, old) -> {
+            List<RenewedLease> requests = old == null ? new ArrayList<>(2) : old;
+            requests.remove(request);
+            if (request.mayOweRelease()) {
+                requests.add(request);
+            }
+            return requests.isEmpty() ? null : requests;
+        });
+    }
 
-    final NavigableMap<Key, RenewedLease> all =
-            new ConcurrentSkipListMap<>(Comparator.comparing(Key::lock).thenComparing(Key::request));
+    /** Returns a future that completes on the client's thread, once the cluster has the releases that the application has asked for. */
+    CompletableFuture<Void> released(String lock) {
+        return ofUnwanted(Stream.of(lock), request -> request.released);
+    }
 
-    /**
-     * Returns a future that completes on the client's thread, once the cluster has the releases that the application has asked for so
-     * far. It looks at each request, because the application can act on a cancellation before any callback has seen it.
-     *
-     * @param isPrefix true for a listing, which does not wait for an overdue release, because reads may work while commands fail
-     */
-    CompletableFuture<Void> released(String lock, boolean isPrefix) {
-        return CompletableFuture.allOf(all.tailMap(new Key(lock, FIRST)).entrySet().stream()
-                .takeWhile(own -> isPrefix
-                        ? own.getKey().lock.startsWith(lock)
-                        : own.getKey().lock.equals(lock))
-                .filter(own -> own.getValue().isUnwanted())
-                .map(own -> isPrefix ? own.getValue().releasedOrOverdue : own.getValue().released)
-                .toArray(CompletableFuture<?>[]::new));
+    /** Does the same for a listing. It does not wait for an overdue release, because reads may work while commands fail. */
+    CompletableFuture<Void> releasedBelow(String prefix) {
+        return ofUnwanted(
+                byLock.keySet().stream().filter(lock -> lock.startsWith(prefix)), request -> request.releasedOrOverdue);
+    }
+
+    /** Looks at each request, because the application can act on a cancellation before any callback has seen it. */
+    private CompletableFuture<Void> ofUnwanted(Stream<String> locks, Function<RenewedLease, CompletableFuture<?>> end) {
+        List<CompletableFuture<?>> ends = new ArrayList<>();
+        locks.forEach(lock -> byLock.computeIfPresent(lock, (same, requests) -> {
+            requests.stream().filter(RenewedLease::isUnwanted).map(end).forEach(ends::add);
+            return requests;
+        }));
+        return CompletableFuture.allOf(ends.toArray(CompletableFuture<?>[]::new));
+    }
+
+    boolean isEmpty() {
+        return byLock.isEmpty();
     }
 }

@@ -41,7 +41,7 @@ record ScopedReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E
         Client<CoordinationState> client = owner.replica();
         // The returned future must derive from one of the client, which knows how to wait for it.
         CompletableFuture<Void> released = scope.map().isEmpty()
-                ? owner.own().released(CoordinationState.LOCKS + scope.prefix(), true)
+                ? owner.own().releasedBelow(CoordinationState.LOCKS + scope.prefix())
                 : CompletableFuture.completedFuture(null);
         boolean isEarly = !released.isDone();
         return client.query(query)

@@ -79,14 +79,14 @@ class LeaseLockTest {
     @Test
     void onlyRequestsThatWaitOrLeaveAreKept() {
         Lease held = granted(lock.request(LEASE));
-        assertThat(node.coordination.own().all).isEmpty();
+        assertThat(node.coordination.own().isEmpty()).isTrue();
 
         CompletableFuture<Lease> waiting = lock.request(LEASE);
         node.advance(1_000);
         waiting.complete(held);
         node.advance(50);
 
-        assertThat(node.coordination.own().all).isEmpty();
+        assertThat(node.coordination.own().isEmpty()).isTrue();
     }
 
     /** The application's callback runs before that of the library. */
