@@ -120,7 +120,8 @@ final class RoutineOracle {
         if (health.state() == State.SERVING) {
             served.replace(process, life.cluster.nowMillis());
         } else if (health.state() == State.FETCHING_SNAPSHOT && life.setup().hasShortLogs()) {
-            served.remove(process); // One burst of commands can outrun such a log, so the member really needs a snapshot.
+            // One burst of commands can outrun such a log, so the member really needs a snapshot.
+            served.remove(process);
         } else if (!mayReport(process, health) && life.members().contains(machine)) {
             fail("a routine step raises a false health state on " + machine.place + ": " + health);
         }
