@@ -27,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -136,6 +137,39 @@ class OneRoundTripTest {
         Client<Shop> client = cluster.client(cluster.follower(), false);
         assertThat(commandMillis(client) / TRIP_MILLIS).isBetween(2.0, 2.2);
         assertThat(readMillis(client) / TRIP_MILLIS).isBetween(2.0, 2.2);
+    }
+
+    /** Returns the bytes that the leader sends under steady writes. A learner that pulls them may wait for its next request. */
+    private long assertRoundTripsAtALearner(String protocol, double mostUnderLoad) {
+        start(protocol, 3, Shape.PLAIN);
+        cluster.sim.join("n4");
+        cluster.sim.runFor(1_000);
+        cluster.sim.replica(cluster.leader()).orElseThrow().addLearner(NodeId.of("n4"), false);
+        cluster.sim.runFor(3_000);
+        world(cluster.sim).roundTrip(NodeId.of("n4"), 80);
+        Client<Shop> learner = cluster.client("n4", false);
+        Supplier<CompletableFuture<Outcome<Integer>>> twoAtOnce = () -> {
+            learner.propose(new Touch());
+            return learner.propose(new Touch());
+        };
+        assertThat(millis(twoAtOnce) / 80).as(protocol).isBetween(1.0, 1.15);
+        keepWriting(cluster.client(cluster.leader(), false));
+        cluster.sim.runFor(1_000);
+        long before = cluster.sim.traffic().bytes(cluster.leader());
+        long began = cluster.sim.nowMillis();
+
+        assertThat(commandMillis(learner) / 80).as(protocol).isBetween(1.0, mostUnderLoad);
+
+        cluster.sim.runFor(began + 5_000 - cluster.sim.nowMillis());
+        return cluster.sim.traffic().bytes(cluster.leader()) - before;
+    }
+
+    @Test
+    void aLearnerNeedsOneRoundTripAndCostsItsLeaderNoMoreThanUnderRaft() {
+        long raft = assertRoundTripsAtALearner("raft", 1.15);
+        cluster.close();
+
+        assertThat(assertRoundTripsAtALearner("omnipaxos", 2.1)).isLessThan(raft);
     }
 
     /** A cluster in which a quorum shares the leader's site. The seed chooses the distances of the other voters. */
