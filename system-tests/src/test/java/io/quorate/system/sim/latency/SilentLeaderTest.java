@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.Quorate;
 import io.quorate.api.Client;
+import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
+import io.quorate.api.Replica;
 import io.quorate.ble.BleFactory;
 import io.quorate.ble.BleSettings;
 import io.quorate.omnipaxos.OmniPaxosFactory;
@@ -14,6 +16,7 @@ import io.quorate.omnipaxos.OmniPaxosSettings;
 import io.quorate.raft.RaftFactory;
 import io.quorate.raft.RaftSettings;
 import io.quorate.spi.ProtocolFactory;
+import io.quorate.spi.support.BuiltInPolicy.Voters;
 import io.quorate.system.sim.failing.Shop;
 import io.quorate.system.sim.overload.BusyCluster;
 import io.quorate.system.sim.overload.BusyCluster.Shape;
@@ -151,6 +154,33 @@ class SilentLeaderTest {
             cluster.sim.runFor(15_000);
 
             assertThat(elections(cluster, kind, millis, growth)).isEqualTo(expected);
+        }
+    }
+
+    /** The pause begins during the hand-over, and is long enough for an alarm. Under OmniPaxos, both followers may then bid. */
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, 3, 450, 2", "omnipaxos, 12, 590, 2", "raft, 0, 520, 1", "raft, 6, 450, 1"})
+    void aFalseAlarmDuringAStopSignCostsOneFailover(String protocol, int afterMillis, int millis, int successors) {
+        try (BusyCluster cluster = new BusyCluster(setup(protocol, 1).changing(Voters.STOP_SIGN), Shape.PLAIN)) {
+            Writer writer = new Writer(cluster, cluster.client(cluster.follower(), false), 20);
+            cluster.sim.join("n4");
+            cluster.sim.runFor(1_500);
+            String leader = cluster.leader();
+            Replica<?> replica = cluster.sim.replica(leader).orElseThrow();
+            replica.addLearner(NodeId.of("n4"), false);
+            cluster.sim.runFor(1_500);
+            int before = cluster.sim.leaderships();
+            Configuration old = replica.status().configuration().orElseThrow();
+            replica.reconfigure(old.withVoters(leader, cluster.follower(), "n4"));
+            cluster.sim.runFor(afterMillis);
+
+            strike(cluster, Kind.PAUSE, millis, leader);
+            cluster.sim.runFor(3_000);
+
+            assertThat(cluster.sim.leaderships() - before)
+                    .as("the first leader of the new epoch, and its successors")
+                    .isBetween(1, 1 + successors);
+            assertThat(writer.longestMillis).isLessThan(700);
         }
     }
 
