@@ -117,7 +117,8 @@ final class FailoverCommand implements Callable<Integer> {
 
     private static boolean isUsual(String name) {
         boolean atFollower = name.contains(Candidate.FOLLOWER);
-        return Candidates.isPeer(name) ? !atFollower : atFollower != name.endsWith(Candidate.REMOTE);
+        return !Candidates.needsNaming(name)
+                && (Candidates.isPeer(name) ? !atFollower : atFollower != name.endsWith(Candidate.REMOTE));
     }
 
     private void measure(Path place) throws IOException {

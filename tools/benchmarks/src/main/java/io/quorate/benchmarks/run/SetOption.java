@@ -56,7 +56,7 @@ final class SetOption {
     }
 
     private static Variant readBy(String name, Variant wanted) {
-        String protocol = name.split("-", 2)[0];
+        String protocol = Candidates.plainOf(name);
         Variant ofCore = ConfiguredProtocol.of(protocol, wanted).variant();
         Quorates asked = new Quorates(protocol, wanted);
         Variant ofIo = wanted.inSections(List.of(

@@ -129,7 +129,7 @@ final class Table {
         List<String> lines = new ArrayList<>();
         for (Summary.Key key : summary.keys(cell)) {
             String name = Candidates.nameIn(key.candidate());
-            String plain = name.equals(key.candidate()) ? name.split("-", 2)[0] : name;
+            String plain = name.equals(key.candidate()) ? Candidates.plainOf(name) : name;
             if (!plain.equals(key.candidate())) {
                 summary.ratio(cell, key, new Summary.Key(plain, key.load()), Measurement.OPS)
                         .ifPresent(ratio -> lines.add(key.candidate() + ", "
