@@ -5,7 +5,9 @@ import io.quorate.examples.life.ServiceLife;
 import io.quorate.testkit.Simulator;
 import io.quorate.testkit.internal.variant.ConfiguredProtocol;
 import io.quorate.testkit.internal.variant.Variant;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -35,6 +37,9 @@ final class SimOptions {
             description = "Only these faults of the seed happen, or these items of its life.")
     private Set<Integer> faults;
 
+    @Option(names = "--trace", paramLabel = "FILE", description = "Saves all events of the seed. Not for a life.")
+    private Path trace;
+
     @Option(
             names = "--life",
             arity = "0..1",
@@ -59,6 +64,8 @@ final class SimOptions {
                 seed == null || (seeds == null && from == null),
                 "--seed runs only one seed: remove --seeds and --from");
         UsageException.check(faults == null || seed != null, "--faults needs the --seed of the faults");
+        UsageException.check(trace == null || seed != null, "--trace needs the --seed whose events it saves");
+        UsageException.check(trace == null || life == null, "--trace cannot save a life: remove it, or --life");
         if (time != null) {
             UsageException.check(seed == null, "--seed runs only one seed: remove --for");
             UsageException.check(time.compareTo(Duration.ZERO) > 0, "--for must be more than 0, such as 10m");
@@ -73,6 +80,8 @@ final class SimOptions {
         UsageException.check(
                 !faultsOnly || all.stream().allMatch(one -> one.policy().isEmpty()),
                 "--set names a policy, but only the life of a service changes its members freely: add --life");
+        UsageException.check(
+                trace == null || all.size() == 1, "--trace saves one run: give each key of --set only one value");
         boolean well = true;
         for (Variant variant :
                 faultsOnly ? all.stream().map(ConfiguredProtocol::variant).toList() : settings.variants()) {
@@ -90,7 +99,7 @@ final class SimOptions {
         int count = Objects.requireNonNullElse(seeds, time == null ? USUAL_SEEDS : Integer.MAX_VALUE);
         if (life == null && time == null) {
             Simulator faultsOnly = new Simulator(ConfiguredProtocol.of(protocol, variant), out);
-            return seed == null ? faultsOnly.many(first, count) : faultsOnly.one(seed, only);
+            return seed == null ? faultsOnly.many(first, count) : replay(faultsOnly, only);
         }
         try {
             ServiceLife search = new ServiceLife(protocol, Objects.requireNonNullElse(life, WHOLE_LIFE), variant);
@@ -99,6 +108,14 @@ final class SimOptions {
                     : search.one(seed, only, out);
         } catch (IllegalArgumentException e) {
             throw new UsageException(e.getMessage());
+        }
+    }
+
+    private boolean replay(Simulator simulator, Set<Integer> only) {
+        try {
+            return trace == null ? simulator.one(seed, only) : simulator.one(seed, only, trace);
+        } catch (IOException e) {
+            throw new UsageException("cannot write the trace: " + e + "; name another file with --trace");
         }
     }
 }

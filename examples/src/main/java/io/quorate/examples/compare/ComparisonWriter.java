@@ -36,7 +36,7 @@ record ComparisonWriter(PrintStream text, Report report) {
         print(wrapped(
                 "Each figure is " + median + ", followed by the lowest and the highest value. Medians without a verdict"
                         + " are less than " + Sample.MARGIN_PERCENT
-                        + " % apart, or the runs do not confirm their difference.",
+                        + " % apart, or too close for the workload to tell, or the runs do not confirm their difference.",
                 ""));
         report.paragraph("Each dot is " + median + ". Its line goes from the lowest to the highest value.");
         for (Conclusions conclusions : all) {

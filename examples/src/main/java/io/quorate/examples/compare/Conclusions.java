@@ -2,13 +2,14 @@ package io.quorate.examples.compare;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The answers to one question.
  *
  * @param question the heading
  * @param findings one for each measure of each experiment that some contender supports
- * @param notes sentences about what is missing from the findings
+ * @param notes sentences about what the findings lack, and what they depend on
  */
 record Conclusions(String question, List<Finding> findings, List<String> notes) {
     /** Compares the contenders of each experiment in each measure. */
@@ -34,7 +35,18 @@ record Conclusions(String question, List<Finding> findings, List<String> notes) 
         if (!absent.isEmpty()) {
             notes.add("Not supported: " + listed(absent) + ".");
         }
+        Stream.of(measures)
+                .filter(measure -> measure.resolution() > 0)
+                .forEach(measure -> notes.add("Writes come every " + measure.floor()
+                        + ", so a smaller difference in the " + measure.name() + " gets no verdict."));
         return new Conclusions(question, findings, notes);
+    }
+
+    Conclusions withNote(String note) {
+        return new Conclusions(
+                question,
+                findings,
+                Stream.concat(notes.stream(), Stream.of(note)).toList());
     }
 
     List<Measure> measures() {

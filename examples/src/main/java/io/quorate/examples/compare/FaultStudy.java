@@ -6,6 +6,7 @@ import static io.quorate.examples.compare.FaultTrial.FAULT_MILLIS;
 import static io.quorate.examples.compare.FaultTrial.FRAMES;
 import static io.quorate.examples.compare.FaultTrial.LATENCY;
 import static io.quorate.examples.compare.FaultTrial.PAUSE;
+import static io.quorate.examples.compare.FaultTrial.SERVED;
 import static io.quorate.examples.compare.FaultTrial.WRITES;
 
 import io.quorate.spi.ProtocolFactory;
@@ -19,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Compares the protocols in normal operation and under faults. */
 record FaultStudy(List<ProtocolFactory> protocols) implements Study {
@@ -32,21 +34,19 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
 
     @Override
     public List<String> method() {
-        boolean plain =
-                protocols.stream().allMatch(one -> ConfiguredProtocol.label(one).equals(one.name()));
         return List.of(
                 String.format(
                         Locale.ROOT,
                         "Each fault begins at a random moment and lasts %d s. Clients write to every node every %d ms,"
-                                + " and stay with their node. The protocols have their default timeouts%s.",
+                                + " and stay with their node.",
                         FAULT_MILLIS / 1_000,
-                        FaultTrial.WRITE_MILLIS,
-                        plain ? "" : ", unless their names show others"),
+                        FaultTrial.WRITE_MILLIS),
                 "The last three faults are partial partitions. In the first, only the links of one follower work (quorum"
                         + " loss). In the second, this follower also lags and does not reach the leader (constrained"
                         + " election). In the third, the link between the leader and one follower is cut (chain).",
                 "The pause is the longest time in which no client gets a decision. It has no end if the cluster decides"
-                        + " nothing in the last half second of the fault. The latency is the median of a run.");
+                        + " nothing in the last half second of the fault. A write is served if it was sent to a running node, and was decided"
+                        + " before the fault ended. The latency is the median of a run.");
     }
 
     @Override
@@ -102,7 +102,7 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
 
     @Override
     public List<List<Measure>> tables() {
-        return List.of(List.of(PAUSE, WRITES, ELECTIONS), List.of(LATENCY, FRAMES, BYTES));
+        return List.of(List.of(PAUSE, SERVED, WRITES, ELECTIONS), List.of(LATENCY, FRAMES, BYTES));
     }
 
     @Override
@@ -112,8 +112,24 @@ record FaultStudy(List<ProtocolFactory> protocols) implements Study {
 
     @Override
     public List<Conclusions> conclusions(List<Results> results) {
+        List<Results> faults = results.subList(1, results.size());
         return List.of(
                 Conclusions.of("What does normal operation cost?", results.subList(0, 1), LATENCY, FRAMES, BYTES),
-                Conclusions.of("How long do clients wait after a fault?", results.subList(1, results.size()), PAUSE));
+                Conclusions.of("How long do clients wait after a fault?", faults, PAUSE)
+                        .withNote(timeouts()),
+                Conclusions.of("How many writes are served during a fault?", faults, SERVED));
+    }
+
+    private String timeouts() {
+        String each = protocols.stream()
+                .map(one -> ConfiguredProtocol.label(one) + ": " + times(one))
+                .collect(Collectors.joining(". "));
+        return "Unless a crash or a silence shortens it, a pause lasts a multiple of the contender's timeout. A verdict between"
+                + " two pauses that end can therefore flip with --set. These are the times. " + each + ".";
+    }
+
+    private static String times(ProtocolFactory protocol) {
+        List<String> times = ConfiguredProtocol.from(protocol).times();
+        return times.isEmpty() ? "none in its settings" : String.join(", ", times);
     }
 }

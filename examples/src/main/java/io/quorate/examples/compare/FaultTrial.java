@@ -13,7 +13,8 @@ import java.util.function.Consumer;
 
 /** Runs one fault with one protocol and one seed. Clients write to every node, before and during the fault. */
 final class FaultTrial {
-    static final Measure PAUSE = Measure.cost("pause", "s", 2);
+    static final Measure PAUSE = Measure.cost("pause", "s", 2).withResolution(FaultTrial.WRITE_MILLIS / 1e3);
+    static final Measure SERVED = new Measure("writes served", "%", 0, true);
     static final Measure WRITES = new Measure("throughput", "writes/s", 0, true);
     static final Measure LATENCY = Measure.cost("latency", "ms", 1);
     static final Measure ELECTIONS = Measure.cost("new leaders", "", 0);
@@ -52,6 +53,7 @@ final class FaultTrial {
                 .toList();
         Map<Measure, Double> figures = new HashMap<>();
         figures.put(WRITES, answers.perSecond(0, FAULT_MILLIS));
+        figures.put(SERVED, 100.0 * latencies.size() / (after.writes - before.writes));
         figures.put(ELECTIONS, (double) (after.leaderships - before.leaderships));
         boolean serves = answers.count(FAULT_MILLIS - WINDOW.step(), FAULT_MILLIS) > 0;
         figures.put(PAUSE, serves ? answers.longestPause(0, FAULT_MILLIS) / 1e3 : Measure.NEVER);

@@ -1,5 +1,6 @@
 package io.quorate.examples.compare;
 
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,13 @@ final class Finding {
         if (hasDifference() || samples.size() < 2) {
             return "";
         }
-        boolean endless = samples.values().stream().anyMatch(sample -> sample.median() == Measure.NEVER);
-        return endless || verdicts.containsValue(Verdict.UNCLEAR)
-                ? "no clear difference"
+        DoubleSummaryStatistics medians =
+                samples.values().stream().mapToDouble(Sample::median).summaryStatistics();
+        if (medians.getMax() == Measure.NEVER || verdicts.containsValue(Verdict.UNCLEAR)) {
+            return "no clear difference";
+        }
+        return measure.blurs(medians.getMin(), medians.getMax())
+                ? "less than " + measure.floor() + " apart"
                 : "less than " + Sample.MARGIN_PERCENT + " % apart";
     }
 

@@ -1,8 +1,8 @@
 package io.quorate.examples.compare;
 
 import static io.quorate.examples.compare.ChangeTrial.USUAL_WAIT;
-import static io.quorate.examples.compare.ChangeTrial.WAIT;
 import static io.quorate.examples.compare.MechanismTrial.DURATION;
+import static io.quorate.examples.compare.MechanismTrial.WAIT;
 
 import io.quorate.examples.compare.MechanismTrial.Leaving;
 import io.quorate.examples.compare.MechanismTrial.Plan;

@@ -1,7 +1,6 @@
 package io.quorate.examples.compare;
 
 import static io.quorate.examples.compare.ChangeTrial.USUAL_WAIT;
-import static io.quorate.examples.compare.ChangeTrial.WAIT;
 
 import io.quorate.api.Change;
 import io.quorate.api.Configuration;
@@ -25,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
  */
 final class MechanismTrial {
     static final Measure DURATION = Measure.cost("duration", "ms", 0);
+    static final Measure WAIT = ChangeTrial.WAIT.withResolution(MechanismTrial.WRITE_MILLIS);
 
     static final int VOTERS = 3;
     static final long WRITE_MILLIS = 20;

@@ -17,7 +17,8 @@ enum Verdict {
     static final List<String> RULES = List.of(
             String.format(
                     Locale.ROOT,
-                    "Best: the median is less than %d %% from the best one, measured against the larger of the two.",
+                    "Best: the median is less than %d %% from the best one, measured against the larger of the two,"
+                            + " or closer to it than the interval between writes.",
                     Sample.MARGIN_PERCENT),
             String.format(
                     Locale.ROOT,

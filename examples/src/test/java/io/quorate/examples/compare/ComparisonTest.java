@@ -31,8 +31,9 @@ class ComparisonTest {
     void aThirdProtocolTakesPartAsFarAsItCan() {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         ByteArrayOutputStream progress = new ByteArrayOutputStream();
+        StringWriter csv = new StringWriter();
         String page = new Comparison(protocols("omnipaxos", "raft", "toy"), 1, 1)
-                .run(new PrintStream(text, true, UTF_8), new PrintStream(progress, true, UTF_8))
+                .run(new PrintStream(text, true, UTF_8), new PrintStream(progress, true, UTF_8), csv)
                 .html();
         assertThat(text.toString(UTF_8).replaceAll("\\s+", " "))
                 .startsWith("## Conclusions")
@@ -44,6 +45,10 @@ class ComparisonTest {
                 .containsPattern("Replace all voters, distant omnipaxos/joint [^L]* toy/stop-sign \\d")
                 .doesNotContain("[1/");
         assertThat(progress.toString(UTF_8)).startsWith("[1/23] No fault").contains("[23/23] ");
+        assertThat(csv.toString().lines().map(row -> row.replaceFirst(",[^,]*,[^,]*$", "")))
+                .as("one row for each experiment, contender, seed and measure")
+                .contains("\"Leader crashes, 3 nodes\",\"toy\",1000,\"pause\"")
+                .doesNotHaveDuplicates();
         assertThat(page).contains("Leader crashes, 3 nodes: writes per second", "\"highest\":[");
         assertThat(page.substring(page.indexOf("<body>"), page.indexOf("<table>")))
                 .as("the page begins with a picture for each question")
@@ -73,6 +78,9 @@ class ComparisonTest {
     @ParameterizedTest
     @CsvSource({
         "compare --protocol toy --protocol rafft, did you mean 'raft'?",
+        "compare --report target/both --csv target/../target/both, name the same file",
+        "sim --trace target/events, --trace needs the --seed",
+        "sim --seed 1 --trace target/none/events, cannot write the trace",
         "compare --seeds 19, --seeds is 20 to 1000",
     })
     void aMistakeOnTheCommandLineIsRefused(String command, String why) {

@@ -63,6 +63,15 @@ class ConclusionsTest {
     }
 
     @Test
+    void aDifferenceBelowTheIntervalBetweenWritesIsNoDifference() {
+        assertThat(concluded(MechanismTrial.WAIT, i -> 3, i -> 22)).containsExactly("3 ms (3-3)", "22 ms (22-22)");
+        assertThat(concluded(MechanismTrial.WAIT, i -> 3, i -> 5, i -> 23))
+                .containsExactly("3 ms (3-3) best", "5 ms (5-5) best", "23 ms (23-23) worse");
+        assertThat(concluded(FaultTrial.PAUSE, i -> 0.1, i -> 0.19)).allMatch(cell -> cell.endsWith(")"));
+        assertThat(concluded(FaultTrial.PAUSE, i -> 0.2, i -> 0.3)).last().isEqualTo("0.30 s (0.30-0.30) worse");
+    }
+
+    @Test
     void equalContendersAreNotRankedByChance() {
         Random random = new Random(1);
         for (int i = 0; i < 1_000; i++) {

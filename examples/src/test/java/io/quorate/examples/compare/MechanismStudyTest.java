@@ -1,8 +1,8 @@
 package io.quorate.examples.compare;
 
 import static io.quorate.examples.compare.ChangeTrial.USUAL_WAIT;
-import static io.quorate.examples.compare.ChangeTrial.WAIT;
 import static io.quorate.examples.compare.MechanismTrial.DURATION;
+import static io.quorate.examples.compare.MechanismTrial.WAIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -31,6 +31,14 @@ class MechanismStudyTest {
         assertThat(lost.samples(DURATION).values())
                 .as("the leader dies before the change is complete")
                 .allSatisfy(duration -> assertThat(duration.median()).isBetween(300.0, 5_000.0));
+    }
+
+    @Test
+    void aLeaderThatDiesAfterItsStopSignIsNotAwaitedInTheNextEpoch() {
+        assertThat(run("Lose the leader, near", "omnipaxos", "raft")
+                        .samples(WAIT)
+                        .values())
+                .allSatisfy(wait -> assertThat(wait.median()).isLessThan(750));
     }
 
     @Test

@@ -40,6 +40,22 @@ class VariantsTest {
     }
 
     @Test
+    void theConclusionsNameTheTimeoutsAndTheShareOfServedWrites() {
+        FaultStudy study = new FaultStudy(List.of(
+                ConfiguredProtocol.of("omnipaxos", Variant.DEFAULTS),
+                raft("protocol-raft.election-timeout=500ms").get(0)));
+        Results chain = study.experiments().get(8).run(List.of(1L));
+
+        List<Conclusions> conclusions = study.conclusions(List.of(chain, chain));
+
+        assertThat(String.join(" ", conclusions.get(1).notes()))
+                .contains("every 0.10 s", "omnipaxos: heartbeat-timeout 450ms", ": election-timeout 500ms");
+        assertThat(conclusions.get(2).findings().get(0).samples().values())
+                .hasSize(2)
+                .allSatisfy(served -> assertThat(served.median()).isBetween(60.0, 70.0));
+    }
+
+    @Test
     void thePolicyOfAContenderJudgesItsChanges() {
         Experiment replacement = new SmallChangeStudy(raft("reconfiguration-policy.require-learners=false,true"))
                 .experiments()

@@ -1,6 +1,9 @@
 package io.quorate.testkit.internal.variant;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.quorate.api.Configuration;
+import io.quorate.api.ConfigurationException;
 import io.quorate.api.NodeId;
 import io.quorate.internal.config.SimulatedParts;
 import io.quorate.spi.Channel;
@@ -25,6 +28,7 @@ import java.util.Optional;
 public record ConfiguredProtocol(ProtocolFactory plain, Variant variant, Optional<ReconfigurationPolicy> policy)
         implements ProtocolFactory {
     private static final String ELECTION = "leader-election";
+    private static final String TIME = ".* [\\d.]+(ms|millis|milliseconds?|s|seconds?)|\\S*timeout \\d+";
 
     /** Creates a protocol of the class path, and drops the settings that have no effect on it. */
     public static ConfiguredProtocol of(String name, Variant wanted) {
@@ -50,6 +54,29 @@ public record ConfiguredProtocol(ProtocolFactory plain, Variant variant, Optiona
     /** Returns the name of a protocol together with its settings. */
     public static String label(ProtocolFactory factory) {
         return from(factory).variant.label(factory.name());
+    }
+
+    /** Returns those settings of the protocol's plugin and its election that are times, such as {@code election-timeout 750ms}. */
+    public List<String> times() {
+        Config settings = ConfigFactory.parseMap(variant.settings())
+                .withFallback(ConfigFactory.defaultReference().getConfig("quorate"));
+        return sections().stream()
+                .filter(section -> section.startsWith("protocol-") || section.startsWith(ELECTION + "-"))
+                .filter(settings::hasPath)
+                .flatMap(section -> settings.getConfig(section).entrySet().stream())
+                .map(setting -> setting.getKey() + " "
+                        + setting.getValue().unwrapped().toString().replace(" ", ""))
+                .filter(setting -> setting.matches(TIME))
+                .sorted()
+                .toList();
+    }
+
+    private List<String> sections() {
+        try {
+            return SimulatedParts.of(name(), variant.settings()).sections();
+        } catch (ConfigurationException e) {
+            return List.of(); // The factory belongs to no plugin.
+        }
     }
 
     @Override
