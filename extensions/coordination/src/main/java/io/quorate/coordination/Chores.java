@@ -3,6 +3,7 @@ package io.quorate.coordination;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.LongConsumer;
 
 /**
  * All unfinished work of one {@link Coordination}. Each due chore gets a step every 20 ms, whatever has failed before. An event
@@ -43,8 +44,13 @@ final class Chores {
 
     /** Asks for an early step. Never throws. */
     void wake(Chore chore) {
+        soon(chore::step);
+    }
+
+    /** Passes the present time to some work on the client's thread. Never throws. */
+    void soon(LongConsumer work) {
         try {
-            thread.soon(() -> chore.step(thread.millis()));
+            thread.soon(() -> work.accept(thread.millis()));
         } catch (Throwable e) {
             BackgroundLog.failure(e);
         }

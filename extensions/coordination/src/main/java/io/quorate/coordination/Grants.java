@@ -16,4 +16,7 @@ interface Grants extends Chore {
     default boolean isIdle() {
         return true;
     }
+
+    /** Begins the watches that the next step would begin. Runs on the client's thread. */
+    default void watchWaiting(long now) {}
 }
