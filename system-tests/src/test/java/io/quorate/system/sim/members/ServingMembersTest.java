@@ -6,6 +6,7 @@ import io.quorate.api.Change;
 import io.quorate.api.Change.Result;
 import io.quorate.api.Configuration;
 import io.quorate.api.NodeId;
+import io.quorate.api.Quorums;
 import io.quorate.api.Replica;
 import io.quorate.internal.catchup.TransferSettings;
 import io.quorate.internal.change.ChangeRequest;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster that serves before a change also serves during and after it, or the change is refused and names the node. */
 @Tag("slow")
@@ -279,6 +281,27 @@ class ServingMembersTest {
                 .toCompletableFuture();
         cluster.runUntil(withoutLoad::isDone, PATIENCE_MILLIS);
         assertThat(withoutLoad.getNow(null)).isInstanceOf(Result.Done.class);
+    }
+
+    /** The voter's log is less than a second old, but it has missed a burst of commands during its restart. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500, 1_000})
+    void aLargerQuorumWaitsForTheDownloadOfAVoterThatHasJustReturned(int quietMillis) {
+        SnapshotPolicy shortLog = new SnapshotPolicy(10, 1 << 30, 1, 2, 1 << 30, 20, 1 << 30);
+        start(setup(Protocols.OMNIPAXOS).withSnapshots(shortLog, TransferSettings.DEFAULT));
+        cluster.runFor(quietMillis);
+        String late = followers.get(0);
+        cluster.crash(late);
+        for (int i = 0; i < 50; i++) {
+            write();
+        }
+        cluster.restart(late);
+        SimInternals.node(cluster, late).hangSnapshots(8_000_000);
+        long begin = cluster.nowMillis();
+
+        assertIsDone(configuration().withQuorums(new Quorums(1, 3)));
+
+        assertThat(cluster.nowMillis() - begin).isBetween(8_000L, 10_000L);
     }
 
     @ParameterizedTest
