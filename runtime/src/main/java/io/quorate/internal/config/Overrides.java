@@ -1,6 +1,8 @@
 package io.quorate.internal.config;
 
+import com.google.inject.Binding;
 import com.google.inject.Module;
+import com.google.inject.spi.Elements;
 import com.google.inject.util.Modules;
 import io.quorate.spi.ElectionFactory;
 import io.quorate.spi.LogStorage;
@@ -35,6 +37,13 @@ public record Overrides(
     /** Adds objects. They replace earlier ones with the same key. */
     Overrides offering(Module more) {
         return new Overrides(Modules.override(objects).with(more), replacements, decorators);
+    }
+
+    /** True if the application offers an object of a class, which may be missing from the class path. */
+    boolean offers(String className) {
+        return Elements.getElements(objects).stream()
+                .anyMatch(element -> element instanceof Binding<?> binding
+                        && binding.getKey().getTypeLiteral().toString().equals(className));
     }
 
     Overrides replacing(Class<?> part, Module module) {

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Builds replicas in a way that the defaults of {@link io.quorate.Quorate} do not cover. Immutable, so one object can start any
@@ -181,7 +182,7 @@ public final class ReplicaBuilder {
      */
     public List<Problem> check(Config config) {
         try {
-            risks(config);
+            factory(config).risks();
             return List.of();
         } catch (ConfigurationException e) {
             return e.problems();
@@ -189,14 +190,16 @@ public final class ReplicaBuilder {
     }
 
     /**
-     * Checks the settings as {@link #check} does, and finds those that are dangerous in production.
+     * Checks the settings as {@link #check} does, and finds those that are dangerous in production. May block to look up host names.
      *
      * @param config as for {@link #start}
      * @return valid settings that may cost data, security or availability; empty if there are none
      * @throws ConfigurationException if settings are invalid; lists all problems
      */
     public List<Problem> risks(Config config) {
-        return factory(config).risks();
+        PartsFactory factory = factory(config);
+        return Stream.concat(factory.risks().stream(), factory.risksOfNames().stream())
+                .toList();
     }
 
     /**
@@ -208,7 +211,14 @@ public final class ReplicaBuilder {
      */
     public ProtocolFactory protocol(String name) {
         return factory(ConfigFactory.parseMap(Map.of("quorate.protocol", name), "the name of the protocol"))
-                .protocol(name);
+                .protocol();
+    }
+
+    /** Returns the name of the protocol that a configuration file would choose with a text such as {@code RAFT}, or else the text. */
+    public String protocolName(String typed) {
+        Plugins found = plugins();
+        String usual = Spellings.word(typed);
+        return !found.has(Plugin.Role.PROTOCOL, typed) && found.has(Plugin.Role.PROTOCOL, usual) ? usual : typed;
     }
 
     PartsFactory factory(Config config) {

@@ -12,8 +12,10 @@ import io.quorate.internal.lanes.Callbacks;
 import io.quorate.internal.lanes.Listener;
 import io.quorate.spi.Status;
 import io.quorate.spi.logging.GuardedLogger;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -28,9 +30,13 @@ public final class StatusPublisher {
                     + " time, or a plugin blocks. A thread dump (jstack) shows the code, in the thread whose name ends"
                     + " with -loop");
 
+    private static final Set<State> WITHOUT_PEERS =
+            EnumSet.of(State.WAITING_FOR_MEMBERS, State.NO_QUORUM, State.NO_LEADER);
+
     private final NodeId node;
     private final Callbacks callbacks;
     private final BooleanSupplier loopIsStalled;
+    private final Optional<String> unreachable;
     private final List<Listener<ReplicaStatus>> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder leaderChanges = new LongAdder();
     private Optional<NodeId> lastLeader = Optional.empty();
@@ -55,6 +61,13 @@ public final class StatusPublisher {
     }
 
     public StatusPublisher(NodeId node, Callbacks callbacks, BooleanSupplier loopIsStalled) {
+        this(node, callbacks, loopIsStalled, Optional.empty());
+    }
+
+    /** Creates a publisher that also says why other machines cannot connect, whenever the node lacks its peers. */
+    public StatusPublisher(
+            NodeId node, Callbacks callbacks, BooleanSupplier loopIsStalled, Optional<String> unreachable) {
+        this.unreachable = unreachable;
         this.node = node;
         this.callbacks = callbacks;
         this.loopIsStalled = loopIsStalled;
@@ -110,7 +123,13 @@ public final class StatusPublisher {
     }
 
     public void forming(String waitsFor) {
-        aside(new Health(State.WAITING_FOR_MEMBERS, waitsFor));
+        aside(withCause(new Health(State.WAITING_FOR_MEMBERS, waitsFor)));
+    }
+
+    private Health withCause(Health health) {
+        return unreachable.isPresent() && WITHOUT_PEERS.contains(health.state())
+                ? new Health(health.state(), health.detail() + ". But " + unreachable.get())
+                : health;
     }
 
     /**
@@ -122,6 +141,7 @@ public final class StatusPublisher {
         if (delayed.isPresent() && progress.health.state().canServe()) {
             progress.health = new Health(State.STATE_MACHINE_BUSY, delayed.get());
         }
+        progress.health = withCause(progress.health);
         boolean deposed = progress.cutOff && protocol.role() == Role.LEADER;
         Role role = deposed ? Role.FOLLOWER : protocol.role();
         Optional<NodeId> leader = progress.cutOff ? Optional.empty() : protocol.leader();

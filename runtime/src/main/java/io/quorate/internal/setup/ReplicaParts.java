@@ -8,6 +8,7 @@ import io.quorate.spi.ProtocolFactory;
 import io.quorate.spi.ReconfigurationPolicy;
 import io.quorate.spi.ReplicaObserver;
 import io.quorate.spi.Transport;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.LongSupplier;
 
@@ -24,6 +25,7 @@ import java.util.function.LongSupplier;
  * @param clocks the clocks of this machine; those of the simulator follow its schedule
  * @param random returns true random numbers; those of the simulator come from its seed
  * @param observer observes the replica; its exceptions are logged and do not reach the replica
+ * @param unreachable the reason why other machines cannot connect to this node, if it is known at the start
  * @param <S> the type of the state
  */
 public record ReplicaParts<S>(
@@ -36,7 +38,8 @@ public record ReplicaParts<S>(
         ReconfigurationPolicy policy,
         ClusterClock.Source clocks,
         LongSupplier random,
-        ReplicaObserver observer) {
+        ReplicaObserver observer,
+        Optional<String> unreachable) {
     /** Guards the observer. */
     public ReplicaParts {
         observer = new GuardedObserver(observer);
