@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -50,14 +51,18 @@ final class CertsCommand implements Callable<Integer> {
     @Parameters(index = "1..*", paramLabel = "NODE", description = "The names of nodes, or names in DIR to renew.")
     private List<String> nodes = new ArrayList<>();
 
-    @Option(names = "--admin", paramLabel = "NAME", split = ",", description = "The names of administrators.")
+    @Option(
+            names = "--admin",
+            paramLabel = "NAME",
+            split = ",",
+            description = "The names of administrators, with commas and without spaces.")
     private List<String> administrators = new ArrayList<>();
 
     @Option(
             names = "--client",
             paramLabel = "NAME",
             split = ",",
-            description = "The names of clients, as in quorate.clients.allow.")
+            description = "The names of clients, as in quorate.clients.allow, with commas and without spaces.")
     private List<String> clients = new ArrayList<>();
 
     @Option(
@@ -96,6 +101,7 @@ final class CertsCommand implements Callable<Integer> {
                 "--days must be 1 to " + MAX_DAYS + ", or at least 1h, not " + TypedDuration.text(validity));
         new OutputPlace(Main.builder(spec.commandLine())).checkDirectory(directory);
         Map<String, CertifiedName> present = present();
+        List<LooseWord> doubtful = doubtfulNodes(present);
         Map<String, CertifiedName> wanted = wanted(present);
         CertificateAuthority authority = authority(present.isEmpty());
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -105,11 +111,36 @@ final class CertsCommand implements Callable<Integer> {
         for (Map.Entry<String, CertifiedName> one : wanted.entrySet()) {
             Path place = directory.resolve(one.getKey());
             authority.issue(one.getValue(), now.minus(SLOW_CLOCK), end).write(place);
-            text.append(place + ": " + one.getValue() + ", valid until " + end + "\n");
+            text.append(
+                    place + ": " + one.getValue() + ", for " + holder(one.getValue()) + ", valid until " + end + "\n");
             made.add(
                     Map.of("directory", place.toString(), "name", one.getValue().uri(), "until", end.toString()));
         }
+        for (LooseWord node : doubtful) {
+            text.append("note: '" + node.word() + "' has the certificate of a node. If you meant " + node.asList()
+                    + ", do not hand it out: delete its directory in " + directory + ", and run the command again\n");
+        }
         return printer().print(new Answer(Answer.Outcome.DONE, false, text.toString(), Map.of("certificates", made)));
+    }
+
+    /**
+     * Returns the new nodes that directly follow a list of administrators or clients, and refuses those that clearly belong to the list.
+     * A node's key can act as a leader, and only a new authority revokes it.
+     */
+    private List<LooseWord> doubtfulNodes(Map<String, CertifiedName> present) {
+        List<String> args = spec.commandLine().getParseResult().originalArgs();
+        List<LooseWord> doubtful = LooseWord.in(args, spec).stream()
+                .filter(loose -> loose.followsList() && nodes.contains(loose.word()))
+                .filter(loose -> !present.containsKey(loose.word()))
+                .toList();
+        boolean areNodesTogether = Collections.indexOfSubList(args, nodes) >= 0;
+        for (LooseWord loose : doubtful) {
+            UsageException.check(
+                    !loose.isJoinedByComma() && areNodesTogether,
+                    "'" + loose.word() + "' would get the certificate of a node. Write a list with commas and without"
+                            + " spaces, such as " + loose.asList() + ", and name all nodes directly after DIR");
+        }
+        return doubtful;
     }
 
     private AnswerPrinter printer() {
@@ -161,14 +192,18 @@ final class CertsCommand implements Callable<Integer> {
     /** A directory never changes its role, because its owner would get other rights with the next copy. */
     private static void add(CertifiedName one, Map<String, CertifiedName> wanted, Map<String, CertifiedName> present) {
         CertifiedName other = wanted.getOrDefault(one.name(), present.getOrDefault(one.name(), one));
-        String owner = switch (other.role()) {
+        UsageException.check(
+                other.equals(one),
+                "there is " + holder(other) + " with the name " + one.name() + "; choose another name");
+        wanted.put(one.name(), one);
+    }
+
+    private static String holder(CertifiedName name) {
+        return switch (name.role()) {
             case NODE -> "a node";
             case ADMIN -> "an administrator";
             case CLIENT -> "a client";
         };
-        UsageException.check(
-                other.equals(one), "there is " + owner + " with the name " + one.name() + "; choose another name");
-        wanted.put(one.name(), one);
     }
 
     private String checked(String name) {

@@ -113,7 +113,8 @@ final class LockCommand implements Callable<Integer> {
         List<String> all = spec.commandLine().getParent().getParseResult().originalArgs();
         UsageException.check(
                 !command.isEmpty() && Main.own(all).size() + 1 + command.size() == all.size(),
-                "write the name of the lock, then --, and then the command: lock --connect HOST:PORT NAME -- COMMAND");
+                "write the name of the lock, then --, and then the command: lock --connect HOST:PORT NAME -- COMMAND."
+                        + " Write several addresses with commas and without spaces");
         UsageException.check(
                 all.stream().allMatch(argument -> argument.indexOf(UNDECODABLE) < 0),
                 "an argument has characters that the locale lacks, so it cannot be passed on unchanged; set LC_ALL to a"

@@ -4,6 +4,7 @@ import io.quorate.api.Configuration;
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.internal.change.DryRun;
+import io.quorate.internal.config.ReplicaBuilder;
 import io.quorate.internal.data.AdminHint;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,6 +80,11 @@ final class ReconfigureOptions {
                     !ids(removed).contains(node),
                     node + " is in both --add and --remove. If it has lost its directory, use --replace " + node);
         }
+    }
+
+    /** Accepts the spellings of a configuration file, such as RAFT. A protocol that only the nodes have keeps its name. */
+    void spellProtocol(ReplicaBuilder builder) {
+        protocol = protocol == null ? null : builder.protocolName(protocol);
     }
 
     boolean isRelative() {

@@ -85,6 +85,57 @@ class TypedInputTest {
         run(0, "certs", certs, "n2");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--client worker, audit",
+                "--client=worker ,audit",
+                "n1 n2 --client worker audit",
+                "--client worker audit --days 3 n1"
+            })
+    void aStraySpaceGivesNoClientTheCertificateOfANode(String names) {
+        Path certs = directory.resolve("certs");
+        Stream<Object> start = Stream.of("certs", certs, "--cluster", "c");
+
+        assertThat(run(2, Stream.concat(start, Stream.of(names.split(" "))).toArray()))
+                .contains("would get the certificate of a node", "--client worker,audit");
+
+        assertThat(directory).isEmptyDirectory();
+        assertThat(run(0, "certs", certs, "n1", "--client", "worker,audit", "--cluster", "c"))
+                .contains("quorate://c/client/audit, for a client", "quorate://c/node/n1, for a node")
+                .doesNotContain("note:");
+    }
+
+    @Test
+    void nodesMayFollowAnAdministratorAndTheOutputPointsThemOut() {
+        Path certs = directory.resolve("certs");
+        assertThat(run(0, "certs", certs, "--cluster", "c", "--admin", "anna", "n1", "n2"))
+                .contains("anna, for an administrator", "n1, for a node", "n2, for a node")
+                .contains("note: 'n1' has the certificate of a node. If you meant --admin anna,n1,");
+        assertThat(run(0, "certs", certs, "--admin", "anna", "n1")).doesNotContain("note:");
+        assertThat(run(0, "certs", "--admin", "ben,", certs, "n3")).doesNotContain("note:");
+    }
+
+    @Test
+    void anAddressAfterASpaceIsRefusedWithTheCause() {
+        assertThat(run(2, "admin", "--connect", "a:1,", "b:1", "status")).contains("without spaces: --connect a:1,b:1");
+        assertThat(run(2, "admin", "--connect", "a:1", "staus")).contains("did you mean 'status'?");
+    }
+
+    @Test
+    @Tag("slow")
+    void aRepeatedDryRunChangesNothingAndAProtocolMayBeInCapitals() throws IOException {
+        try (AdminNodes nodes = cluster()) {
+            String address = nodes.address("n1");
+            String change = "reconfigure --protocol OmniPaxos";
+            AdminRun.of(address, "--dry-run " + change + " --dry-run").ended(0);
+            AdminRun.of(address, "--dry-run=true " + change + " --dry-run").ended(0);
+            assertThat(AdminRun.of(address, "status").ended(0)).contains("raft").doesNotContain("omnipaxos");
+
+            assertThat(AdminRun.of(address, change).ended(0)).contains("omnipaxos");
+        }
+    }
+
     @Test
     void aMissingBackupIsNoDamagedOne() throws IOException {
         Path file = directory.resolve("monday");
