@@ -35,6 +35,7 @@ final class SimMachines {
     private final List<List<NodeId>> blocked = new ArrayList<>();
 
     private int places;
+    private long reconnectedMillis = Long.MIN_VALUE;
 
     SimMachines(SimCluster cluster) {
         this.cluster = cluster;
@@ -212,11 +213,19 @@ final class SimMachines {
 
     /** Makes machines present. */
     void heal(List<SimNode> machines) {
+        if (machines.stream().anyMatch(cutOff::contains)) {
+            reconnectedMillis = cluster.nowMillis();
+        }
         machines.forEach(cutOff::remove);
         machines.forEach(stopped::remove);
         machines.forEach(this::cure);
         link();
         machines.forEach(SimNode::start);
+    }
+
+    /** True if a machine was still cut off at this time, or later. */
+    boolean wasCutSince(long millis) {
+        return reconnectedMillis >= millis;
     }
 
     private void link() {
