@@ -211,12 +211,7 @@ public final class ShardNode<S> implements AutoCloseable {
                                 || one.getValue().status().canServe());
     }
 
-    /** False if there are {@link #faults}. Use it for an alert: a restart would also stop the healthy groups. */
-    public boolean isAlive() {
-        return faults().isEmpty();
-    }
-
-    /** Returns the reason for each group whose replica has halted or did not start. */
+    /** Returns the reason for each group whose replica has halted or did not start. Use it for an alert, not for a restart of all groups. */
     public Map<Integer, String> faults() {
         Map<Integer, String> faults = new TreeMap<>(failedStarts);
         replicas.forEach((group, replica) -> {

@@ -35,11 +35,6 @@ public final class RealNodes implements Nodes {
     private final Map<String, RealNode> running = new TreeMap<>();
     private volatile Set<Link> cut = Set.of();
 
-    /** Starts the nodes n1, n2 and so on. */
-    public RealNodes(String protocol, int count) {
-        this(protocol, count, false);
-    }
-
     /** Starts the nodes n1, n2 and so on. The autopilot keeps as many voters. */
     public RealNodes(String protocol, int count, boolean autopilot) {
         this.protocol = protocol;
