@@ -2,46 +2,47 @@ package io.quorate.examples.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.PrometheusText;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
-import io.quorate.api.Metrics;
+import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
 import io.quorate.testkit.sim.Fault;
 import io.quorate.testkit.sim.Fault.Kind;
+import io.quorate.testkit.sim.OperatorAccess;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Injects faults into simulated clusters. Each must cause its own alert and no other. The alerts are those of
- * {@code examples/conf/alerts.yml}, and see only what Prometheus sees.
+ * {@code examples/conf/alerts.yml}, and {@link Promtool} evaluates them on what Prometheus would scrape.
  */
-@Tag("search")
+@Tag("slow")
 class FaultAlertsTest {
-    private static final Path ALERTS = Path.of("conf/alerts.yml");
     private static final int PATIENCE_MILLIS = 60_000;
     private static final int FAULT_MILLIS = 400_000;
 
     private SimCluster cluster;
     private int proposed;
-    /** The samples of each node. */
-    private final Map<String, List<Map<String, Double>>> history = new TreeMap<>();
+    private ScrapedCluster scraped;
+    private Samples samples = new Samples();
+
+    @BeforeEach
+    void needsPromtool() {
+        Promtool.assumeInstalled();
+    }
 
     private void start(String protocol) {
         start(new SimCluster(setup(protocol)));
@@ -54,48 +55,27 @@ class FaultAlertsTest {
     private void start(SimCluster started) {
         cluster = started;
         assertThat(cluster.runUntil(cluster::converged, PATIENCE_MILLIS)).isTrue();
+        scraped = new ScrapedCluster(cluster);
+        samples = scraped.samples;
         watch(30);
     }
 
-    /** Lets time pass. Proposes some commands each second, and takes the samples like Prometheus. */
+    /** Lets time pass. Proposes some commands each second. */
     private void watch(int seconds) {
         for (int second = 1; second <= seconds; second++) {
             cluster.names().stream().filter(cluster::isUp).forEach(node -> propose(node, ""));
             cluster.runFor(1_000);
-            if (second % AlertRule.SECONDS == 0) {
-                cluster.names().forEach(this::scrape);
-            }
         }
     }
 
-    /** Takes samples without any commands, so that no member lags. */
+    /** Lets time pass without any commands, so that no member lags. */
     private void watchIdle(int seconds) {
-        for (int second = 0; second < seconds; second += AlertRule.SECONDS) {
-            cluster.runFor(AlertRule.SECONDS * 1_000);
-            cluster.names().forEach(this::scrape);
-        }
+        scraped.runSeconds(seconds);
     }
 
     /** Proposes a command. The simulator refuses equal ones. */
     private void propose(String node, String ballast) {
         cluster.propose(node, ++proposed + ballast);
-    }
-
-    private void scrape(String node) {
-        Map<String, Double> sample = new HashMap<>();
-        sample.put("up{job=\"quorate\"}", cluster.isUp(node) ? 1.0 : 0.0);
-        cluster.replica(node).ifPresent(replica -> sample.putAll(sample(replica.metrics())));
-        history.computeIfAbsent(node, name -> new ArrayList<>()).add(sample);
-    }
-
-    private static Map<String, Double> sample(Metrics metrics) {
-        Map<String, Double> sample = new HashMap<>();
-        PrometheusText.of(metrics)
-                .lines()
-                .filter(line -> !line.startsWith("#"))
-                .map(line -> line.split(" "))
-                .forEach(line -> sample.put(line[0], Double.valueOf(line[1])));
-        return sample;
     }
 
     private void inject(Kind kind, int strength, String... nodes) {
@@ -106,22 +86,18 @@ class FaultAlertsTest {
         return cluster.others(cluster.leader().orElseThrow()).get(0);
     }
 
-    /** Returns the alerts of all nodes. */
+    /** Returns the alerts that have fired at any time, on any node. */
     private List<String> alerts() throws IOException {
-        TreeSet<String> alerts = new TreeSet<>();
-        for (AlertRule rule : AlertRule.read(ALERTS)) {
-            history.values().stream().filter(rule::fires).forEach(samples -> alerts.add(rule.name()));
-        }
-        return List.copyOf(alerts);
+        return Promtool.alerts(samples);
     }
 
+    @Tag("search")
     @ParameterizedTest
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aHealthyClusterCausesNone(String protocol) throws IOException {
         start(protocol);
         watch(80);
         assertThat(alerts()).isEmpty();
-        assertThat(AlertRule.read(ALERTS)).hasSize(13);
     }
 
     /** Throws when a timer fires it. */
@@ -139,10 +115,11 @@ class FaultAlertsTest {
     static final class Bell {}
 
     private void watch(TestCluster<Bell> bells) {
-        bells.advance(Duration.ofSeconds(AlertRule.SECONDS));
-        history.put("n1", List.of(sample(bells.replica("n1").metrics())));
+        bells.advance(Duration.ofSeconds(Samples.SECONDS));
+        samples.scrape(Map.of("n1", Optional.of(bells.replica("n1").metrics())));
     }
 
+    @Tag("search")
     @Test
     void aFailedTimer() throws IOException {
         var bells = TestCluster.of(3, StateMachine.of(Bell::new).failingAlone().command(1, Ring.class));
@@ -151,6 +128,7 @@ class FaultAlertsTest {
         assertThat(alerts()).containsExactly("QuorateTimerFailed");
     }
 
+    @Tag("search")
     @Test
     void aFailedMigration() throws IOException {
         var machine =
@@ -159,6 +137,7 @@ class FaultAlertsTest {
         assertThat(alerts()).containsExactly("QuorateMigrationFailed");
     }
 
+    @Tag("search")
     @Test
     void aSlowDisk() throws IOException {
         start("omnipaxos");
@@ -189,20 +168,21 @@ class FaultAlertsTest {
     }
 
     /** Each state machine needs 2 s for the commands of a round, and the samples see the end of that time. */
+    @Tag("search")
     @Test
     void slowCommandsOnAllNodes() throws IOException {
         start("omnipaxos");
         for (int round = 0; round < 20; round++) {
+            cluster.runFor(scraped.millisUntilScrape() - 1_800);
             cluster.names()
                     .forEach(node -> cluster.begin(new Fault(0, Kind.HANG_STATE_MACHINE, 2_000, List.of(node), 0)));
             propose("n1", "");
-            cluster.runFor(1_800);
-            cluster.names().forEach(this::scrape);
-            cluster.runFor(AlertRule.SECONDS * 1_000L - 1_800);
+            cluster.runFor(2_000);
         }
         assertThat(alerts()).containsExactly("QuorateBacklog");
     }
 
+    @Tag("search")
     @Test
     void aFullQueue() throws IOException {
         start("omnipaxos");
@@ -218,15 +198,139 @@ class FaultAlertsTest {
     @ValueSource(strings = {"omnipaxos", "raft"})
     void aFlappingLeader(String protocol) throws IOException {
         start(protocol);
-        for (int i = 0; i < 5; i++) {
+        flap(5);
+        assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
+    }
+
+    @Tag("search")
+    @Test
+    void theFourthLeaderChangeIsTheFirstTooMany() throws IOException {
+        start("raft");
+        flap(3);
+        watchIdle(30);
+        assertThat(alerts()).isEmpty();
+        flap(1);
+        watchIdle(10);
+        assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
+    }
+
+    /** The application changes one replica's state in a read, and a check finds the difference. */
+    @Tag("search")
+    @Test
+    void aStateThatDiffers() throws IOException {
+        ScrapedCluster counters = ScrapedCluster.counting("raft", 3, 1);
+        counters.sim
+                .replica(counters.follower())
+                .orElseThrow()
+                .part(ScrapedCluster.COUNTER)
+                .read(count -> ++count.value);
+        counters.runSeconds(1);
+        assertThat(OperatorAccess.admin(counters.sim, counters.leader()).check().isEqual())
+                .isFalse();
+        counters.runSeconds(10);
+        assertThat(counters.alerts()).containsExactly("QuorateStatesDiffer");
+    }
+
+    /** One restart excuses one leader change, and no more. */
+    @Tag("search")
+    @Test
+    void aFlappingLeaderAfterARestart() throws IOException {
+        start("raft");
+        crashAndRestart(follower());
+        flap(5);
+        assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
+    }
+
+    private void flap(int times) {
+        for (int i = 0; i < times; i++) {
             cluster.isolate(cluster.leader().orElseThrow());
             watch(10);
             cluster.heal();
             watch(10);
         }
+    }
+
+    private void crashAndRestart(String node) {
+        cluster.crash(node);
+        watchIdle(10);
+        cluster.restart(node);
+        watchIdle(10);
+    }
+
+    /** No node is down for long enough to raise another alert. */
+    @ParameterizedTest
+    @CsvSource({"omnipaxos, 0", "raft, 0", "omnipaxos, 30", "raft, 30"})
+    void aCrashLoopOfAllNodes(String protocol, int busySeconds) throws IOException {
+        start(protocol);
+        for (int round = 0; round < 4; round++) {
+            for (String node : cluster.names()) {
+                crashAndRestart(node);
+                watch(busySeconds);
+            }
+        }
         assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
     }
 
+    @Test
+    void aDeadFollowerThatLacksManyEntriesOfAQuietCluster() throws IOException {
+        start("raft");
+        cluster.crash(follower());
+        for (int i = 0; i < 1_100; i++) {
+            propose(scraped.leader(), "");
+        }
+        watchIdle(80);
+        assertThat(alerts()).containsExactly("QuorateMemberLags");
+    }
+
+    /** The follower keeps applying entries, but its link gets slower and slower. */
+    @Tag("search")
+    @ParameterizedTest
+    @ValueSource(strings = {"omnipaxos", "raft"})
+    void aFollowerThatFallsBehindUnderLoad(String protocol) throws IOException {
+        ScrapedCluster loaded = ScrapedCluster.counting(protocol, 3, 1);
+        String slow = loaded.follower();
+        loaded.load(1_500, 130);
+        for (int second = 0; second < 130; second++) {
+            loaded.distance(slow, 20L * second);
+            loaded.runSeconds(1);
+        }
+        assertThat(loaded.samples.of("quorate_log_applied_index", slow))
+                .isSorted()
+                .doesNotHaveDuplicates();
+        assertThat(loaded.alerts()).contains("QuorateMemberLags");
+    }
+
+    @Tag("search")
+    @Test
+    void anIsolatedFollower() throws IOException {
+        start("raft");
+        cluster.isolate(follower());
+        watch(80);
+        assertThat(alerts()).containsExactly("QuorateNoLeader");
+    }
+
+    @Tag("search")
+    @Test
+    void aClusterThatNeverForms() throws IOException {
+        SimCluster alone = new SimCluster(setup("raft"));
+        alone.others("n1").forEach(alone::switchOff);
+        while (samples.seconds() < 80) {
+            alone.runFor(Samples.SECONDS * 1_000);
+            samples.scrape(Map.of("n1", alone.replica("n1").map(Replica::metrics)));
+        }
+        assertThat(alerts()).containsExactly("QuorateNoLeader");
+    }
+
+    @Tag("search")
+    @Test
+    void aNewNodeThatNobodyAdds() throws IOException {
+        start("raft");
+        cluster.join("n4");
+        watchIdle(310);
+        assertThat(alerts()).containsExactly("QuorateCannotServe");
+    }
+
+    @Tag("search")
     @Test
     void aDeadFollowerOfAnIdleCluster() throws IOException {
         start("raft");
@@ -235,6 +339,7 @@ class FaultAlertsTest {
         assertThat(alerts()).containsExactly("QuorateNodeDown");
     }
 
+    @Tag("search")
     @Test
     void aVoterThatPrometheusNoLongerKnows() throws IOException {
         start("raft");
@@ -245,6 +350,7 @@ class FaultAlertsTest {
         assertThat(alerts()).containsExactly("QuorateNoFailureTolerance");
     }
 
+    @Tag("search")
     @Test
     void aVoterThatTheAutopilotReplacesCausesNone() throws IOException {
         start(SimCluster.withAutopilot(setup("raft"), Optional.empty(), 300_000));
@@ -255,15 +361,17 @@ class FaultAlertsTest {
         assertThat(alerts()).isEmpty();
     }
 
+    @Tag("search")
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void aClusterThatIsSmallByDesignCausesNone(int voters) throws IOException {
         start(new SimCluster(setup("raft").withNodes(voters)));
         watchIdle(610);
-        assertThat(history.get("n1")).allMatch(sample -> sample.get("quorate_failure_tolerance") == 0);
+        assertThat(samples.of("quorate_failure_tolerance", "n1")).containsOnly(0.0);
         assertThat(alerts()).isEmpty();
     }
 
+    @Tag("search")
     @Test
     void aHangingStateMachineOfAnIdleCluster() throws IOException {
         start("raft");
