@@ -13,8 +13,7 @@ x-node: &node
   # Time to hand over leadership and to close the log.
   stop_grace_period: 30s
   healthcheck:
-    # Without --timeout, the command would wait 15 s for a paused node.
-    test: [CMD, quorate, admin, --connect, "127.0.0.1:7400", --timeout, "5", status]
+    test: [CMD, is-ready, "127.0.0.1", "9400"]
     interval: 10s
     start_period: 1m
 

@@ -8,6 +8,7 @@
   <files>
     <file><source>container/quorate</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>lf</lineEnding></file>
     <file><source>container/archive-classes</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>lf</lineEnding></file>
+    <file><source>container/is-ready</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode><lineEnding>lf</lineEnding></file>
     <file><source>container/dns.security</source><fileMode>0644</fileMode></file>
     <file><source>../LICENSE</source><fileMode>0644</fileMode></file>
   </files>

@@ -10,6 +10,8 @@ import io.quorate.system.Repository;
 import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,8 +103,7 @@ class ContainerImageTest {
             try (Jedis client = containers.client("kv-0")) {
                 client.set("greeting", "hello");
             }
-            List<String> check = words(services.getAsJsonObject("kv-2").getAsJsonObject("healthcheck"), "test");
-            List<String> command = check.subList(1, check.size());
+            List<String> command = healthCheck();
             assertThat(containers.exec("kv-2", command).exitCode())
                     .as("healthy")
                     .isZero();
@@ -119,6 +120,36 @@ class ContainerImageTest {
                 assertThat(client.get("greeting")).isEqualTo("hello");
             }
         }
+    }
+
+    /** Docker runs the check with the container's environment, in which the node already holds the agent's port. */
+    @Test
+    void theHealthCheckIgnoresAnAgentAndFailsUnlessTheNodeServes() throws IOException, InterruptedException {
+        Linux.assume(Linux.LOOPBACK_NETWORK);
+        try (Containers containers = new Containers(root);
+                ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            up(containers);
+            containers.useJavaOptions(
+                    "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,address=127.0.0.1:" + taken.getLocalPort());
+            Child healthy = containers.exec("kv-2", healthCheck());
+            assertThat(healthy.exitCode()).as(healthy.output()).isZero();
+
+            containers.get("kv-0").signal("STOP");
+            assertThat(containers.exec("kv-0", healthCheck()).exitCode())
+                    .as("paused")
+                    .isOne();
+
+            containers.get("kv-1").kill();
+            await("no quorum")
+                    .atMost(PATIENCE)
+                    .until(() -> containers.exec("kv-2", healthCheck()).exitCode() == 1);
+            assertThat(containers.get("kv-2").isAlive()).isTrue();
+        }
+    }
+
+    private List<String> healthCheck() {
+        List<String> check = words(services.getAsJsonObject("kv-2").getAsJsonObject("healthcheck"), "test");
+        return check.subList(1, check.size());
     }
 
     private void up(Containers containers) throws IOException {

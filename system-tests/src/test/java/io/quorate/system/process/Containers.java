@@ -36,6 +36,8 @@ final class Containers implements AutoCloseable {
     private final Map<String, String> addresses = new TreeMap<>();
     private final Map<String, Child> running = new TreeMap<>();
 
+    private String moreOptions = "";
+
     Containers(Path root) throws IOException {
         this.root = root;
         Files.createFile(hosts());
@@ -100,8 +102,13 @@ final class Containers implements AutoCloseable {
                         "PATH",
                         Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + "/usr/bin:/bin",
                         "JAVA_OPTS",
-                        "-Xmx256m -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts()))
+                        "-Xmx256m -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts() + " " + moreOptions))
                 .start(Files.createTempFile(root, host, ".log"));
+    }
+
+    /** Adds to the {@code JAVA_OPTS} of the programs that start from now on. */
+    void useJavaOptions(String options) {
+        moreOptions = options;
     }
 
     Child get(String host) {
