@@ -13,11 +13,12 @@ groups:
         annotations: { summary: "{{ $labels.instance }} has no leader. Is a majority of the voters running?" }
       - alert: QuorateLeaderFlaps
         # Each restart, which resets the count of syncs, excuses one leader change. A node with more than two restarts
-        # (a roll-out and its rollback) is in a crash loop, and excuses none.
+        # in half an hour (a roll-out and its rollback) is in a crash loop, and excuses none.
         expr: |
           increase(quorate_leader_changes_total[10m]) >= 4
           unless increase(quorate_leader_changes_total[10m]) < ignoring (instance) group_left ()
-            (4 + sum without (instance) (resets(quorate_fsync_duration_seconds_count[10m]) <= 2))
+            (4 + sum without (instance) (
+              resets(quorate_fsync_duration_seconds_count[10m]) and resets(quorate_fsync_duration_seconds_count[30m]) <= 2))
         # A node that joins can count three leaders at once, and increase() exaggerates while it has few samples.
         for: 15s
         labels: { severity: warning }

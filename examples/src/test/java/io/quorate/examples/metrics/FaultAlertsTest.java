@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.Quorate;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
+import io.quorate.api.NodeId;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
 import io.quorate.testkit.TestCluster;
@@ -267,6 +268,22 @@ class FaultAlertsTest {
                 crashAndRestart(node);
                 watch(busySeconds);
             }
+        }
+        assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
+    }
+
+    /** Each node leads and crashes in turn. Within any ten minutes, this looks like a roll-out and its rollback. */
+    @Tag("search")
+    @Test
+    void aSlowCrashLoopOfFiveNodes() throws IOException {
+        start(new SimCluster(setup("raft").withNodes(5)));
+        for (int crash = 0; crash < 16; crash++) {
+            String leader = scraped.leader();
+            String next = cluster.names().get((cluster.names().indexOf(leader) + 1) % 5);
+            var unused = cluster.replica(leader).orElseThrow().transferLeadership(NodeId.of(next));
+            watchIdle(5);
+            crashAndRestart(leader);
+            watchIdle(50);
         }
         assertThat(alerts()).containsExactly("QuorateLeaderFlaps");
     }
