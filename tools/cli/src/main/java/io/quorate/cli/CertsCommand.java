@@ -117,8 +117,12 @@ final class CertsCommand implements Callable<Integer> {
                     Map.of("directory", place.toString(), "name", one.getValue().uri(), "until", end.toString()));
         }
         for (LooseWord node : doubtful) {
-            text.append("note: '" + node.word() + "' has the certificate of a node. If you meant " + node.asList()
-                    + ", do not hand it out: delete its directory in " + directory + ", and run the command again\n");
+            printer()
+                    .progress(
+                            "note",
+                            "'" + node.word() + "' has the certificate of a node. If you meant " + node.asList()
+                                    + ", do not hand it out: delete its directory in " + directory
+                                    + ", and run the command again");
         }
         return printer().print(new Answer(Answer.Outcome.DONE, false, text.toString(), Map.of("certificates", made)));
     }
@@ -131,7 +135,8 @@ final class CertsCommand implements Callable<Integer> {
         List<String> args = spec.commandLine().getParseResult().originalArgs();
         List<LooseWord> doubtful = LooseWord.in(args, spec).stream()
                 .filter(loose -> loose.followsList() && nodes.contains(loose.word()))
-                .filter(loose -> !present.containsKey(loose.word()))
+                .map(loose -> pastOtherRoles(loose, args, present))
+                .filter(loose -> nodes.contains(loose.word()) && !present.containsKey(loose.word()))
                 .toList();
         boolean areNodesTogether = Collections.indexOfSubList(args, nodes) >= 0;
         for (LooseWord loose : doubtful) {
@@ -141,6 +146,15 @@ final class CertsCommand implements Callable<Integer> {
                             + " spaces, such as " + loose.asList() + ", and name all nodes directly after DIR");
         }
         return doubtful;
+    }
+
+    /** Continues the list across the administrators and clients that exist already. A new name after them clearly belongs to it. */
+    private static LooseWord pastOtherRoles(LooseWord loose, List<String> args, Map<String, CertifiedName> present) {
+        CertifiedName known = present.get(loose.word().replace(",", ""));
+        int next = loose.index() + 1;
+        return known == null || known.role() == Role.NODE || next == args.size()
+                ? loose
+                : pastOtherRoles(loose.continuedWith(args.get(next)), args, present);
     }
 
     private AnswerPrinter printer() {

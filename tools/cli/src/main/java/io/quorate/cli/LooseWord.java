@@ -9,8 +9,10 @@ import picocli.CommandLine.Model.OptionSpec;
 /**
  * A word that directly follows the value of an option. The shell ends a value at a space, so the word may be meant as the next item of a
  * list.
+ *
+ * @param index the position of the word among the arguments
  */
-record LooseWord(OptionSpec option, String value, String word) {
+record LooseWord(OptionSpec option, String value, String word, int index) {
     /** Finds such words after the options of one command. */
     static List<LooseWord> in(List<String> args, CommandSpec command) {
         List<String> own = Main.own(args);
@@ -23,7 +25,7 @@ record LooseWord(OptionSpec option, String value, String word) {
                     && option.arity().max() > 0
                     && next < own.size()
                     && !own.get(next).startsWith("-")) {
-                found.add(new LooseWord(option, parts.length == 2 ? parts[1] : own.get(i + 1), own.get(next)));
+                found.add(new LooseWord(option, parts.length == 2 ? parts[1] : own.get(i + 1), own.get(next), next));
             }
         }
         return found;
@@ -43,6 +45,11 @@ record LooseWord(OptionSpec option, String value, String word) {
 
     boolean isJoinedByComma() {
         return value.stripTrailing().endsWith(",") || word.startsWith(",");
+    }
+
+    /** Takes this word as an item of the list, and returns the one after it. */
+    LooseWord continuedWith(String next) {
+        return new LooseWord(option, value + "," + word + ",", next, index + 1);
     }
 
     /** Returns the option with this word as a further item. */

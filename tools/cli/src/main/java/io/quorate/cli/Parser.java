@@ -24,11 +24,16 @@ final class Parser extends CommandLine {
         for (String word : own) {
             command = command.getSubcommands().getOrDefault(word, command);
             OptionSpec option = command.getCommandSpec().optionsMap().get(word.replaceFirst("(?i)=true$", ""));
-            if (option == null || option.arity().max() > 0 || flags.add(option.inherited() ? option.root() : option)) {
+            if (!isFlag(option) || flags.add(option.inherited() ? option.root() : option)) {
                 kept.add(word);
             }
         }
         kept.addAll(all.subList(own.size(), all.size()));
         return super.parseArgs(kept.toArray(String[]::new));
+    }
+
+    /** The command of another module may count its flags, as in {@code -v -v}. */
+    private static boolean isFlag(OptionSpec option) {
+        return option != null && option.arity().max() == 0 && !option.isMultiValue();
     }
 }

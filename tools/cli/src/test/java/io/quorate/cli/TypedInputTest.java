@@ -114,6 +114,10 @@ class TypedInputTest {
                 .contains("note: 'n1' has the certificate of a node. If you meant --admin anna,n1,");
         assertThat(run(0, "certs", certs, "--admin", "anna", "n1")).doesNotContain("note:");
         assertThat(run(0, "certs", "--admin", "ben,", certs, "n3")).doesNotContain("note:");
+        assertThat(run(0, "certs", certs, "--admin", "anna", "ben", "--days", "2"))
+                .doesNotContain("note:");
+        assertThat(run(2, "certs", certs, "--admin", "anna", "ben", "carol")).contains("--admin anna,ben,carol");
+        assertThat(run(0, "certs", certs, "--json", "--admin", "anna", "n4")).contains("has the certificate of a node");
     }
 
     @Test
