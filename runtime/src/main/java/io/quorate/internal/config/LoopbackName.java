@@ -17,16 +17,17 @@ final class LoopbackName {
     private LoopbackName() {}
 
     /**
-     * Looks up the node's own host name, and the names of its peers only if the first is a loopback address. May block.
+     * Looks up the listening address, and the names of its peers only if the first is a loopback address. May block.
      *
+     * @param listening the address at which the node listens
      * @param bind the key of the transport's setting for another listening address
      * @return the problem and its remedy
      */
-    static Optional<String> problem(ReplicaSettings node, String bind) {
-        HostPort own = HostPort.ofNode(node.address());
+    static Optional<String> problem(ReplicaSettings node, String listening, String bind) {
+        HostPort own = HostPort.ofNode(listening);
         Stream<String> peers =
                 Stream.concat(node.initialCluster().members().values().stream(), node.membership().join().stream());
-        return Optional.of(node.address())
+        return Optional.of(listening)
                 .filter(address -> !ProductionRisks.isLoopback(address))
                 .flatMap(LoopbackName::lookUp)
                 .filter(InetAddress::isLoopbackAddress)

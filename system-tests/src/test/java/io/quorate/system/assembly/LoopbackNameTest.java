@@ -110,12 +110,13 @@ class LoopbackNameTest {
         List<String> outputs = run(
                 file("member", transport, spread),
                 file("joiner", transport, "quorate { address = \"db1:PORT\", join = [\"db2:PORT\"] }"),
+                file("bound-by-name", transport, spread + "quorate." + bind + " = \"db1:PORT\""),
                 file("bound", transport, spread + "quorate." + bind + " = \"127.0.0.1:PORT\""),
                 file("one-machine", transport, spread.replace("db2:PORT", "same-machine:1")),
                 file("unknown-peer", transport, spread.replace("db2", "db3")),
                 file("chosen", transport, chosen));
 
-        for (String output : outputs.subList(0, 2)) {
+        for (String output : outputs.subList(0, 3)) {
             assertThat(output.lines().filter(line -> line.contains(CAUSE)))
                     .as(output)
                     .allSatisfy(line -> assertThat(line).contains("/etc/hosts", bind))
@@ -124,7 +125,7 @@ class LoopbackNameTest {
                             log -> assertThat(log).contains("WARN"),
                             health -> assertThat(health).startsWith("health: "));
         }
-        assertThat(outputs.subList(2, outputs.size()))
+        assertThat(outputs.subList(3, outputs.size()))
                 .allSatisfy(output -> assertThat(output).contains("health: ").doesNotContain("/etc/hosts"));
     }
 }
