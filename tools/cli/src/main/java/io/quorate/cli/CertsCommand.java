@@ -101,7 +101,7 @@ final class CertsCommand implements Callable<Integer> {
                 "--days must be 1 to " + MAX_DAYS + ", or at least 1h, not " + TypedDuration.text(validity));
         new OutputPlace(Main.builder(spec.commandLine())).checkDirectory(directory);
         Map<String, CertifiedName> present = present();
-        List<LooseWord> doubtful = doubtfulNodes(present);
+        List<String> doubts = doubts(present);
         Map<String, CertifiedName> wanted = wanted(present);
         CertificateAuthority authority = authority(present.isEmpty());
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
@@ -116,45 +116,36 @@ final class CertsCommand implements Callable<Integer> {
             made.add(
                     Map.of("directory", place.toString(), "name", one.getValue().uri(), "until", end.toString()));
         }
-        for (LooseWord node : doubtful) {
-            printer()
-                    .progress(
-                            "note",
-                            "'" + node.word() + "' has the certificate of a node. If you meant " + node.asList()
-                                    + ", do not hand it out: delete its directory in " + directory
-                                    + ", and run the command again");
-        }
+        doubts.forEach(note -> printer().progress("note", note));
         return printer().print(new Answer(Answer.Outcome.DONE, false, text.toString(), Map.of("certificates", made)));
     }
 
     /**
-     * Returns the new nodes that directly follow a list of administrators or clients, and refuses those that clearly belong to the list.
-     * A node's key can act as a leader, and only a new authority revokes it.
+     * Returns a note for new nodes that directly follow a list of administrators or clients, and refuses those that clearly belong to the
+     * list. A node's key can act as a leader, and only a new authority revokes it.
      */
-    private List<LooseWord> doubtfulNodes(Map<String, CertifiedName> present) {
+    private List<String> doubts(Map<String, CertifiedName> present) {
         List<String> args = spec.commandLine().getParseResult().originalArgs();
-        List<LooseWord> doubtful = LooseWord.in(args, spec).stream()
-                .filter(loose -> loose.followsList() && nodes.contains(loose.word()))
-                .map(loose -> pastOtherRoles(loose, args, present))
-                .filter(loose -> nodes.contains(loose.word()) && !present.containsKey(loose.word()))
-                .toList();
         boolean areNodesTogether = Collections.indexOfSubList(args, nodes) >= 0;
-        for (LooseWord loose : doubtful) {
-            UsageException.check(
-                    !loose.isJoinedByComma() && areNodesTogether,
-                    "'" + loose.word() + "' would get the certificate of a node. Write a list with commas and without"
-                            + " spaces, such as " + loose.asList() + ", and name all nodes directly after DIR");
+        List<String> notes = new ArrayList<>();
+        for (LooseWords loose : LooseWords.in(args, spec, nodes)) {
+            List<String> names = TypedList.items(loose.words());
+            List<String> added =
+                    names.stream().filter(name -> !present.containsKey(name)).toList();
+            boolean hasOtherRole = names.stream()
+                    .anyMatch(name ->
+                            present.containsKey(name) && present.get(name).role() != Role.NODE);
+            if (loose.followList() && !added.isEmpty()) {
+                UsageException.check(
+                        areNodesTogether && !loose.areJoinedByComma() && !hasOtherRole,
+                        added
+                                + " would get the certificate of a node. Write a list with commas and without spaces, such as "
+                                + loose.asList() + ", and name all nodes directly after DIR");
+                notes.add(added + " got the certificate of a node. If that is a mistake, do not hand it out: delete "
+                        + added + " in " + directory + ", and run the command again with " + loose.asList());
+            }
         }
-        return doubtful;
-    }
-
-    /** Continues the list across the administrators and clients that exist already. A new name after them clearly belongs to it. */
-    private static LooseWord pastOtherRoles(LooseWord loose, List<String> args, Map<String, CertifiedName> present) {
-        CertifiedName known = present.get(loose.word().replace(",", ""));
-        int next = loose.index() + 1;
-        return known == null || known.role() == Role.NODE || next == args.size()
-                ? loose
-                : pastOtherRoles(loose.continuedWith(args.get(next)), args, present);
+        return notes;
     }
 
     private AnswerPrinter printer() {

@@ -111,18 +111,20 @@ class TypedInputTest {
         Path certs = directory.resolve("certs");
         assertThat(run(0, "certs", certs, "--cluster", "c", "--admin", "anna", "n1", "n2"))
                 .contains("anna, for an administrator", "n1, for a node", "n2, for a node")
-                .contains("note: 'n1' has the certificate of a node. If you meant --admin anna,n1,");
+                .contains("note: [n1, n2] got the certificate of a node", "again with --admin anna,n1,n2");
         assertThat(run(0, "certs", certs, "--admin", "anna", "n1")).doesNotContain("note:");
         assertThat(run(0, "certs", "--admin", "ben,", certs, "n3")).doesNotContain("note:");
         assertThat(run(0, "certs", certs, "--admin", "anna", "ben", "--days", "2"))
                 .doesNotContain("note:");
         assertThat(run(2, "certs", certs, "--admin", "anna", "ben", "carol")).contains("--admin anna,ben,carol");
-        assertThat(run(0, "certs", certs, "--json", "--admin", "anna", "n4")).contains("has the certificate of a node");
+        assertThat(run(0, "certs", certs, "--json", "--admin", "anna", "n4")).contains("got the certificate of a node");
     }
 
     @Test
     void anAddressAfterASpaceIsRefusedWithTheCause() {
         assertThat(run(2, "admin", "--connect", "a:1,", "b:1", "status")).contains("without spaces: --connect a:1,b:1");
+        assertThat(run(2, "admin", "reconfigure", "--voters", "n1,", "n2,", "n4", "--dry-run"))
+                .contains("--voters n1,n2,n4");
         assertThat(run(2, "admin", "--connect", "a:1", "staus")).contains("did you mean 'status'?");
     }
 
