@@ -190,15 +190,22 @@ final class StateChecks {
 
     private void awaitMissing(Request request, Configuration members) {
         boolean hasTime = now < request.began + MAX_WAIT_TICKS;
-        if (hasTime && missing(request.index, members).anyMatch(one -> fitness.of(one) == Use.RECOVERING)) {
+        if (missing(request.index, members)
+                .anyMatch(one -> peers.exporters().contains(one.id()) || (hasTime && mayCatchUp(one)))) {
             request.waitsSince = now;
         }
-        boolean isLate = now >= Math.max(request.waitsSince, lastExport) + TIMEOUT_TICKS;
+        boolean isLate = now >= request.waitsSince + TIMEOUT_TICKS;
         if (isLate && hasTime && request.attempts < MAX_ATTEMPTS && isMissed(request.index, members)) {
             request.propose();
         } else if (isLate) {
             answer(request, request.index, members);
         }
+    }
+
+    /** The exports of other members may delay one that runs, but must not prolong the wait for one that is down. */
+    private boolean mayCatchUp(Member missing) {
+        Use use = fitness.of(missing);
+        return use == Use.RECOVERING || (use.isConnected() && lastExport == now);
     }
 
     private void answer(Request request, long index, Configuration members) {

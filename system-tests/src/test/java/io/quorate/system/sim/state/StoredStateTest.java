@@ -274,6 +274,29 @@ class StoredStateTest {
     }
 
     @Test
+    void laterExportsDoNotProlongTheWaitForAMemberThatIsDown() throws IOException {
+        write(10);
+        String leader = leader();
+        String down = cluster.others(leader).get(0);
+        cluster.crash(down);
+        long began = cluster.nowMillis();
+        for (int second = 5; second < 60; second += 5) {
+            String command = "at " + second;
+            cluster.at(began + second * SECOND - 100, () -> cluster.propose(leader, command));
+            cluster.at(began + second * SECOND, () -> {
+                slowDownExports(leader, 1);
+                cluster.snapshot(leader);
+            });
+        }
+
+        StateCheck check = admin(cluster, leader).check();
+
+        assertThat(cluster.nowMillis() - began).isLessThan(15 * SECOND);
+        assertThat(check.digests()).containsEntry(NodeId.of(down), "");
+        assertThat(check.digests().get(NodeId.of(leader))).isNotEmpty();
+    }
+
+    @Test
     void aCheckFindsADatabaseThatDiffers() throws IOException {
         write(10);
         node(cluster, cluster.others(leader()).get(0)).saveOtherwise();
