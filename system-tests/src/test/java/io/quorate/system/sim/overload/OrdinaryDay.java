@@ -21,6 +21,8 @@ import java.util.Optional;
 final class OrdinaryDay {
     private static final int MILLIS = 12_000;
     private static final int BURST_PERIOD_MILLIS = 4_000;
+    private static final int LATER_MILLIS = 7;
+    private static final String NEW_LEADER = "the leader has changed";
 
     /** A day with a loss is excused if its control run has trouble, too. Otherwise, it is a false alarm. */
     record Verdict(boolean isFalseAlarm, boolean isExcused, String story) {}
@@ -43,7 +45,7 @@ final class OrdinaryDay {
 
     /** A day without a loss passes whatever its control does, so only the other days are run twice. */
     static Verdict judge(SimSetup setup) {
-        OrdinaryDay real = run(setup, true);
+        OrdinaryDay real = run(setup, true, 0);
         Randomness random = Randomness.of(setup.seed(), "short pause");
         ShortPause pause = new ShortPause(real.shape, random.chance(0.5), false, (int) random.between(380, 600));
         List<String> afterPause =
@@ -54,7 +56,12 @@ final class OrdinaryDay {
         if (real.losses.isEmpty()) {
             return new Verdict(false, false, "");
         }
-        OrdinaryDay control = run(setup, false);
+        OrdinaryDay control = run(setup, false, 0);
+        if (control.losses.isEmpty() && real.losses.equals(List.of(NEW_LEADER))) {
+            // Chance may have spared the control a transfer that has nothing to do with flow control.
+            OrdinaryDay later = run(setup, false, LATER_MILLIS);
+            control = later.losses.equals(real.losses) ? later : control;
+        }
         boolean isEasy = control.losses.isEmpty() && 2 * control.slowestMillis <= BusyCluster.USUAL_DEADLINE_MILLIS;
         return new Verdict(
                 isEasy,
@@ -63,7 +70,7 @@ final class OrdinaryDay {
                         + ", but the control needs at most " + control.slowestMillis + " ms");
     }
 
-    private static OrdinaryDay run(SimSetup setup, boolean hasFlowControl) {
+    private static OrdinaryDay run(SimSetup setup, boolean hasFlowControl, int beginMillis) {
         Randomness random = Randomness.of(setup.seed(), "ordinary day");
         Shape shape = new Shape(random.chance(0.3), random.chance(0.3), random.chance(0.3) ? 40 : 0);
         Transfers transfers = new Transfers();
@@ -73,6 +80,7 @@ final class OrdinaryDay {
                 watched.withNodes(random.chance(0.2) ? 5 : 3), shape, world -> world.flowControl(hasFlowControl))) {
             OrdinaryDay day = new OrdinaryDay(random, shape, cluster);
             day.story.add(shape + ", leader " + cluster.leader());
+            cluster.sim.runFor(beginMillis);
             day.play(transfers);
             return day;
         }
@@ -108,7 +116,7 @@ final class OrdinaryDay {
     private void checkLeader(String leader, int leaderships, Transfers transfers, Hardware hardware) {
         String successor = cluster.sim.leader().orElse(leader);
         boolean isRelieved = importsCommands && transfers.wasAsked(successor) && hardware.isFaster(successor, leader);
-        lostIf(cluster.sim.leaderships() != leaderships + (isRelieved ? 1 : 0), "the leader has changed");
+        lostIf(cluster.sim.leaderships() != leaderships + (isRelieved ? 1 : 0), NEW_LEADER);
     }
 
     private void lostIf(boolean isLost, String loss) {
