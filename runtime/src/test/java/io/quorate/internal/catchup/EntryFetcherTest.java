@@ -82,6 +82,25 @@ class EntryFetcherTest {
         assertThat(asked).containsExactly(A, B);
     }
 
+    /** A removed voter still reports, but its log ends at the stop-sign. */
+    @Test
+    void aRequestWaitsOnlyBrieflyForAnUnknownNodeThatTurnsOutToBeBehind() {
+        EntryFetcher fresh = new EntryFetcher(Donors.ALL, new TransferSettings(CHUNK, WINDOW, 0, 0, 0));
+        fresh.sources(List.of(A, B));
+        fresh.follow(Optional.of(B));
+        fresh.heard(B, 35);
+        List<NodeId> asked = new ArrayList<>();
+        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+
+        fresh.heard(A, 33);
+        for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
+            fresh.tick();
+        }
+        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+
+        assertThat(asked).containsExactly(A, B);
+    }
+
     @Test
     void aDeadNodeIsNotAskedFirstAgainAfterASnapshot() {
         NodeId dead = NodeId.of("dead");
