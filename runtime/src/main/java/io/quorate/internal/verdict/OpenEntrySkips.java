@@ -23,6 +23,7 @@ final class OpenEntrySkips {
     private final Surroundings replica;
     private final LoggedVerdicts log;
     private final Trials trials;
+    /** The time for which this replica has had a leader, and has not had to load or replay. */
     private long ticksWithLeader;
 
     /** The operators who wait for the verdict on each entry. */
@@ -118,7 +119,9 @@ final class OpenEntrySkips {
     }
 
     void tick() {
-        ticksWithLeader = replica.epoch().get().requests().leadership().leader().isPresent() ? ticksWithLeader + 1 : 0;
+        boolean hasLeader =
+                replica.epoch().get().requests().leadership().leader().isPresent();
+        ticksWithLeader = hasLeader && !trials.isBehindVerdicts() ? ticksWithLeader + 1 : 0;
         while (!orders.isEmpty() && !trials.isOpen(orders.firstKey())) {
             Map.Entry<Long, CompletableFuture<Long>> order = orders.pollFirstEntry();
             if (log.hasFailed(order.getKey())) {

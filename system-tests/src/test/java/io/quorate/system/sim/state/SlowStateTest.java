@@ -328,6 +328,26 @@ class SlowStateTest {
     }
 
     @Test
+    void aClusterThatReplaysALongLogAfterARestartAdvisesNoSkip() {
+        messageBytes = 512;
+        start("raft", NEVER, () -> new SlowState(true, true));
+        cluster.runFor(60_000);
+        cluster.names().forEach(node -> SimInternals.node(cluster, node).hangApplier(1_000_000));
+        cluster.runFor(250);
+        cluster.names().forEach(cluster::crash);
+        cluster.names().forEach(cluster::restart);
+        cluster.names().forEach(node -> SimInternals.node(cluster, node).slowDisk(50));
+
+        boolean advisesSkip = cluster.runUntil(
+                () -> cluster.names().stream()
+                        .anyMatch(node -> status(node).health().detail().contains(" skip ")),
+                6_000);
+
+        assertThat(advisesSkip).as(cluster::statuses).isFalse();
+        assertThat(status(leader).applied()).isBetween(1L, status(leader).decided() - 100);
+    }
+
+    @Test
     void aLearnerThatSavesItsStateDuringTheReplayIsNotTakenForHung() {
         start("raft", 20, () -> new SlowState(false, false));
         CompletableFuture<Change.Result> change = addLearner(SLOW_MILLIS, 10_000);
