@@ -20,6 +20,7 @@ final class LifeTrouble {
 
     private Optional<Ingredient> happened = Optional.empty();
     private long faultsEnd;
+    private long earlierFaultsEnd = Long.MIN_VALUE;
 
     LifeTrouble(Life life) {
         this.life = life;
@@ -233,6 +234,11 @@ final class LifeTrouble {
         return faultsEnd > 0;
     }
 
+    /** True if a cut, or the faults of an earlier step, lasted until this time or longer. */
+    boolean lastedUntil(long millis) {
+        return earlierFaultsEnd >= millis || life.machines.wasCutSince(millis);
+    }
+
     /** Waits for the end of all faults. */
     void end() {
         expected = Optional.empty();
@@ -241,6 +247,7 @@ final class LifeTrouble {
             life.cluster.world.speeds.uneven(false);
             life.cluster.world.network.delay(Optional.empty());
             life.machines.supervise();
+            earlierFaultsEnd = faultsEnd;
             faultsEnd = 0;
         }
     }

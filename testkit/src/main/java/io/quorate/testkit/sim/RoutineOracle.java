@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 final class RoutineOracle {
     private static final long LONGEST_PAUSE_MILLIS = 3_000;
-    /** An election may notice a short cut only after it has healed, at the end of its round. */
+    /** An election may notice a short cut or fault only after it has healed, at the end of its round. */
     private static final long NOTICE_MILLIS = 1_000;
 
     private static final long LOOK_MILLIS = 50;
@@ -133,7 +133,7 @@ final class RoutineOracle {
     private boolean mayReport(SimNode.Life process, Health health) {
         long now = life.cluster.nowMillis();
         if (served.containsKey(process)) {
-            return (impact == Impact.ELECTION || life.machines.wasCutSince(now - NOTICE_MILLIS))
+            return (impact == Impact.ELECTION || life.trouble.lastedUntil(now - NOTICE_MILLIS))
                     && (health.state() == State.NO_LEADER || health.state() == State.CATCHING_UP)
                     && now - served.get(process) < LONGEST_PAUSE_MILLIS;
         }
