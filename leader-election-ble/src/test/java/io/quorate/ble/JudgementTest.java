@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the judgement of one node, n1 of five with quorums (4, 2). The test provides its replies. */
 class JudgementTest {
@@ -23,10 +25,16 @@ class JudgementTest {
     private static final Ballot OWN = Ballot.of(1, 0, NodeId.of("n1"));
     private static final Ballot HIGHER = Ballot.of(9, 0, NodeId.of("n2"));
 
-    private final LeaderElection election = new BleFactory(new BleSettings(T, 0)).create(setup());
+    private LeaderElection election;
     private long round;
 
     JudgementTest() {
+        startWithPriority(0);
+    }
+
+    private void startWithPriority(int priority) {
+        election = new BleFactory(new BleSettings(T, priority)).create(setup());
+        round = 0;
         while (round == 0) {
             election.tick();
             readRound();
@@ -107,6 +115,25 @@ class JudgementTest {
         election.observe(HIGHER, false);
         election.takeOver();
         assertThat(election.leader()).isGreaterThan(HIGHER);
+    }
+
+    /** n3 is elected while n1 is in a round. Its reply shows if that round began before or after the election. */
+    @ParameterizedTest
+    @CsvSource({"false, n1", "true, n3"})
+    void aHigherPriorityOutbidsOnlyALeaderOfTheSameRound(boolean hasHeardOfIt, String winner) {
+        startWithPriority(1);
+        NodeId rival = NodeId.of("n3");
+        Ballot elected = Ballot.of(HIGHER.number() + 1, 0, rival);
+        reply("n4", round, HIGHER, false);
+        reply("n5", round, HIGHER, false);
+        if (hasHeardOfIt) {
+            election.receive(rival, new HeartbeatReply(round, elected, elected, true));
+        } else {
+            reply("n3", round, HIGHER, false);
+        }
+        election.observe(elected, true);
+        endRound();
+        assertThat(election.leader().isOf(NodeId.of(winner))).isTrue();
     }
 
     @Test
