@@ -3,6 +3,7 @@ package io.quorate.testkit.sim;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.ReplicaStatus.Health;
 import io.quorate.api.ReplicaStatus.Health.State;
+import io.quorate.api.Role;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
  */
 final class RoutineOracle {
     private static final long LONGEST_PAUSE_MILLIS = 3_000;
-    /** An election may notice a short cut or fault only after it has healed, at the end of its round. */
+    /** A node judges at the end of its round. It may then react to a fault that has healed, or outbid a leader that is just elected. */
     private static final long NOTICE_MILLIS = 1_000;
 
     private static final long LOOK_MILLIS = 50;
@@ -41,6 +42,9 @@ final class RoutineOracle {
     private boolean isRoutine;
     private boolean isWatching;
     private Impact impact = Impact.OUTAGE;
+    /** The last time at which a node was a candidate, unless the step ruled that out. */
+    private long lastElectionMillis = Long.MIN_VALUE;
+
     private long lastDecisionMillis;
     private long nextWriteMillis;
     private int turn;
@@ -53,7 +57,7 @@ final class RoutineOracle {
     RoutineOracle(Life life, boolean isOn) {
         this.life = life;
         this.isOn = isOn;
-        life.cluster.world.atTurn = this::checkHealth;
+        life.cluster.world.atTurn = this::turned;
     }
 
     /** Decides if a step is routine. Slow queries and commands that throw are faults, so they pause during half of such steps. */
@@ -114,11 +118,19 @@ final class RoutineOracle {
         return member.replicaStatus().filter(ReplicaStatus::canServe).isPresent();
     }
 
-    private void checkHealth(SimNode machine) {
-        if (!isWatching || machine.life().isEmpty()) {
-            return;
-        }
-        SimNode.Life process = machine.life().get();
+    private void turned(SimNode machine) {
+        machine.life().ifPresent(process -> {
+            boolean mayElect = !isWatching || impact != Impact.NONE;
+            if (mayElect && process.replica.status().role() == Role.CANDIDATE) {
+                lastElectionMillis = life.cluster.nowMillis();
+            }
+            if (isWatching) {
+                checkHealth(machine, process);
+            }
+        });
+    }
+
+    private void checkHealth(SimNode machine, SimNode.Life process) {
         Health health = process.replica.status().health();
         if (health.state() == State.SERVING) {
             served.replace(process, life.cluster.nowMillis());
@@ -133,7 +145,7 @@ final class RoutineOracle {
     private boolean mayReport(SimNode.Life process, Health health) {
         long now = life.cluster.nowMillis();
         if (served.containsKey(process)) {
-            return (impact == Impact.ELECTION || life.trouble.lastedUntil(now - NOTICE_MILLIS))
+            return (impact == Impact.ELECTION || wasUnsettledSince(now - NOTICE_MILLIS))
                     && (health.state() == State.NO_LEADER || health.state() == State.CATCHING_UP)
                     && now - served.get(process) < LONGEST_PAUSE_MILLIS;
         }
@@ -141,6 +153,10 @@ final class RoutineOracle {
                 ? process.ledger.hasLoadedSince(now - LOOK_MILLIS)
                         && !health.detail().contains("jstack")
                 : health.state() != State.DISK_HANGS;
+    }
+
+    private boolean wasUnsettledSince(long millis) {
+        return lastElectionMillis >= millis || life.trouble.lastedUntil(millis);
     }
 
     /** Sends steady writes to the members in turn, as a load balancer with a readiness check does. */
