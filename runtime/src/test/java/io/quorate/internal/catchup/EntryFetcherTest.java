@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryFetcherTest {
     private static final NodeId A = NodeId.of("a");
@@ -83,8 +84,9 @@ class EntryFetcherTest {
     }
 
     /** A removed voter still reports, but its log ends at the stop-sign. */
-    @Test
-    void aRequestWaitsOnlyBrieflyForAnUnknownNodeThatTurnsOutToBeBehind() {
+    @ParameterizedTest
+    @ValueSource(longs = {33, 34})
+    void aRequestWaitsOnlyBrieflyForAnUnknownNodeThatTurnsOutToBeBehind(long held) {
         EntryFetcher fresh = new EntryFetcher(Donors.ALL, new TransferSettings(CHUNK, WINDOW, 0, 0, 0));
         fresh.sources(List.of(A, B));
         fresh.follow(Optional.of(B));
@@ -92,13 +94,32 @@ class EntryFetcherTest {
         List<NodeId> asked = new ArrayList<>();
         fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
 
-        fresh.heard(A, 33);
+        fresh.heard(A, held);
         for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
             fresh.tick();
         }
         fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
 
         assertThat(asked).containsExactly(A, B);
+    }
+
+    @Test
+    void aKnownLevelDonorKeepsItsRequestWhenTheLeaderReportsFirst() {
+        EntryFetcher fresh = new EntryFetcher(Donors.ALL, new TransferSettings(CHUNK, WINDOW, 0, 0, 0));
+        fresh.sources(List.of(A, B));
+        fresh.follow(Optional.of(B));
+        fresh.heard(A, 34);
+        fresh.heard(B, 34);
+        List<NodeId> asked = new ArrayList<>();
+        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+
+        fresh.heard(B, 35);
+        for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
+            fresh.tick();
+        }
+        fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
+
+        assertThat(asked).containsExactly(A);
     }
 
     @Test
