@@ -8,6 +8,7 @@ import io.quorate.Quorate;
 import io.quorate.api.Replica;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
+import io.quorate.coordination.internal.LockTable;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
@@ -352,9 +353,8 @@ class LockSignalsTest {
     @Tag("search")
     void aCandidateThatGetsASignalGivesUpItsPlace() throws Exception {
         try (Lease held = member.lock("a").acquire(LONG)) {
-            long before = node.status().applied();
             spawn("1h", "touch ran");
-            await(() -> node.status().applied() >= before + 2); // Its session, and its request.
+            await(() -> LockTable.of(node).list("", 1).get(0).waiters() == 1);
             send("USR2", Target.MAIN);
             assertThat(shell.waitFor()).isEqualTo(140);
         }
