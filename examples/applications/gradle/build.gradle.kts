@@ -7,7 +7,7 @@ repositories {
     mavenCentral()
 }
 dependencies {
-    implementation(platform("io.quorate:quorate-bom:0.9.0"))
+    implementation(platform("io.quorate:quorate-bom:0.10.0"))
     implementation("io.quorate:quorate-starter")
     testImplementation("io.quorate:quorate-testkit") {
         exclude(group = "org.junit.jupiter") // Keeps your own JUnit version.

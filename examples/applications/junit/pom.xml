@@ -22,7 +22,7 @@
 
   <dependencyManagement>
     <dependencies>
-      <dependency><groupId>io.quorate</groupId><artifactId>quorate-bom</artifactId><version>0.9.0</version><type>pom</type><scope>import</scope></dependency>
+      <dependency><groupId>io.quorate</groupId><artifactId>quorate-bom</artifactId><version>0.10.0</version><type>pom</type><scope>import</scope></dependency>
     </dependencies>
   </dependencyManagement>
 

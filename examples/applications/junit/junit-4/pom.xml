@@ -14,7 +14,7 @@
     <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>quorate-testkit</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
       <scope>test</scope>
       <exclusions>
         <exclusion><groupId>org.junit.jupiter</groupId><artifactId>*</artifactId></exclusion>

@@ -7,7 +7,7 @@
   <artifactId>modular</artifactId>
 
   <dependencies>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.9.0</version></dependency>
-    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.9.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-starter</artifactId><version>0.10.0</version></dependency>
+    <dependency><groupId>io.quorate</groupId><artifactId>quorate-testkit</artifactId><version>0.10.0</version><scope>test</scope></dependency>
   </dependencies>
 </project>
