@@ -31,6 +31,7 @@ public final class Baseline {
             0.6.0 7dca1bca
             0.7.0 713e918e
             0.8.0 b3ea3ced
+            0.9.0 171e88ac
             """;
 
     private static final Path CACHE = Repository.ROOT.resolve(".quorate/baselines");

@@ -24,7 +24,11 @@ enum Application {
     /** The ledger in a {@link RestoredCopy}. */
     COPY("Ledger", "", false),
     /** An application whose log has {@link RefusedCommands}. */
-    REFUSALS("third.NotesInMemory", "", false);
+    REFUSALS("third.NotesInMemory", "", false),
+    /** The ledger in a {@link RestoredCopy} that was rolled forward to a point in the original's log. */
+    POINT("Ledger", "", false),
+    /** The ledger with its log in a {@code TableStorage}, which needs the examples on the class path. */
+    TABLES("Ledger", "", false);
 
     private final String program;
     /** The right that remote clients need for its own commands; empty if it has no such clients. */
@@ -75,7 +79,8 @@ enum Application {
     String settings(Path node) {
         String clients = "quorate.clients.allow.anonymous = [" + right + ", ledger, coordination, subscribe]\n";
         String state = "quorate.state.directory = \"" + database(node) + "\"\n";
-        return (isService() ? clients : "") + (isStored() ? state : "");
+        String tables = "quorate { storage = mvstore, storage-mvstore.directory = \"" + node + "\" }\n";
+        return (isService() ? clients : "") + (isStored() ? state : "") + (this == TABLES ? tables : "");
     }
 
     static Path database(Path node) {

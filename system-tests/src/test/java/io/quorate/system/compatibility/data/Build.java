@@ -42,6 +42,19 @@ record Build(String name, Path program, List<Path> libraries) {
         return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
     }
 
+    /** Returns a release with its examples, which include further plugins. */
+    static Build withExamples(Baseline release) {
+        List<Path> libraries = Stream.concat(release.classPath().stream(), release.classPathWithExamples().stream())
+                .distinct()
+                .toList();
+        return new Build(release.name(), of(release).program, libraries);
+    }
+
+    /** Returns the present build with its own classes of the program. Needs no history. */
+    static Build present() {
+        return new Build(PRESENT, MODULE.resolve("target/test-classes"), List.of()).upgraded();
+    }
+
     /** Returns the present build with the program of this one. */
     Build upgraded() {
         List<Path> present = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** A cluster under load whose members an operator changes. Each node is reached through its own {@link Relay}. */
 final class ChangingCluster implements AutoCloseable {
@@ -116,14 +115,12 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Runs {@code quorate admin} at a node, in the build of that node. */
-    CompletableFuture<String> admin(Node asked, String... arguments) {
-        Stream<String> command = Stream.of("quorate", "admin", "--connect", asked.address());
-        return hosts.get(asked)
-                .send(Stream.concat(command, Stream.of(arguments)).toList());
+    static CompletableFuture<String> admin(Node asked, String... arguments) {
+        return asked.host().send(asked.admin(arguments));
     }
 
     /** Waits until {@code admin status} at one node shows another node in a part, such as {@code learner}. */
-    void awaitPart(Node asked, Node node, String part) {
+    static void awaitPart(Node asked, Node node, String part) {
         asked.await("lists " + node.name() + " as '" + part + "'")
                 .pollInterval(Duration.ofMillis(50))
                 .until(
@@ -141,7 +138,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Makes these nodes the only voters. The processes of removed nodes keep running. */
-    void changeVoters(Node asked, List<Node> voters) {
+    static void changeVoters(Node asked, List<Node> voters) {
         reconfigure(asked, "--voters", names(voters));
     }
 
@@ -150,7 +147,7 @@ final class ChangingCluster implements AutoCloseable {
     }
 
     /** Repeats the command, because a new node may still be starting, and an election can interrupt a change. */
-    private void reconfigure(Node asked, String option, String value) {
+    private static void reconfigure(Node asked, String option, String value) {
         asked.await("completes reconfigure " + option + " " + value)
                 .pollInterval(Duration.ofMillis(500))
                 .until(
@@ -177,6 +174,12 @@ final class ChangingCluster implements AutoCloseable {
     /** Asserts that the members serve for some seconds without a break, and acknowledge writes after that. */
     void assertKeepServing(List<Node> members) {
         assertServe(members);
+        awaitSteadyService(members);
+        assertServe(members);
+    }
+
+    /** Waits until the members have served for some seconds without a break. */
+    static void awaitSteadyService(List<Node> members) {
         members.get(0)
                 .await("keeps serving with " + names(members))
                 .pollInterval(Duration.ofMillis(100))
@@ -184,7 +187,6 @@ final class ChangingCluster implements AutoCloseable {
                 .until(
                         () -> members.stream().map(Node::status).toList(),
                         all -> all.stream().allMatch(Node.Status::serves));
-        assertServe(members);
     }
 
     /** Ends the load on a node. Its acknowledged writes still count. */
@@ -195,9 +197,16 @@ final class ChangingCluster implements AutoCloseable {
     /** Ends all load, and asserts that each member has each write that any node has acknowledged, exactly once. */
     void assertNoWriteIsLost(List<Node> members) {
         loads.values().forEach(Load::close);
-        List<Line> acknowledged = loads.values().stream()
+        assertHave(members, acknowledged());
+    }
+
+    List<Line> acknowledged() {
+        return loads.values().stream()
                 .flatMap(load -> load.acknowledged().stream())
                 .toList();
+    }
+
+    static void assertHave(List<Node> members, List<Line> acknowledged) {
         for (Node member : members) {
             List<Line> lines = member.lines();
             Set<Line> applied = new HashSet<>(lines);

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Stream;
 
 /** The nodes n1, n2 and n3. Their settings and directories are in one directory that has the name of the cluster. */
 record Cluster(String name, String protocol, Application application, List<Node> nodes) {
@@ -62,9 +63,42 @@ record Cluster(String name, String protocol, Application application, List<Node>
         return nodes.get(number - 1);
     }
 
-    /** Connects a remote client to a node. Returns the node itself if the application has no clients. */
+    /** Connects a remote client to a node. Returns the node itself without TCP, or if the application has no clients. */
     Caller caller(int number, HostProcess process) {
-        return application.isService() ? RemoteClient.connect(this, number, process) : node(number);
+        boolean isReachable =
+                application.isService() && node(number).transport().isEmpty();
+        return isReachable ? RemoteClient.connect(this, number, process) : node(number);
+    }
+
+    /** Returns the directory that contains the cluster's directory and its backup. */
+    Path parent() {
+        return node(1).file().getParent().getParent();
+    }
+
+    Path backup() {
+        return parent().resolve(name + ".backup");
+    }
+
+    void takeBackup(int number, HostProcess process) {
+        process.ask(node(number).admin("backup", backup().toString()));
+    }
+
+    /** Restores the backup as another cluster, and starts nothing. */
+    Cluster restore(HostProcess process) throws IOException {
+        Cluster restored = create(parent(), "restored-" + name, protocol, application, "");
+        List<String> command = new ArrayList<>(List.of("quorate", "restore", backup().toString()));
+        restored.nodes.forEach(
+                node -> command.addAll(List.of("--config", node.file().toString())));
+        process.ask(command);
+        return restored;
+    }
+
+    /** Returns a free address that no node has. The nodes of a stored sample got their addresses in another process. */
+    String newAddress() {
+        return Stream.generate(application::newAddress)
+                .filter(address -> nodes.stream().map(Node::address).noneMatch(address::equals))
+                .findFirst()
+                .orElseThrow();
     }
 
     void start(HostProcess process) {
@@ -82,7 +116,7 @@ record Cluster(String name, String protocol, Application application, List<Node>
      */
     void assertStatesAreEqual(HostProcess operator, int number) {
         Node node = node(number);
-        List<String> check = List.of("quorate", "admin", "--connect", node.address(), "check");
+        List<String> check = node.admin("check");
         String verdict = node.await("compares the states")
                 .until(
                         () -> operator.send(check)

@@ -35,7 +35,7 @@ record JoinedCluster(Cluster cluster, String members) {
         String founding = "protocol = " + protocol + ", members.n1 = \"" + address + "\"";
         List<Node> nodes = new ArrayList<>(List.of(node(directory, 1, address, founding, further)));
         for (int number = 2; number <= 4; number++) {
-            nodes.add(joining(nodes.get(0), number, further));
+            nodes.add(joining(nodes.get(0), number, FreePorts.address(), further));
         }
         Cluster cluster = new Cluster(nodes.get(0).cluster(), protocol, Application.AUTOPILOT, nodes);
         cluster.start(process);
@@ -45,7 +45,7 @@ record JoinedCluster(Cluster cluster, String members) {
     /** Starts n5, and waits until the leader has added it. */
     JoinedCluster addNode(HostProcess process) throws IOException {
         List<Node> nodes = new ArrayList<>(cluster.nodes());
-        nodes.add(joining(cluster.node(3), 5, ""));
+        nodes.add(joining(cluster.node(3), 5, cluster.newAddress(), ""));
         nodes.get(4).start(process);
         return awaitMembers(new Cluster(cluster.name(), cluster.protocol(), cluster.application(), nodes), "n4 n5");
     }
@@ -73,10 +73,11 @@ record JoinedCluster(Cluster cluster, String members) {
         return joined;
     }
 
-    private static Node joining(Node contact, int number, String further) throws IOException {
-        String address = FreePorts.address();
+    private static Node joining(Node contact, int number, String address, String further) throws IOException {
         String join = "address = \"" + address + "\", join = [\"" + contact.address() + "\"]";
-        return node(contact.file().getParent(), number, address, join, further);
+        Node node = node(contact.file().getParent(), number, address, join, further);
+        node.useTransport(contact.transport());
+        return node;
     }
 
     private static Node node(Path directory, int number, String address, String own, String further)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -18,6 +19,8 @@ final class Node implements Caller {
     private final String settings;
     private final Application application;
     private volatile HostProcess host;
+    private volatile int newestVersion;
+    private volatile String transport = "";
 
     /** The part of a replica's status that the tests need. */
     record Status(
@@ -37,7 +40,7 @@ final class Node implements Caller {
         this.file = file;
         this.settings = settings;
         this.application = application;
-        Files.writeString(file, settings);
+        writeSettings();
     }
 
     String name() {
@@ -68,7 +71,54 @@ final class Node implements Caller {
 
     /** Sets the newest version of the application that the node accepts from its next start on. */
     void limitVersion(int newest) throws IOException {
-        Files.writeString(file, settings + "quorate.max-application-version = " + newest);
+        newestVersion = newest;
+        writeSettings();
+    }
+
+    /** Returns the argument of {@link #limitVersion}, or 0 without a limit. */
+    int newestVersion() {
+        return newestVersion;
+    }
+
+    /** Returns the settings with which this node was created. */
+    String settings() {
+        return settings;
+    }
+
+    /** Replaces TCP from the next start on. The argument has the settings of another transport, or is empty. */
+    void useTransport(String lines) throws IOException {
+        transport = lines;
+        writeSettings();
+    }
+
+    String transport() {
+        return transport;
+    }
+
+    private void writeSettings() throws IOException {
+        String limit = newestVersion == 0 ? "" : "quorate.max-application-version = " + newestVersion + "\n";
+        Files.writeString(file, settings + transport + limit);
+    }
+
+    /** Returns the command {@code quorate admin} for this node. */
+    List<String> admin(String... arguments) {
+        List<String> command = new ArrayList<>(List.of("quorate", "admin", "--connect", address));
+        if (!transport.isEmpty()) {
+            command.addAll(List.of("--config", file.toString()));
+        }
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    /** Appends a line, and asserts that the ledger begins with earlier lines. Returns the ledger. */
+    List<Line> assertContinues(List<Line> earlier) {
+        assertServes();
+        ask("append", "upgraded." + name);
+        List<Line> lines = lines();
+        assertThat(lines).as("the ledger of %s", this).startsWith(earlier.toArray(Line[]::new));
+        assertThat(lines).extracting(Line::name).doesNotHaveDuplicates();
+        assertThat(lines).extracting(Line::time).as("the time of the cluster").isSorted();
+        return lines;
     }
 
     void start(HostProcess process) {
@@ -94,7 +144,7 @@ final class Node implements Caller {
 
     /** Returns the output of {@code admin status}, in the build of this node. */
     String adminStatus() {
-        List<String> command = List.of("quorate", "admin", "--connect", address, "status");
+        List<String> command = admin("status");
         // The command fails while the node cannot serve, as during an election.
         return await("prints its status")
                 .ignoreException(AssertionError.class)

@@ -2,6 +2,7 @@ package io.quorate.system.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -15,7 +16,15 @@ import java.util.concurrent.CompletableFuture;
  * @param notes the application's own state afterwards
  * @param lines the ledger, which has the commands of the other caller
  */
-record RefusedCommands(String notes, List<Line> lines) {
+record RefusedCommands(String notes, List<Line> lines) implements WrittenData {
+    /** Starts a new cluster. Only a leader takes snapshots after failures, so a follower keeps the refusals in its log. */
+    static RefusedCommands writeIntoLog(Cluster cluster, HostProcess writer) throws IOException {
+        FailedEntries.begin(cluster, writer);
+        RefusedCommands refused = write(cluster, cluster.node(1));
+        assertThat(cluster.nodes()).extracting(node -> node.status().snapshot()).contains(0L);
+        return refused;
+    }
+
     /** Lets the commands of a session fail beside those of n2, until the leader refuses the session. That takes about a second. */
     static RefusedCommands write(Cluster cluster, Node leader) {
         cluster.nodes().forEach(node -> node.ask("add-bugs", 0));
@@ -42,5 +51,13 @@ record RefusedCommands(String notes, List<Line> lines) {
             assertThat(node.ask("notes")).as("the notes of %s", node).isEqualTo(notes);
             assertThat(node.lines()).as("the ledger of %s", node).startsWith(lines.toArray(Line[]::new));
         }
+    }
+
+    @Override
+    public void assertOpens(Cluster cluster, HostProcess reader) {
+        cluster.start(reader);
+        assertHaveNoEffectIn(cluster);
+        cluster.nodes().forEach(node -> node.ask("append", "upgraded." + node.name()));
+        cluster.assertStatesAreEqual(reader, 1);
     }
 }

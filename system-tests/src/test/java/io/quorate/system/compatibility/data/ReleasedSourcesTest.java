@@ -60,7 +60,7 @@ class ReleasedSourcesTest {
             assertThat(reader.ask(List.of(
                             "quorate", "log", "entries", "--config", log, "--details", "--from", Long.toString(bad))))
                     .contains("mistake");
-            Node copy = singleNode(original);
+            Node copy = RestoredCopy.singleNode(original);
             String until = Long.toString(bad - 1);
             reader.ask(List.of(
                     "quorate",
@@ -87,15 +87,6 @@ class ReleasedSourcesTest {
             inBackup.assertIsIn(copy);
             inLog.assertIsIn(copy);
         }
-    }
-
-    private Node singleNode(Cluster original) throws IOException {
-        Application application = original.application();
-        String address = application.newAddress();
-        Path data = Files.createDirectory(directory.resolve("copy")).resolve("n1");
-        String settings = "quorate { cluster = copy, node = n1, protocol = " + original.protocol() + ", members.n1 = \""
-                + address + "\", storage-file.directory = \"" + data + "\" }\n" + application.settings(data);
-        return new Node("n1", address, data.resolveSibling("n1.conf"), settings, application);
     }
 
     private static void holdTimers(Node node, boolean holds) throws IOException {

@@ -6,10 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
@@ -32,13 +29,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ResourceLock(Cluster.MANY)
 @Order(2)
 class SameLogTest {
-    private static final int SESSIONS = 16;
-
-    /** The margins keep the whole log, also after a commit of a database. */
-    private static final String SETTINGS =
-            "quorate { snapshots { margin-entries = 1000000, margin-bytes = 1GiB }, sessions.max = " + SESSIONS
-                    + " }\n";
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
@@ -57,19 +47,20 @@ class SameLogTest {
             present.assertRuns(release.upgraded());
             Parallel.forEach(applications(baseline), application -> {
                 if (application == Application.AUTOPILOT) {
-                    compareMembers(JoinedCluster.form(directory, protocol, SETTINGS, old), old, present);
+                    compareMembers(JoinedCluster.form(directory, protocol, WholeLog.SETTINGS, old), old, present);
                     return;
                 }
-                Cluster cluster = Cluster.create(directory, application.toString(), protocol, application, SETTINGS);
+                Cluster cluster =
+                        Cluster.create(directory, application.toString(), protocol, application, WholeLog.SETTINGS);
                 if (application.failsAlone()) {
                     compareVerdicts(cluster, old, present);
                 } else if (application == Application.REFUSALS) {
                     compareRefusals(cluster, old, present);
                 } else if (application == Application.COPY) {
                     // The log of a copy begins after a snapshot, so it has no trace.
-                    RestoredCopy.make(cluster, directory, old, present).assertIsComplete();
+                    RestoredCopy.make(cluster, old, present).assertIsIn(cluster);
                 } else {
-                    compareCommands(baseline, cluster, old, present);
+                    compareCommands(cluster, old, present);
                 }
                 cluster.stop();
             });
@@ -83,15 +74,8 @@ class SameLogTest {
                 .toList();
     }
 
-    private static void compareCommands(Baseline release, Cluster cluster, HostProcess old, HostProcess present)
-            throws IOException {
-        writeLog(cluster, old);
-        if (cluster.application() == Application.GROUP) {
-            cluster.assertGroupIsStored();
-        }
-        if (cluster.application() == Application.SQLITE && release.name().equals("0.2.0")) {
-            assertThat(cluster.node(1).ask("sql-of-second-release", "a")).doesNotContain("violated");
-        }
+    private static void compareCommands(Cluster cluster, HostProcess old, HostProcess present) throws IOException {
+        WholeLog.writeCommands(cluster, old).assertSessionContinues(cluster, cluster.caller(1, old));
         replay(cluster, present);
         StoredContent written = writeInMixedCluster(cluster, present);
         rollBack(cluster, old);
@@ -137,13 +121,13 @@ class SameLogTest {
     /** A command counts only if its node is a member, so each node proposes one. */
     private static void compareMembers(JoinedCluster first, HostProcess old, HostProcess present) throws IOException {
         Cluster cluster = first.cluster();
-        cluster.nodes().forEach(SameLogTest::mark);
+        cluster.nodes().forEach(WholeLog::mark);
         replay(cluster, present);
         first.assertMembersAreUnchanged();
 
         cluster.node(3).lead();
         JoinedCluster larger = first.addNode(old);
-        larger.cluster().nodes().forEach(SameLogTest::mark);
+        larger.cluster().nodes().forEach(WholeLog::mark);
         assertSameEffects(cluster, present);
 
         rollBack(cluster, old);
@@ -151,64 +135,9 @@ class SameLogTest {
         larger.cluster().stop();
     }
 
-    private static void writeLog(Cluster cluster, HostProcess old) {
-        cluster.start(old);
-        cluster.awaitService();
-        Node first = cluster.node(1);
-        first.await("has the newest version", status -> status.version() == 3);
-        overfillSessions(cluster, first);
-        first.ask("coordinate");
-        Caller caller = cluster.caller(1, old);
-        StoredContent.write(cluster, caller, "a").assertSessionContinues(cluster, caller);
-
-        assertThat(first.trace(mark(first)))
-                .extracting(line -> line.split(" ")[1])
-                .as("the commands in the log; add a missing one to CoordinationScript")
-                .contains(first.ask("coordination-commands").split(" "));
-    }
-
-    /** Lets the cluster evict used and unused sessions, and refuse commands for each reason. */
-    private static void overfillSessions(Cluster cluster, Node node) {
-        List<Long> sessions = new ArrayList<>();
-        for (int i = 0; i < 2 * SESSIONS; i++) {
-            sessions.add(node.number("open-session"));
-            if (i % 3 != 0) {
-                offer(cluster, sessions.get(i), 1, "opened." + i);
-                offer(cluster, sessions.get(1), 1, "opened.1"); // A retry counts as a use.
-            }
-        }
-        List<String> answers = new ArrayList<>();
-        for (long session : sessions) {
-            answers.add(offer(cluster, session, 2, "later." + session));
-        }
-        assertThat(answers).contains("Applied", "Forgotten");
-
-        long kept = sessions.get(1);
-        assertThat(offer(cluster, kept, 2, "another command")).isNotEqualTo("Applied");
-        assertThat(offer(cluster, kept, 1, "opened.1")).isNotEqualTo("Applied");
-        assertThat(offer(cluster, kept, 9, "after.abandoned")).isEqualTo("Applied");
-    }
-
-    private static String offer(Cluster cluster, long session, long sequence, String name) {
-        return cluster.node(1).ask("offer-in-session", cluster.name(), session, sequence, name);
-    }
-
-    /** Starts n3 without a snapshot and without a database, so that all of its state comes from the entries. */
     private static void replay(Cluster cluster, HostProcess present) throws IOException {
-        Node third = cluster.node(3);
-        third.lines(); // Its own log now has all entries.
-        third.stop();
-        if (cluster.application().isStored()) {
-            Path node = third.directory();
-            Files.move(Application.database(node), node.resolveSibling("unused database"));
-        }
-        // A node that has led during failures may have taken snapshots by itself.
-        try (DirectoryStream<Path> snapshots = Files.newDirectoryStream(third.directory(), "*.snap")) {
-            for (Path snapshot : snapshots) {
-                Files.delete(snapshot);
-            }
-        }
-        third.start(present);
+        WholeLog.discardState(cluster);
+        cluster.node(3).start(present);
         assertSameEffects(cluster, present);
     }
 
@@ -227,7 +156,7 @@ class SameLogTest {
     private static void rollBack(Cluster cluster, HostProcess old) {
         Node third = cluster.node(3);
         third.ask("snapshot");
-        long last = mark(third);
+        long last = WholeLog.mark(third);
         third.stop();
         third.start(old);
         third.assertServes();
@@ -238,26 +167,8 @@ class SameLogTest {
     }
 
     private static void assertSameEffects(Cluster cluster, HostProcess operator) {
-        long last = mark(cluster.node(1));
-        Node third = cluster.node(3);
-        third.await("applies index " + last).until(() -> {
-            third.assertServes();
-            return third.status().applied() >= last;
-        });
-        List<String> ofRelease = cluster.node(1).trace(last);
-        List<String> ofPresent = third.trace(last);
-        // Line by line, because the first difference is the cause of the later ones.
-        for (int i = 0; i < Math.min(ofPresent.size(), ofRelease.size()); i++) {
-            assertThat(ofPresent.get(i))
-                    .as("a command of %s and its result, compared with the release", cluster.name())
-                    .isEqualTo(ofRelease.get(i));
-        }
-        assertThat(ofPresent).hasSameSizeAs(ofRelease);
+        long last = WholeLog.mark(cluster.node(1));
+        WholeLog.assertTraceIs(cluster.node(3), last, cluster.node(1).trace(last));
         cluster.assertStatesAreEqual(operator, 1);
-    }
-
-    /** Appends a line, and returns its index. */
-    private static long mark(Node node) {
-        return Line.parse(node.ask("append", "mark")).index();
     }
 }

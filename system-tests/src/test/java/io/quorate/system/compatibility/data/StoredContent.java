@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -15,16 +14,10 @@ import java.util.stream.LongStream;
  * @param sessionResult the result of the session's second command, which the client has not confirmed
  * @param item an item of a map, with its version
  * @param fencingNumber the number of a lock that was released
- * @param own the content of the application's own state, beside the ledger
+ * @param own the content of the application's own state, beside the ledger; empty if it has none
  */
 record StoredContent(
-        String label,
-        Line line,
-        long session,
-        String sessionResult,
-        String item,
-        long fencingNumber,
-        Optional<String> own) {
+        String label, Line line, long session, String sessionResult, String item, long fencingNumber, String own) {
     private static final long TICK_MILLIS = 400;
 
     /** Writes through a node or a remote client, which holds a lock from then on. */
@@ -44,17 +37,19 @@ record StoredContent(
         assertThat(item).startsWith("value of version ");
         long fencingNumber = caller.number("lock-and-release", label + ".released");
         caller.ask("hold", label + ".held");
-        Optional<String> own =
-                cluster.application().isService() ? Optional.of(caller.ask("fill", label)) : Optional.empty();
-        own.ifPresent(content -> assertThat(content).contains(label + " timer"));
+        String own = "";
+        if (cluster.application().isService()) {
+            own = caller.ask("fill", label);
+            assertThat(own).contains(label + " timer");
+        }
         return new StoredContent(label, line, session, result, item, fencingNumber, own);
     }
 
     /** Asserts everything except the session, which a restored cluster does not continue. */
     void assertIsIn(Caller caller) {
-        own.ifPresent(content -> assertThat(caller.ask("content", label))
-                .as("the content %s", label)
-                .isEqualTo(content));
+        if (!own.isEmpty()) {
+            assertThat(caller.ask("content", label)).as("the content %s", label).isEqualTo(own);
+        }
         assertThat(caller.lines()).as("the ledger").contains(line, Line.parse(sessionResult));
         assertThat(caller.number("add", label, 0)).as("the counter %s", label).isEqualTo(42);
         assertThat(caller.ask("get", label)).as("the item %s", label).isEqualTo(item);

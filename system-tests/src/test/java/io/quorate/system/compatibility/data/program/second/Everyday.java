@@ -106,7 +106,7 @@ public final class Everyday extends HostedService<Everyday.EverydayValues> {
         @Override
         public Long apply(EverydayValues state, Context context) {
             context.cancel(context.after(Duration.ZERO, new Keep(label, "cancelled", values)));
-            context.at(context.date().plus(Duration.ofDays(1)), new Keep(label, "tomorrow", values));
+            context.at(context.date().plus(Duration.ofDays(365_000)), new Keep(label, "much later", values));
             return context.after(Duration.ofMillis(10), new Keep(label, label + " timer", values));
         }
     }

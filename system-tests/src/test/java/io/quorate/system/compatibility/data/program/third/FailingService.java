@@ -98,6 +98,7 @@ abstract class FailingService<S> implements Host.Service {
         Replica<Ledger> ledger = replica.part(LEDGER);
         Map<String, Operation> all = HostedReplica.operationsOf(replica, ledger);
         all.put("add-bugs", args -> Bugs.add(cluster, Integer.parseInt(args.get(0))));
+        all.put("stall", args -> Bugs.stall(cluster));
         all.put("throw-once", args -> Bugs.throwOnce(cluster));
         all.put("has-thrown-once", args -> Bugs.hasThrownOnce(cluster));
         all.put("note", args -> propose(replica, command(new Note(cluster, args.get(0), false))));
