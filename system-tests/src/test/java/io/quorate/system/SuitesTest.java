@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.common.collect.Sets;
-import io.quorate.system.compatibility.Baseline;
 import io.quorate.testkit.internal.platform.Child;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import org.junit.platform.launcher.tagexpression.TagExpression;
 /** Runs {@code .ci/run} in a small repository, with a script in the place of Maven. */
 @Tag("process")
 class SuitesTest {
-    private static final String BASELINES = "system-tests/src/test/java/io/quorate/system/compatibility/Baseline.java";
     private static final String PASS = "echo '[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0'";
     private static final String HANG = "exec tail -f \"$0\"";
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -38,7 +36,7 @@ class SuitesTest {
     @BeforeEach
     void createRepository() throws IOException, InterruptedException {
         Linux.assume("bash and git");
-        for (String file : List.of(".ci/run", ".gitignore", BASELINES)) {
+        for (String file : List.of(".ci/run", ".gitignore")) {
             write(file, Repository.read(Repository.ROOT.resolve(file)));
         }
         for (String script : List.of(
@@ -115,8 +113,6 @@ class SuitesTest {
                     .as("the suites of %s", names)
                     .hasSize(1);
         }
-        assertThat(find("-Dcompatibility.release=(\\S+)", output))
-                .isEqualTo(Baseline.all().stream().map(Baseline::name).toList());
     }
 
     @Test
@@ -212,8 +208,7 @@ class SuitesTest {
         "'-Pdeep,release', name the level",
         "unit -s settings.xml, as one word",
         "slow 3/2, Write 1/2",
-        "lint unit, lint has no parts",
-        "compatibility 0.0.9, The releases are: 0.1.0"
+        "lint unit, lint has no parts"
     })
     void aRunThatDoesNotExistIsRefused(String arguments, String advice) throws IOException, InterruptedException {
         Child.Result run = ci(arguments.split(" ")).run();

@@ -9,12 +9,12 @@ import java.util.Set;
 final class ApiComparison {
     private ApiComparison() {}
 
-    /** Returns one line for each change that can break a program that was written against the release. */
-    static List<String> breaks(Build release, Build present) throws IOException {
+    /** Returns one line for each change that can break a program that follows the manual of the release. */
+    static List<String> breaks(Build release, Manual manual, Build present) throws IOException {
         // The release decides what is covered, so that no change of the present sources can take a type out.
-        PublishedTypes published = new PublishedTypes(release);
+        PublishedTypes published = new PublishedTypes(release, manual);
         List<Class<?>> types = published.all();
-        List<String> breaks = new ArrayList<>(Japicmp.breaks(release, present, types));
+        List<String> breaks = new ArrayList<>(Japicmp.breaks(release, present, published));
         for (Class<?> before : types) {
             present.type(before.getName()).ifPresent(now -> breaks.addAll(TypeShapes.breaks(before, now, published)));
         }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows on small libraries that the comparison finds each kind of break, and accepts additions. */
+/** Shows on small libraries that the comparison finds each kind of break of a documented name, and nothing else. */
 @Tag("slow")
 class ApiComparisonTest {
     private static final String HIDDEN = "package io.quorate.internal.x; public class Hidden {}";
@@ -76,14 +76,67 @@ class ApiComparisonTest {
         assertThat(breaks(before, now)).isEmpty();
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            public void other() {}                                        | ''
+            public static final int OTHER = 1;                            | ''
+            public static class Other {}                                  | ''
+            public List<String> other() { return null; }                  | public List<Long> other() { return null; }
+            static class B { public void other() {} } public static class T extends B {} | static class B {} public static class T extends B {}
+            public void m(io.quorate.internal.x.Hidden hidden) {}         | ''
+            """)
+    void anUndocumentedMemberMayChange(String before, String now) throws IOException {
+        assertThat(breaks(before, now)).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{2}")
+    @CsvSource(delimiter = '|', textBlock = """
+            protected void other() {}                                | ''                                | other(): method removed
+            public interface T { default void other() {} }           | public interface T {}             | other(): method removed
+            public abstract static class T { public abstract void other(); } | public abstract static class T {} | other(): method removed
+            public record T(int other) {}                            | public record T(int renamed) {}   | other(): method removed
+            public static class T { public T(int[] a, T... b) {} }   | public static class T {}          | T[]): constructor removed
+            public static class O {} public List<O[]> m() { return null; } | public static final class O {} public List<O[]> m() { return null; } | O: class now not extendable
+            public static class O {} public static class T extends O {} | static class O {} public static class T extends O {} | O: class less accessible
+            public sealed interface T {} public record O() implements T {} | public sealed interface T {} record O() implements T {} | O: class less accessible
+            """)
+    void someNamesAreDocumentedWithoutAMention(String before, String now, String report) throws IOException {
+        assertThat(breaks(before, now)).anySatisfy(line -> assertThat(line).contains("io.quorate.x.Api", report));
+    }
+
+    @ParameterizedTest(name = "{1} in {0}")
+    @CsvSource(delimiter = '|', textBlock = """
+            docs/page.md           | Call `Api.m`.                                  | true
+            docs/page.md           | ~~~\\nApi.m\\n~~~                              | true
+            docs/page.md           | Call\\n\\n    Api.m                            | true
+            docs/page.md           | [`m`](Api.html)                                | true
+            docs/page.md           | [the source](../module/Linked.java)            | true
+            docs/page.md           | <!-- source: module/Linked.java#region -->     | true
+            examples/Example.kt    | import io.quorate.x.Api\\nm()                  | true
+            testkit/src/main/java/io/quorate/testkit/package-info.java | <td>{@link io.quorate.x} | true
+            docs/page.md           | Call Api.m, or `Apis.m`.                       | false
+            docs/internals/page.md | Call `Api.m`.                                  | false
+            CHANGELOG.md           | Call `Api.m`.                                  | false
+            examples/Example.java  | Api.m();                                       | false
+            module/Other.java      | import io.quorate.x.Api;\\nm();                | false
+            """)
+    void onlyCodeInPagesAndExamplesDocumentsAName(String file, String text, boolean documents) throws IOException {
+        Manual manual = manual(
+                Map.of(file, text.translateEscapes(), "module/Linked.java", "import static io.quorate.x.Api.m;"));
+        try (Build release = compile("public void m() {}", "");
+                Build present = compile("", "")) {
+            assertThat(ApiComparison.breaks(release, manual, present)).hasSize(documents ? 1 : 0);
+        }
+    }
+
     @Test
-    void anInternalTypeIsCoveredIfASignatureLeadsToIt() throws IOException {
-        String members = "public List<? extends io.quorate.internal.x.Hidden[]> m() { return null; }";
-        try (Build release = compile(members, HIDDEN);
-                Build present = compile(members, HIDDEN.replace("class", "final class"))) {
-            assertThat(new PublishedTypes(release).internal()).containsOnlyKeys("io.quorate.internal.x.Hidden");
-            assertThat(ApiComparison.breaks(release, present))
-                    .containsExactly("io.quorate.internal.x.Hidden: class now not extendable");
+    void anInternalTypeInASignatureIsExposedButNotDocumented() throws IOException {
+        try (Build build =
+                compile("public List<? extends io.quorate.internal.x.Hidden[]> m() { return null; }", HIDDEN)) {
+            PublishedTypes published = new PublishedTypes(build, manual());
+
+            assertThat(published.exposedInternals()).containsOnlyKeys("io.quorate.internal.x.Hidden");
+            assertThat(published.hides("io.quorate.internal.x.Hidden")).isTrue();
         }
     }
 
@@ -92,7 +145,7 @@ class ApiComparisonTest {
         try (Build build = compile("public static class T extends io.quorate.internal.x.Hidden {}", HIDDEN)) {
             Files.delete(build.classPath().get(0).resolve(Artifact.fileOf("io.quorate.internal.x.Hidden")));
 
-            assertThatThrownBy(() -> ApiComparison.breaks(build, build))
+            assertThatThrownBy(() -> ApiComparison.breaks(build, manual(), build))
                     .hasMessageContaining("io/quorate/internal/x/Hidden");
         }
     }
@@ -107,7 +160,7 @@ class ApiComparisonTest {
 
         try (Build release = new Build(List.of(before), List.of());
                 Build present = new Build(List.of(now), List.of())) {
-            assertThat(ApiComparison.breaks(release, present))
+            assertThat(ApiComparison.breaks(release, manual(), present))
                     .containsExactly(
                             "no longer true: library brings io.quorate:runtime at compile time",
                             "no longer true: library has the module name one",
@@ -116,10 +169,24 @@ class ApiComparisonTest {
     }
 
     private List<String> breaks(String before, String now) throws IOException {
-        try (Build release = compile(before, "");
-                Build present = compile(now, "")) {
-            return ApiComparison.breaks(release, present);
+        try (Build release = compile(before, HIDDEN);
+                Build present = compile(now, HIDDEN)) {
+            return ApiComparison.breaks(release, manual(), present);
         }
+    }
+
+    private Manual manual() throws IOException {
+        return manual(Map.of("README.md", "Use `Api`, `T`, `m`, `f` and `MAX`."));
+    }
+
+    private Manual manual(Map<String, String> files) throws IOException {
+        Path root = Files.createTempDirectory(directory, "manual");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Path path = root.resolve(file.getKey());
+            Files.createDirectories(path.getParent());
+            Files.writeString(path, file.getValue());
+        }
+        return new Manual(root);
     }
 
     /** Compiles a class {@code Api} with these members, and a second file. */

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The list of what programs rely on apart from Java signatures. It has one item on each line, and may only grow. */
+/** The list of what programs rely on apart from Java signatures. It has one item on each line. */
 final class ItemList {
     static final String FILE = "offered-to-programs.txt";
 
@@ -27,22 +27,19 @@ final class ItemList {
         String added = without(offered, items);
         if (!missing.isEmpty()) {
             fail("Programs rely on these items of " + FILE + ", but the build no longer offers them:\n" + missing
-                    + "\nRestore them. A new name or form is added beside the old one."
+                    + "\nRestore them. If users gain from the change, update the list and " + DeliberateBreaks.FILE
+                    + "."
                     + (added.isEmpty() ? "" : " These items are new:\n" + added));
         }
         if (!added.isEmpty()) {
-            fail("The build offers new items. Add these lines to " + FILE + "; the next release makes them permanent:\n"
+            fail("The build offers new items. Add these lines to " + FILE + "; the next release promises them:\n"
                     + added);
         }
     }
 
-    /** Fails if this list lacks an item that it had in a release. */
-    void requireKept(ItemList earlier, String release) {
-        String removed = without(earlier.items, items);
-        if (!removed.isEmpty()) {
-            fail(FILE + " may only grow. Restore these items of release " + release + ", in the list and in the code:\n"
-                    + removed);
-        }
+    /** Returns the items of an earlier list that this one lacks. */
+    List<String> removedSince(ItemList earlier) {
+        return earlier.items.stream().filter(item -> !items.contains(item)).toList();
     }
 
     private static String without(Collection<String> all, Set<String> others) {

@@ -11,11 +11,12 @@ import japicmp.model.JApiCompatibility;
 import japicmp.model.JApiCompatibilityChange;
 import japicmp.model.JApiCompatibilityChangeType;
 import japicmp.model.JApiField;
-import japicmp.model.JApiHasAccessModifier;
 import japicmp.model.JApiParameter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javassist.CtField;
 
-/** Asks japicmp for the changes of published types and their own members that break sources or binaries. */
+/** Asks japicmp for the changes of documented types and their own documented members that break sources or binaries. */
 final class Japicmp {
     /** {@link TypeShapes} judges supertypes, because japicmp treats one that programs cannot name like any other. */
     private static final Set<JApiCompatibilityChangeType> OF_SUPERTYPES = Set.of(
@@ -44,7 +45,8 @@ final class Japicmp {
 
     private Japicmp() {}
 
-    static List<String> breaks(Build release, Build present, List<Class<?>> types) throws IOException {
+    static List<String> breaks(Build release, Build present, PublishedTypes published) throws IOException {
+        List<Class<?>> types = published.all();
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
         // With a higher level, japicmp would not compare a type or a member that has fallen below it.
         options.setAccessModifier(AccessModifier.PRIVATE);
@@ -53,9 +55,7 @@ final class Japicmp {
         options.setNewClassPath(present.classPath().stream().map(Path::toString).toList());
         Japicmp report = new Japicmp();
         for (JApiClass type : new JarArchiveComparator(options).compare(jar(release, types), jar(present, types))) {
-            report.add(
-                    type,
-                    release.type(type.getFullyQualifiedName()).orElseThrow().isSealed());
+            report.add(type, release.type(type.getFullyQualifiedName()).orElseThrow(), published);
         }
         // Japicmp does not see the bridge method with which an interface implements a method that it narrows.
         types.stream()
@@ -90,19 +90,24 @@ final class Japicmp {
         return new JApiCmpArchive(bytes.toByteArray(), "0.0.0", "published.jar");
     }
 
-    private void add(JApiClass type, boolean sealed) {
+    private void add(JApiClass type, Class<?> before, PublishedTypes published) {
         String name = type.getFullyQualifiedName();
         add(name, type);
         if (type.getChangeStatus() == JApiChangeStatus.REMOVED) {
             return;
         }
+        Set<String> documented = PublishedTypes.declaredMembers(before).stream()
+                .filter(member -> published.documents(before, member))
+                .map(Japicmp::signature)
+                .collect(Collectors.toSet());
         Stream.<JApiBehavior>concat(type.getConstructors().stream(), type.getMethods().stream())
-                .filter(member -> !PublishedTypes.isForCli(name, member.getName()))
                 // A new method can break only those who implement the type, and no program implements a sealed one.
-                .filter(member -> member.getChangeStatus() == JApiChangeStatus.NEW ? !sealed : wasAccessible(member))
+                .filter(member -> member.getChangeStatus() == JApiChangeStatus.NEW
+                        ? !before.isSealed()
+                        : documented.contains(signature(member)))
                 .forEach(member -> add(name + "#" + signature(member), member));
         for (JApiField field : type.getFields()) {
-            if (wasAccessible(field)) {
+            if (documented.contains(field.getName())) {
                 add(name + "#" + field.getName(), field);
                 addConstant(name + "#" + field.getName(), field);
             }
@@ -128,17 +133,19 @@ final class Japicmp {
         }
     }
 
-    private static boolean wasAccessible(JApiHasAccessModifier member) {
-        return member.getAccessModifier()
-                .getOldModifier()
-                .filter(access -> access == AccessModifier.PUBLIC || access == AccessModifier.PROTECTED)
-                .isPresent();
+    private static String signature(JApiBehavior member) {
+        return signature(member.getName(), member.getParameters().stream().map(JApiParameter::getType));
     }
 
-    private static String signature(JApiBehavior member) {
-        String name = member.getName();
-        return member.getParameters().stream()
-                .map(JApiParameter::getType)
-                .collect(Collectors.joining(", ", name.substring(name.lastIndexOf('.') + 1) + "(", ")"));
+    private static String signature(Member member) {
+        return member instanceof Executable executable
+                ? signature(
+                        member.getName(),
+                        Stream.of(executable.getParameterTypes()).map(Class::getTypeName))
+                : member.getName();
+    }
+
+    private static String signature(String name, Stream<String> parameters) {
+        return parameters.collect(Collectors.joining(", ", name.substring(name.lastIndexOf('.') + 1) + "(", ")"));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.system.compatibility.programs;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.system.compatibility.Baseline;
@@ -13,10 +14,8 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The settings, commands, exit codes, JSON fields, metrics and routes of a release stay as they are. */
+/** The settings, commands, exit codes, JSON fields, metrics and routes of the baseline stay as they are. */
 class OfferedItemsTest {
     @Test
     @Tag("slow")
@@ -28,11 +27,12 @@ class OfferedItemsTest {
         list().requireOffered(offered);
     }
 
+    @Test
     @Tag(Baseline.TAG)
-    @ParameterizedTest
-    @MethodSource("io.quorate.system.compatibility.Baseline#selected")
-    void theListKeepsEveryItemOfARelease(Baseline release) throws IOException {
-        list().requireKept(new ItemList(release.committedLines(ItemList.FILE)), release.name());
+    void theListKeepsEveryItemOfTheBaseline() throws IOException {
+        ItemList released = new ItemList(Baseline.newest().committedLines(ItemList.FILE));
+
+        DeliberateBreaks.listed().requireExactly(DeliberateBreaks.ITEM, list().removedSince(released));
     }
 
     @Test
@@ -57,11 +57,11 @@ class OfferedItemsTest {
     }
 
     @Test
-    void aLineThatLeavesTheListFails() {
-        ItemList released = new ItemList(List.of("command old"));
+    void aLineThatLeavesTheListCountsAsRemoved() {
+        ItemList released = new ItemList(List.of("command old", "command kept"));
 
-        assertThatThrownBy(() -> new ItemList(List.of("# command old")).requireKept(released, "0123abcd"))
-                .hasMessageContainingAll("may only grow", "0123abcd", "command old");
+        assertThat(new ItemList(List.of("# command old", "command kept", "command new")).removedSince(released))
+                .containsExactly("command old");
     }
 
     private static ItemList list() throws IOException {

@@ -2,70 +2,61 @@ package io.quorate.system.compatibility.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
 import java.io.IOException;
+import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.io.TempDir;
 
-/** A program that was written against a release still compiles and links. */
+/** A program that uses only the documented names of the baseline still compiles and links. */
 class PublishedApiTest {
-    /** The internal types that programs can reach, with their nested types. They keep their names and packages. */
-    private static final Set<String> PUBLISHED_INTERNALS = Set.of(
-            "io.quorate.internal.admin.AdminClient",
-            "io.quorate.internal.admin.AdminRequest$Backup",
-            "io.quorate.internal.admin.BackupFile",
-            "io.quorate.internal.admin.NodeView",
-            "io.quorate.internal.admin.StateCheck",
-            "io.quorate.internal.catchup.TransferSettings",
-            "io.quorate.internal.change.ChangeRequest",
-            "io.quorate.internal.change.DryRun",
-            "io.quorate.internal.config.ReplicaBuilder",
-            "io.quorate.internal.data.ReplicaLimits",
-            "io.quorate.internal.session.SessionBounds",
-            "io.quorate.internal.state.SnapshotPolicy");
-
-    /** The newest release has passed this comparison with all earlier ones, so the gate needs to build only that one. */
+    @Test
     @Tag(Baseline.TAG)
-    @ParameterizedTest
-    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
-    void thePresentBuildKeepsTheApiOfARelease(Baseline baseline) throws IOException {
-        try (Build release = Build.of(baseline);
+    void thePresentBuildKeepsTheDocumentedNamesOfTheBaseline(@TempDir Path sources) throws IOException {
+        try (Build release = Build.of(Baseline.newest());
                 Build present = Build.present()) {
-            List<String> breaks = ApiComparison.breaks(release, present);
+            Manual manual = Manual.of(Baseline.newest(), sources);
 
-            assertThat(breaks)
-                    .withFailMessage("""
-                    These changes break programs that were written against release %s:
-                      %s
-                    Restore each of them, and add the new form beside the old one. The old one may be @Deprecated. \
-                    Give a new method of an interface or of an abstract class a default implementation.""", baseline, String.join("\n  ", breaks))
-                    .isEmpty();
+            DeliberateBreaks.listed()
+                    .requireExactly(DeliberateBreaks.JAVA, ApiComparison.breaks(release, manual, present));
         }
     }
 
     @Test
     @Tag("slow")
-    void noFurtherInternalTypeEntersAPublishedSignature() throws IOException {
+    void everyPublicTypeOfTheApiIsDocumented() throws IOException {
         try (Build present = Build.present()) {
-            Map<String, String> internal = new PublishedTypes(present).internal();
-            List<String> further = internal.keySet().stream()
-                    .filter(type -> !PUBLISHED_INTERNALS.contains(type))
-                    .filter(type -> !PUBLISHED_INTERNALS.contains(type.replaceAll("\\$.*", "")))
-                    .map(type -> type + " through " + internal.get(type))
+            List<Class<?>> api = present.artifacts().stream()
+                    .filter(artifact -> artifact.id().equals("quorate-api"))
+                    .flatMap(artifact -> artifact.classNames().stream())
+                    .<Class<?>>map(name -> present.type(name).orElseThrow())
+                    .filter(type -> type.getDeclaringClass() == null && Modifier.isPublic(type.getModifiers()))
                     .toList();
 
-            assertThat(further)
-                    .withFailMessage("""
-                    Programs can reach these internal types, so the next release would freeze them:
-                      %s
-                    Use a published type in the signature, or make the member package-private.""", String.join("\n  ", further))
-                    .isEmpty();
-            assertThat(internal).containsKeys(PUBLISHED_INTERNALS.toArray(String[]::new));
+            assertThat(api).isNotEmpty().isSubsetOf(documented(present).all());
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void noFurtherInternalTypeEntersTheSignaturesOfADocumentedType() throws IOException {
+        try (Build present = Build.present()) {
+            assertThat(documented(present).exposedInternals())
+                    .as("internal types in signatures; use a published type, or make the member package-private")
+                    .containsOnlyKeys(
+                            "io.quorate.internal.catchup.TransferSettings",
+                            "io.quorate.internal.config.ReplicaBuilder",
+                            "io.quorate.internal.data.ReplicaLimits",
+                            "io.quorate.internal.session.SessionBounds",
+                            "io.quorate.internal.state.SnapshotPolicy");
+        }
+    }
+
+    private static PublishedTypes documented(Build present) throws IOException {
+        return new PublishedTypes(present, new Manual(Repository.ROOT));
     }
 }

@@ -1,10 +1,10 @@
 package io.quorate.system.compatibility.programs;
 
-import io.quorate.system.compatibility.Baseline;
-import java.io.IOException;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.ArrayDeque;
@@ -21,40 +21,46 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The types that programs may use: the public ones outside {@code internal}, those that the documents offer, and all
- * that their signatures lead to.
+ * The documented types and members of a build, which the first promise covers.
+ *
+ * <ol>
+ *   <li>A public type outside {@code internal} is documented if the {@link Manual} shows it. So are {@code AdminClient}
+ *       and {@code ChangeRequest}.
+ *   <li>A documented type's public member or nested type is documented if the manual has its name as a word.
+ *       Constructors, interface methods, abstract and protected members, record components and enum constants always are.
+ *   <li>Outside {@code internal}, a member whose signature names an internal type never is, except {@code Quorate.with}.
+ *   <li>Public supertypes, permitted subtypes and the types in documented signatures are documented too.
+ * </ol>
  */
-public final class PublishedTypes {
-    /** The internal types that the documents offer to programs. */
-    private static final Set<String> DOCUMENTED =
+final class PublishedTypes {
+    private static final Set<String> DOCUMENTED_INTERNALS =
             Set.of("io.quorate.internal.admin.AdminClient", "io.quorate.internal.change.ChangeRequest");
 
-    /** Methods that are public only because {@code cli} calls them. They may change. */
-    private static final Set<String> FOR_CLI = Set.of("io.quorate.internal.config.ReplicaBuilder.directory");
+    /** The manual's programs call this method, although it returns an internal type. */
+    private static final String WITH = "io.quorate.Quorate.with";
+
+    /** This method is public only because {@code cli} calls it. The manual has its name as an ordinary word. */
+    private static final String FOR_CLI = "io.quorate.internal.config.ReplicaBuilder.directory";
 
     private static final Pattern TYPE_NAME = Pattern.compile("io\\.quorate(\\.[a-z]\\w*)*\\.[A-Z][\\w$]*");
 
     private final Build build;
+    private final Manual manual;
     private final SortedMap<String, Class<?>> types = new TreeMap<>();
-    private final SortedMap<String, String> internal = new TreeMap<>();
+    private final SortedMap<String, String> exposedInternals = new TreeMap<>();
     private final Deque<Class<?>> unexplored = new ArrayDeque<>();
 
-    PublishedTypes(Build build) {
+    PublishedTypes(Build build, Manual manual) {
         this.build = build;
+        this.manual = manual;
         for (Artifact artifact : build.artifacts()) {
             artifact.classNames().stream()
-                    .filter(name -> !name.contains("$") && (!isInternal(name) || DOCUMENTED.contains(name)))
-                    .forEach(name -> add(name, "the documents"));
+                    .filter(name -> !name.contains("$"))
+                    .filter(name -> isInternal(name) ? DOCUMENTED_INTERNALS.contains(name) : manual.showsType(name))
+                    .forEach(this::add);
         }
         while (!unexplored.isEmpty()) {
             explore(unexplored.remove());
-        }
-    }
-
-    /** Returns the binary names of the types that a release published. */
-    public static Set<String> namesIn(Baseline release) throws IOException {
-        try (Build build = Build.of(release)) {
-            return Set.copyOf(new PublishedTypes(build).types.keySet());
         }
     }
 
@@ -62,9 +68,9 @@ public final class PublishedTypes {
         return List.copyOf(types.values());
     }
 
-    /** Returns the names of the internal types, each with a place that offers it. */
-    Map<String, String> internal() {
-        return internal;
+    /** Returns the internal types that the members of documented types outside {@code internal} name, each with such a member. */
+    Map<String, String> exposedInternals() {
+        return exposedInternals;
     }
 
     /** Tells whether a type belongs to the artifacts although programs cannot rely on its name. */
@@ -72,12 +78,24 @@ public final class PublishedTypes {
         return !types.containsKey(name) && build.classFile(name).isPresent();
     }
 
-    public static boolean isForCli(String type, String member) {
-        return FOR_CLI.contains(type + "." + member);
+    /** Tells whether a member that a documented type declares or inherits is documented. */
+    boolean documents(Class<?> type, Member member) {
+        String name = type.getName() + "." + member.getName();
+        return isAccessible(member.getModifiers())
+                && !member.isSynthetic()
+                && !name.equals(FOR_CLI)
+                && (isAlwaysDocumented(member) || manual.showsMember(type, member.getName()))
+                && (internalsIn(type, member).isEmpty() || name.equals(WITH));
     }
 
     static boolean isAccessible(int modifiers) {
         return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+    }
+
+    static List<Member> declaredMembers(Class<?> type) {
+        return Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields())
+                .flatMap(Stream::of)
+                .toList();
     }
 
     /** Returns the declaration of a field, a method or a constructor, with its generic types. */
@@ -97,53 +115,80 @@ public final class PublishedTypes {
         return new LinkedHashSet<>(all);
     }
 
+    private static boolean isAlwaysDocumented(Member member) {
+        Class<?> owner = member.getDeclaringClass();
+        return member instanceof Constructor
+                || (member instanceof Method && owner.isInterface())
+                || Modifier.isAbstract(member.getModifiers())
+                || Modifier.isProtected(member.getModifiers())
+                || (member instanceof Field field && field.isEnumConstant())
+                || (owner.isRecord()
+                        && Stream.of(owner.getRecordComponents())
+                                .anyMatch(component -> component.getAccessor().equals(member)));
+    }
+
     private static boolean isInternal(String name) {
         return name.contains(".internal.");
     }
 
-    private void add(String name, String place) {
-        if (types.containsKey(name)) {
-            return;
+    private static List<String> internalsIn(Class<?> type, Member member) {
+        return isInternal(type.getName())
+                ? List.of()
+                : namesIn(signature(member)).filter(PublishedTypes::isInternal).toList();
+    }
+
+    /** Returns the declaration without the name of the declaring class, which may be a hidden supertype. */
+    private static String signature(Member member) {
+        return declaration(member).replace(member.getDeclaringClass().getName() + "." + member.getName(), "");
+    }
+
+    /** Reads the names from the text of a signature, which includes type arguments, bounds and exceptions. */
+    private static Stream<String> namesIn(String signature) {
+        return TYPE_NAME.matcher(signature).results().map(MatchResult::group);
+    }
+
+    private void add(String name) {
+        if (!types.containsKey(name)) {
+            build.type(name).filter(type -> isAccessible(type.getModifiers())).ifPresent(type -> {
+                types.put(name, type);
+                unexplored.add(type);
+            });
         }
-        build.type(name).filter(type -> isAccessible(type.getModifiers())).ifPresent(type -> {
-            types.put(name, type);
-            unexplored.add(type);
-            if (isInternal(name)) {
-                internal.put(name, place);
-            }
-        });
     }
 
     private void explore(Class<?> type) {
+        namesIn(type.toGenericString()).forEach(this::add);
+        Stream.concat(
+                        Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Stream::of),
+                        Stream.ofNullable(type.getDeclaringClass()))
+                .forEach(related -> add(related.getName()));
         for (Class<?> owner : hierarchy(type)) {
             // An internal type does not offer its supertypes: they would freeze the requests on the wire.
             if (!isInternal(type.getName())) {
                 Stream.concat(Stream.ofNullable(owner.getGenericSuperclass()), Stream.of(owner.getGenericInterfaces()))
                         .map(Type::getTypeName)
-                        .forEach(supertype -> addAll(supertype, "the supertypes of " + type.getName()));
+                        .flatMap(PublishedTypes::namesIn)
+                        .forEach(this::add);
             }
             if (owner == type || !isInternal(owner.getName())) {
-                Stream.of(owner.getDeclaredClasses()).forEach(nested -> add(nested.getName(), type.getName()));
-                exploreMembers(type, owner.getDeclaredMethods());
-                exploreMembers(type, owner.getDeclaredFields());
-            }
-        }
-        addAll(type.toGenericString(), "the type parameters of " + type.getName());
-        exploreMembers(type, type.getDeclaredConstructors());
-    }
-
-    private void exploreMembers(Class<?> type, Member[] members) {
-        for (Member member : members) {
-            if (isAccessible(member.getModifiers())
-                    && !member.isSynthetic()
-                    && !isForCli(type.getName(), member.getName())) {
-                addAll(declaration(member), declaration(member));
+                exploreMembers(type, owner);
             }
         }
     }
 
-    /** Reads the names from the text of a signature, which includes type arguments, bounds and exceptions. */
-    private void addAll(String signature, String place) {
-        TYPE_NAME.matcher(signature).results().map(MatchResult::group).forEach(name -> add(name, place));
+    private void exploreMembers(Class<?> type, Class<?> owner) {
+        for (Class<?> nested : owner.getDeclaredClasses()) {
+            if (Modifier.isProtected(nested.getModifiers()) || manual.showsMember(type, nested.getSimpleName())) {
+                add(nested.getName());
+            }
+        }
+        for (Member member : declaredMembers(owner)) {
+            if (isAccessible(member.getModifiers()) && (owner == type || !(member instanceof Constructor))) {
+                internalsIn(type, member).forEach(internal -> exposedInternals.put(internal, declaration(member)));
+                if (documents(type, member)) {
+                    namesIn(signature(member)).forEach(this::add);
+                }
+            }
+        }
     }
 }

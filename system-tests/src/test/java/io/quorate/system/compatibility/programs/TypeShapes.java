@@ -43,14 +43,18 @@ final class TypeShapes {
         if (!permitted(before).equals(permitted(now)) && !Modifier.isFinal(before.getModifiers())) {
             breaks.add("permitted subtypes changed from " + permitted(before) + " to " + permitted(now));
         }
-        Map<String, String> generics = generics(now);
-        generics(before).forEach((erased, generic) -> {
+        Predicate<Member> documented = member -> published.documents(before, member);
+        Map<String, String> generics = generics(now, member -> !member.isSynthetic());
+        generics(before, documented).forEach((erased, generic) -> {
             if (!generics.getOrDefault(erased, generic).equals(generic)) {
                 breaks.add("generics changed from " + generic + " to " + generics.get(erased));
             }
         });
-        Set<String> lost = members(before, owner -> published.hides(owner.getName()));
-        lost.removeAll(members(now, owner -> true));
+        Set<String> lost = members(
+                before,
+                documented.and(
+                        member -> published.hides(member.getDeclaringClass().getName())));
+        lost.removeAll(members(now, member -> true));
         lost.forEach(member -> breaks.add("inherited member removed or changed: " + member));
         if (isExtensible(before)) {
             Set<String> demanded = abstractMethods(now, owner -> owner != now);
@@ -82,13 +86,11 @@ final class TypeShapes {
     }
 
     /** Returns the generic declarations of a type and its members, by their erased ones. */
-    private static Map<String, String> generics(Class<?> type) {
+    private static Map<String, String> generics(Class<?> type, Predicate<Member> chosen) {
         Map<String, String> generics = new TreeMap<>();
         generics.put(type.getName(), type.toGenericString().replaceAll("^[^<]*", ""));
-        Stream.<Member[]>of(type.getDeclaredConstructors(), type.getDeclaredMethods(), type.getDeclaredFields())
-                .flatMap(Stream::of)
-                .filter(member -> PublishedTypes.isAccessible(member.getModifiers()) && !member.isSynthetic())
-                .filter(member -> !PublishedTypes.isForCli(type.getName(), member.getName()))
+        PublishedTypes.declaredMembers(type).stream()
+                .filter(chosen)
                 .forEach(member -> generics.put(types(member.toString()), types(PublishedTypes.declaration(member))));
         return generics;
     }
@@ -113,10 +115,10 @@ final class TypeShapes {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private static Set<String> members(Class<?> type, Predicate<Class<?>> owners) {
+    private static Set<String> members(Class<?> type, Predicate<Member> chosen) {
         Set<String> members = new TreeSet<>();
         for (Method method : methods(type)) {
-            if (PublishedTypes.isAccessible(method.getModifiers()) && owners.test(method.getDeclaringClass())) {
+            if (chosen.test(method)) {
                 members.add(Modifier.toString(method.getModifiers() & RELIED_ON) + " "
                         + method.getGenericReturnType().getTypeName() + " " + method.getName()
                         + names(method.getGenericParameterTypes()) + " throws "
@@ -125,7 +127,7 @@ final class TypeShapes {
         }
         for (Class<?> owner : PublishedTypes.hierarchy(type)) {
             for (Field field : owner.getDeclaredFields()) {
-                if (PublishedTypes.isAccessible(field.getModifiers()) && owners.test(owner)) {
+                if (chosen.test(field)) {
                     members.add(Modifier.toString(field.getModifiers() & RELIED_ON) + " "
                             + field.getGenericType().getTypeName() + " " + field.getName());
                 }
