@@ -97,8 +97,7 @@ final class Load implements AutoCloseable {
     }
 
     /** Also proposes commands that always throw, through every node. */
-    void startWithFailures() {
-        start();
+    void addFailures() {
         for (Node node : cluster.nodes()) {
             Semaphore slot = new Semaphore(1);
             ofThrowing.put(node, new ConcurrentLinkedQueue<>());

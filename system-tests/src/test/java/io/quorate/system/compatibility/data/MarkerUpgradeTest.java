@@ -65,7 +65,8 @@ class MarkerUpgradeTest {
         Cluster cluster = marked.cluster();
         FailedEntries.begin(cluster, old);
         try (Load load = new Load(cluster)) {
-            load.startWithFailures();
+            load.start();
+            load.addFailures();
             serveUnder(cluster, 1, load);
             restart(cluster.node(1), marked.present());
             serveUnder(cluster, 2, load);

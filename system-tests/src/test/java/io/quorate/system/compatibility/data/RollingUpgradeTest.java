@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,17 +15,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Three processes of a release serve under load, and the present build replaces them one by one. Each process runs one
- * node of a cluster for each protocol, because starting a JVM takes most of the time.
+ * Three processes of the baseline serve under load. The present build replaces them one by one, and is then rolled back.
+ * After each step, {@code admin check} must agree. Each process runs one node of a cluster for each protocol, because
+ * starting a JVM takes most of the time.
  */
 @Tag(Baseline.TAG)
 @Order(1)
@@ -43,14 +47,24 @@ class RollingUpgradeTest {
         processes.forEach(HostProcess::kill);
     }
 
-    @ParameterizedTest(name = "from {0}")
-    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
-    void aClusterUnderLoadIsUpgradedNodeByNodeAndLosesNoWrite(Baseline baseline) throws IOException {
-        Build release = Build.of(baseline);
+    static Stream<Arguments> applicationsAndTransports() {
+        return Stream.of(
+                        Arguments.of(Application.LEDGER, "tcp"),
+                        Arguments.of(Application.FAILING_MEMORY, "grpc"),
+                        Arguments.of(Application.FAILING_SQLITE, "tcp"),
+                        Arguments.of(Application.FAILING_ROCKSDB, "tcp"))
+                .limit(Level.isDeep() ? 4 : 2);
+    }
+
+    @ParameterizedTest(name = "{0} over {1}")
+    @MethodSource("applicationsAndTransports")
+    void aClusterUnderLoadIsUpgradedNodeByNodeAndLosesNoWrite(Application application, String transport)
+            throws IOException {
+        Build release = Build.of(Baseline.newest());
         List<HostProcess> old = launch(release);
         List<HostProcess> upgraded = launch(release.upgraded());
         warmUp(upgraded);
-        startClusters(old);
+        startClusters(old, application, transport);
 
         // n1 is closed, and continues from a snapshot of the release.
         stopAndLeaveBehind(1);
@@ -58,7 +72,6 @@ class RollingUpgradeTest {
         start(1, upgraded.get(0));
         serveUnder(1);
         serveUnder(2);
-        compareStates(upgraded.get(0), 2);
 
         // n2 is killed while it leads, and continues from its own log.
         old.get(1).kill();
@@ -69,16 +82,14 @@ class RollingUpgradeTest {
         stopAndLeaveBehind(3);
         start(3, old.get(2));
         serveUnder(3);
-        compareStates(old.get(2), 1);
 
         clusters.keySet().forEach(cluster -> cluster.node(3).stop());
         old.get(2).kill();
         start(3, upgraded.get(2));
         serveUnder(3);
-        if (baseline.equals(Baseline.newest())) {
-            assertNoMessageWasSkipped(release);
-            rollBack(release, upgraded);
-        }
+        assertNoMessageWasSkipped(release);
+        rollBack(release, upgraded);
+        assertNoMessageWasSkipped(release.upgraded());
         clusters.forEach(RollingUpgradeTest::assertEachWriteIsAppliedOnce);
     }
 
@@ -94,9 +105,9 @@ class RollingUpgradeTest {
         assertNoMessageWasSkipped(release);
     }
 
-    private void assertNoMessageWasSkipped(Build release) {
+    private void assertNoMessageWasSkipped(Build build) {
         NUMBERS.forEach(number ->
-                assertThat(log(release, number)).content(UTF_8).isNotEmpty().doesNotContain("skipped messages"));
+                assertThat(log(build, number)).content(UTF_8).isNotEmpty().doesNotContain("skipped messages"));
     }
 
     private Path log(Build build, int number) {
@@ -123,9 +134,10 @@ class RollingUpgradeTest {
         });
     }
 
-    private void startClusters(List<HostProcess> hosts) throws IOException {
+    private void startClusters(List<HostProcess> hosts, Application application, String transport) throws IOException {
         for (String protocol : Cluster.PROTOCOLS) {
-            Cluster cluster = Cluster.create(directory, protocol, protocol);
+            Cluster cluster = Cluster.create(
+                    directory, protocol, protocol, application, "quorate.transport = " + transport + "\n");
             clusters.put(cluster, new Load(cluster));
         }
         Parallel.forEach(NUMBERS, number -> start(number, hosts.get(number - 1)));
@@ -133,6 +145,9 @@ class RollingUpgradeTest {
             cluster.awaitService();
             cluster.node(1).ask("tick", "timer", 100, false);
             load.startWithReads();
+            if (application.failsAlone()) {
+                load.addFailures();
+            }
         });
         clusters.forEach((cluster, load) -> load.awaitWrites(cluster.nodes()));
     }
@@ -155,7 +170,7 @@ class RollingUpgradeTest {
         });
     }
 
-    /** Lets a node lead, and waits until all nodes have acknowledged writes under this leader. */
+    /** Lets a node lead until all nodes have answered. Its build then compares the states through the next node. */
     private void serveUnder(int number) {
         clusters.forEach((cluster, load) -> {
             Node leader = cluster.node(number);
@@ -167,13 +182,11 @@ class RollingUpgradeTest {
                     return false;
                 }
                 load.awaitWrites(cluster.nodes());
+                load.awaitFailures();
                 return leader.leads();
             });
+            cluster.assertStatesAreEqual(leader.host(), number % 3 + 1);
         });
-    }
-
-    private void compareStates(HostProcess operator, int number) {
-        clusters.keySet().forEach(cluster -> cluster.assertStatesAreEqual(operator, number));
     }
 
     private static void assertEachWriteIsAppliedOnce(Cluster cluster, Load load) {
@@ -193,6 +206,11 @@ class RollingUpgradeTest {
                 .isEqualTo(LongStream.rangeClosed(1, ticks.size()).boxed().toList());
         for (Node node : cluster.nodes()) {
             assertThat(node.lines()).as("the ledger of %s", node).startsWith(lines.toArray(Line[]::new));
+            if (cluster.application().failsAlone()) {
+                assertThat(node.ask("notes"))
+                        .as("the effects of failed commands")
+                        .doesNotContain(".always");
+            }
         }
     }
 }
