@@ -11,8 +11,6 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.opentest4j.TestAbortedException;
 
 class BaselineTest {
@@ -24,9 +22,9 @@ class BaselineTest {
     Path root;
 
     @Tag(Baseline.TAG)
-    @ParameterizedTest
-    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
-    void aReleaseHasItsOwnJarsAndTheirLibraries(Baseline release) {
+    @Test
+    void aReleaseHasItsOwnJarsAndTheirLibraries() {
+        Baseline release = Baseline.newest();
         assertThat(release.classPath())
                 .allMatch(Files::isRegularFile)
                 .contains(release.jar("quorate-api"), release.jar("quorate-cli"), release.jar("quorate-coordination"))
@@ -67,11 +65,8 @@ class BaselineTest {
 
     @Test
     void aReleaseIsKnownByItsNameAndByItsCommit() {
-        assertThat(Baseline.named("0.1.0").commit()).isEqualTo("8957476f");
-        assertThat(Baseline.of("23984f7f")).isSameAs(Baseline.named("0.2.0")).hasToString("0.2.0");
+        assertThat(Baseline.of("171e88ac")).isSameAs(Baseline.newest()).hasToString("0.9.0");
         assertThat(Baseline.of(COMMIT)).hasToString(COMMIT);
-        assertThat(Baseline.since("0.2.0")).startsWith(Baseline.named("0.2.0"));
-        assertThatThrownBy(() -> Baseline.named("0.0.1")).hasMessageContaining("The releases are [0.1.0, 0.2.0");
     }
 
     @Test

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /** The git history of a repository. An archive of the sources or a shallow clone lacks it. */
@@ -50,22 +49,16 @@ final class History {
         Tool.run(root, List.of("git", "archive", "--format=zip", "-0", "--output=" + zip, commit));
     }
 
-    /** Returns the lines of a file in a commit, or in the first later commit that has it. The file may have moved. */
-    List<String> firstLines(String commit, String fileName) throws IOException {
-        String anywhere = ":(glob)**/" + fileName;
-        String added = Tool.run(root, List.of("git", "rev-list", "--reverse", commit + "..HEAD", "--", anywhere));
-        for (String candidate : Stream.concat(Stream.of(commit), added.lines()).toList()) {
-            Optional<String> path = Tool.run(root, List.of("git", "ls-tree", "-r", "--name-only", candidate))
-                    .lines()
-                    .filter(file -> file.endsWith("/" + fileName))
-                    .findFirst();
-            if (path.isPresent()) {
-                return Tool.run(root, List.of("git", "cat-file", "blob", candidate + ":" + path.get()))
-                        .lines()
-                        .toList();
-            }
-        }
-        throw new IOException("No commit from " + commit + " on has a file " + fileName);
+    /** Returns the lines of a file in a commit. The file may have moved since. */
+    List<String> lines(String commit, String fileName) throws IOException {
+        String path = Tool.run(root, List.of("git", "ls-tree", "-r", "--name-only", commit))
+                .lines()
+                .filter(file -> file.endsWith("/" + fileName))
+                .findFirst()
+                .orElseThrow(() -> new IOException("Commit " + commit + " has no file " + fileName));
+        return Tool.run(root, List.of("git", "cat-file", "blob", commit + ":" + path))
+                .lines()
+                .toList();
     }
 
     private Optional<String> obstacle(String commit) {

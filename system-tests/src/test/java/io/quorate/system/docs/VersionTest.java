@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.Pom;
 import io.quorate.system.Repository;
-import io.quorate.system.compatibility.Baseline;
+import io.quorate.system.compatibility.data.StoredSamples;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,9 +70,9 @@ class VersionTest {
     }
 
     @Test
-    void eachReleaseHasItsSections() {
+    void eachReleaseHasItsSections() throws IOException {
         List<String> releases = Stream.concat(
-                        Baseline.all().stream().map(Baseline::name), Stream.of(VERSION.replaceAll("-.*", "")))
+                        StoredSamples.releases().stream(), Stream.of(VERSION.replaceAll("-.*", "")))
                 .distinct()
                 .toList();
         List<String> changelog =

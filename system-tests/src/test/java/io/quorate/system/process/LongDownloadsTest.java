@@ -30,8 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.Jedis;
 
 /**
@@ -70,14 +68,10 @@ class LongDownloadsTest {
         replaceThreeVoters();
     }
 
-    static List<Baseline> releases() {
-        return Baseline.selectedSince("0.7.0");
-    }
-
     @Tag(Baseline.TAG)
-    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-    @MethodSource("releases")
-    void anOperatorReplacesThreeVotersOfAnOlderRelease(Baseline release) throws IOException, InterruptedException {
+    @Test
+    void anOperatorReplacesThreeVotersOfTheBaseline() throws IOException, InterruptedException {
+        Baseline release = Baseline.newest();
         olderNodes = Map.of("n2", release, "n3", release, "n4", release);
         replaceThreeVoters();
     }

@@ -19,12 +19,6 @@ public final class Level {
         return choose(List.of(usual), List.of(usual), List.of("omnipaxos", "raft"));
     }
 
-    /** Returns the releases for a slow check: all at the deep level, and otherwise the last one. */
-    public static <T> List<T> newestOrAll(List<T> releases) {
-        List<T> newest = releases.subList(releases.size() - 1, releases.size());
-        return choose(newest, newest, releases);
-    }
-
     public static boolean isDeep() {
         return choose(false, false, true);
     }

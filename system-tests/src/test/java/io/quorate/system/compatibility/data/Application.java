@@ -1,15 +1,13 @@
 package io.quorate.system.compatibility.data;
 
-import io.quorate.system.compatibility.Baseline;
 import io.quorate.testkit.FreePorts;
 import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 
-/** The applications of the package {@code program}. Each has the ledger and coordination. */
+/** The applications of the package {@code program}. Each has the ledger and coordination. {@link StoredSamples} keeps their names. */
 enum Application {
-    /** Uses only what release 0.1.0 had. */
     LEDGER("Ledger", "", false),
     EVERYDAY("second.Everyday", "everydayValues", false),
     SQLITE("second.Tables", "database", true),
@@ -42,15 +40,9 @@ enum Application {
         this.isStored = isStored;
     }
 
-    /** Returns the applications that cover what a release can store. */
-    static List<Application> of(Baseline release) {
-        if (Baseline.since("0.4.0").contains(release)) {
-            return List.copyOf(EnumSet.range(EVERYDAY, REFUSALS));
-        }
-        if (Baseline.since("0.3.0").contains(release)) {
-            return List.of(EVERYDAY, SQLITE, ROCKSDB, FAILING_MEMORY, FAILING_SQLITE, FAILING_ROCKSDB, AUTOPILOT);
-        }
-        return Baseline.since("0.2.0").contains(release) ? List.of(EVERYDAY, SQLITE, ROCKSDB) : List.of(LEDGER);
+    /** Returns the applications of the tests beside the baseline. {@link StoredSamplesWriter} adds more. */
+    static List<Application> usual() {
+        return List.copyOf(EnumSet.range(EVERYDAY, REFUSALS));
     }
 
     /** Returns the name of its class below the package {@code program}. */

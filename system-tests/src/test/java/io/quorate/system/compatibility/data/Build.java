@@ -34,10 +34,6 @@ record Build(String name, Path program, List<Path> libraries) {
     private static final Path MODULE = Repository.ROOT.resolve("system-tests");
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
 
-    /** The packages of the program, each with the oldest release that has the API which it uses. */
-    private static final Map<String, String> OLDEST_RELEASES =
-            Map.of("program", "0.1.0", "second", "0.2.0", "third", "0.3.0");
-
     static Build of(Baseline release) {
         return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
     }
@@ -61,10 +57,6 @@ record Build(String name, Path program, List<Path> libraries) {
                 .map(Path::of)
                 .toList();
         return new Build(PRESENT, program, present);
-    }
-
-    boolean isAtLeast(String release) {
-        return name.equals(PRESENT) || Baseline.since(release).contains(Baseline.named(name));
     }
 
     /** Returns the command that starts {@link Host}. A killed process leaves native libraries in its temporary directory. */
@@ -94,10 +86,7 @@ record Build(String name, Path program, List<Path> libraries) {
                     classes.resolve("logback-test.xml"),
                     StandardCopyOption.REPLACE_EXISTING);
             List<String> arguments = new ArrayList<>(List.of("-proc:none", "-cp", classPath, "-d", classes.toString()));
-            files.filter(Files::isRegularFile)
-                    .filter(file -> hasApiFor(release, file))
-                    .map(Path::toString)
-                    .forEach(arguments::add);
+            files.filter(Files::isRegularFile).map(Path::toString).forEach(arguments::add);
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
             int exitCode =
                     ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new));
@@ -110,11 +99,6 @@ record Build(String name, Path program, List<Path> libraries) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private static boolean hasApiFor(Baseline release, Path source) {
-        String oldest = OLDEST_RELEASES.get(source.getParent().getFileName().toString());
-        return Baseline.since(oldest).contains(release);
     }
 
     private static String joined(List<Path> classPath) {

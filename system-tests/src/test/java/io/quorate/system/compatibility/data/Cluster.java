@@ -126,16 +126,6 @@ record Cluster(String name, String protocol, Application application, List<Node>
         assertThat(verdict).as("admin check of %s", name).contains("all states are equal");
     }
 
-    /** True if all nodes run 0.4.0 or later, so that an application with {@code failingAlone} gets the marker. */
-    boolean knowsMarker() {
-        return nodes.stream().allMatch(node -> node.host().build().isAtLeast("0.4.0"));
-    }
-
-    /** Returns the format of the heads that the nodes must write after an entry has failed. */
-    long headAfterFailure() {
-        return knowsMarker() ? StoredHead.WITH_MARKER : StoredHead.WITH_FAILURES;
-    }
-
     /** Asserts that each node has the addresses of the members in its log, with the number of the group. */
     void assertGroupIsStored() throws IOException {
         List<String> addresses = nodes.stream().map(Node::address).toList();

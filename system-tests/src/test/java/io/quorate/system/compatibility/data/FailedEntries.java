@@ -25,7 +25,7 @@ record FailedEntries(String label, int version, long count, List<Line> notes, lo
         cluster.start(process);
         assertMigratesTo(cluster, 2);
         // A database may have cut its log already. Its position then has the marker.
-        if (cluster.knowsMarker() && !cluster.application().isStored()) {
+        if (!cluster.application().isStored()) {
             cluster.node(1).await("has the marker in its log").until(() -> StoredLog.hasMarker(cluster.node(1)));
         }
         cluster.node(1).ask("append", LARGE_LINE);
@@ -40,9 +40,6 @@ record FailedEntries(String label, int version, long count, List<Line> notes, lo
         awaitFailures(cluster, before + 1);
 
         node.lead();
-        if (!cluster.knowsMarker()) {
-            throwOnOneReplica(cluster, node, label);
-        }
 
         fail(node, "note", label + ".always");
         fail(node, "note", label + ".corrected");
@@ -57,14 +54,6 @@ record FailedEntries(String label, int version, long count, List<Line> notes, lo
         FailedEntries written = new FailedEntries(label, version, before + 6, notes(node), session, failure);
         written.assertAreLastIn(cluster);
         return written;
-    }
-
-    /** Before the marker, only this gives the verdict "applied". The replica that has thrown cannot go on without it. */
-    private static void throwOnOneReplica(Cluster cluster, Node node, String label) {
-        cluster.node(1).ask("throw-once");
-        assertThat(node.ask("note", label + ".once")).startsWith(label + ".once,");
-        cluster.nodes().forEach(each -> awaitNote(each, label + ".once.echo"));
-        assertThat(cluster.node(1).ask("has-thrown-once")).isEqualTo("true");
     }
 
     private static String fail(Node node, String operation, Object... args) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.SoftAssertions.assertSoftly;
 
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
-import io.quorate.system.compatibility.OnlyRelease;
 import io.quorate.system.compatibility.data.strain.NodeProgram;
 import io.quorate.testkit.internal.platform.Linux;
 import java.io.ByteArrayOutputStream;
@@ -59,6 +58,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Isolated("its busy cores would starve the clusters of other tests")
 class FalseAlarmsTest {
     private static final String RELEASE = "0.5.0";
+    private static final String RELEASE_COMMIT = "924d4a83";
     private static final int SECONDS = Integer.getInteger("alarms.seconds", 25);
     private static final Duration MEMORY = Duration.ofMinutes(10);
     private static final int MOST_KNOCKS = 2;
@@ -81,13 +81,12 @@ class FalseAlarmsTest {
     /** The timeout leaves room for long runs. Each wait has a shorter limit of its own. */
     @ParameterizedTest(name = "{0}, {1}")
     @MethodSource("days")
-    @OnlyRelease(RELEASE)
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void busyNodesKeepTheirLeadersAndClients(HardDay day, String protocol) throws IOException {
         Linux.assume("signals");
         List<String> builds = chosen("builds", RELEASE + ",present");
         assertThat(builds).isSubsetOf(RELEASE, "present");
-        Build release = compile(Baseline.named(RELEASE));
+        Build release = compile(Baseline.of(RELEASE_COMMIT));
         Optional<DayResult> control =
                 builds.contains(RELEASE) ? Optional.of(run(release, day, protocol)) : Optional.empty();
         if (builds.contains("present")) {
@@ -161,8 +160,8 @@ class FalseAlarmsTest {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, errors, errors, arguments.toArray(String[]::new)))
                 .withFailMessage(
                         "%s must use only the API of release %s:%n%s",
-                        sources, release, errors.toString(StandardCharsets.UTF_8))
+                        sources, RELEASE, errors.toString(StandardCharsets.UTF_8))
                 .isZero();
-        return new Build(release.name(), classes, release.classPath());
+        return new Build(RELEASE, classes, release.classPath());
     }
 }

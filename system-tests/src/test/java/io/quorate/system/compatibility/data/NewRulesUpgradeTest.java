@@ -4,18 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorate.system.compatibility.Baseline;
-import io.quorate.system.compatibility.OnlyRelease;
 import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -25,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag(Baseline.TAG)
 @Tag("search")
 class NewRulesUpgradeTest {
+    private static final String MIGRATED = "second.next.MigratedTables";
     private static final String FAILED = "has failed, and has no effect";
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -36,29 +34,9 @@ class NewRulesUpgradeTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("protocols")
-    @OnlyRelease("0.1.0")
-    void aStateInMemoryOfTheFirstReleaseGetsBothRules(String protocol) throws IOException {
-        Cluster cluster = Cluster.create(directory, protocol, protocol);
-        upgrade(Baseline.named("0.1.0"), cluster, "second.next.MigratedLedger", node -> {
-            assertThatThrownBy(() -> node.ask("append-and-throw", "undone")).hasMessageContaining(FAILED);
-            assertThat(node.lines())
-                    .extracting(Line::name)
-                    .containsOnlyOnce("migrated")
-                    .doesNotContain("undone");
-        });
-    }
-
-    static Stream<Arguments> releasesWithDatabases() {
-        return Baseline.selectedSince("0.2.0").stream()
-                .flatMap(release -> protocols().stream().map(protocol -> Arguments.of(release, protocol)));
-    }
-
-    @ParameterizedTest(name = "{0} under {1}", allowZeroInvocations = true)
-    @MethodSource("releasesWithDatabases")
-    void aDatabaseGetsBothRulesAndAReleasedClientGoesOnAfterAFailure(Baseline baseline, String protocol)
-            throws IOException {
+    void aDatabaseGetsBothRulesAndAReleasedClientGoesOnAfterAFailure(String protocol) throws IOException {
         Cluster cluster = Cluster.create(directory, protocol, protocol, Application.SQLITE, "");
-        upgrade(baseline, cluster, "second.next.MigratedTables", client -> {
+        upgrade(cluster, client -> {
             // The statement changes a row, and then its result cannot be read as one text.
             assertThatThrownBy(() -> client.ask("select", "insert into migrated values('undone') returning 1, 2"))
                     .hasMessageContaining(FAILED);
@@ -68,10 +46,9 @@ class NewRulesUpgradeTest {
         });
     }
 
-    /** Upgrades under load. {@code inNewVersion} gets a client that still runs the release, or a node if it has no clients. */
-    private void upgrade(Baseline baseline, Cluster cluster, String program, Consumer<Caller> inNewVersion)
-            throws IOException {
-        Build release = Build.of(baseline);
+    /** Upgrades under load. {@code inNewVersion} gets a client that still runs the release. */
+    private void upgrade(Cluster cluster, Consumer<Caller> inNewVersion) throws IOException {
+        Build release = Build.of(Baseline.newest());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"));
                 Load load = new Load(cluster)) {
@@ -84,17 +61,17 @@ class NewRulesUpgradeTest {
             cluster.node(1).ask("snapshot");
             load.start();
 
-            restart(cluster.node(1), present, program);
+            restart(cluster.node(1), present, MIGRATED);
             serveInOldVersion(cluster, load, 1);
             // A node of the release also meets the new types at its start.
             restart(cluster.node(3), old, cluster.application().program());
-            restart(cluster.node(2), present, program);
+            restart(cluster.node(2), present, MIGRATED);
             serveInOldVersion(cluster, load, 3);
-            restart(cluster.node(3), present, program);
+            restart(cluster.node(3), present, MIGRATED);
             cluster.nodes().forEach(node -> node.await("has version 4", status -> status.version() == 4));
 
             inNewVersion.accept(caller);
-            restart(cluster.node(2), present, program);
+            restart(cluster.node(2), present, MIGRATED);
             load.awaitWrites(cluster.nodes());
             List<Line> acknowledged = load.acknowledged();
             assertThat(caller.lines())

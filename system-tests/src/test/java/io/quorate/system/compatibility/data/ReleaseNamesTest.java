@@ -13,10 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Asks the nodes of a mixed cluster for their status, with the commands of both releases. */
 @Tag(Baseline.TAG)
@@ -26,9 +25,9 @@ class ReleaseNamesTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    @ParameterizedTest(name = "with {0}")
-    @MethodSource("io.quorate.system.compatibility.Baseline#atThisLevel")
-    void theStatusNamesEachReleaseThroughAnUpgradeAndARollback(Baseline baseline) throws Exception {
+    @Test
+    void theStatusNamesEachReleaseThroughAnUpgradeAndARollback() throws Exception {
+        Baseline baseline = Baseline.newest();
         Build release = Build.of(baseline);
         Path oldLog = directory.resolve("old.log");
         Path presentLog = directory.resolve("present.log");
@@ -54,10 +53,7 @@ class ReleaseNamesTest {
             awaitStatus(n1, line(3, baseline.name()));
             assertThat(n3.ask("append", "afterwards")).startsWith("afterwards,");
 
-            // Release 0.1.0 skips the types, as it does in a cluster with 0.2.0.
-            if (Baseline.since("0.2.0").contains(baseline)) {
-                cluster.nodes().forEach(node -> assertThat(status(node)).doesNotContain("skipped"));
-            }
+            cluster.nodes().forEach(node -> assertThat(status(node)).doesNotContain("skipped"));
         }
         assertThat(Files.readString(oldLog)).doesNotContain("frame of format");
         assertThat(Files.readAllLines(presentLog).get(0))

@@ -7,10 +7,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Clients and nodes of different releases work together, whichever are upgraded first. */
 @Tag(Baseline.TAG)
@@ -20,17 +19,9 @@ class ReleasedClientTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    /** {@link OlderNodeTest} covers the release that has no clients. */
-    static List<Baseline> releasesWithClients() {
-        return Baseline.atThisLevel().stream()
-                .filter(Baseline.since("0.2.0")::contains)
-                .toList();
-    }
-
-    @ParameterizedTest(name = "{0}", allowZeroInvocations = true)
-    @MethodSource("releasesWithClients")
-    void aClientUsesNodesOfTheOtherBuildAndFollowsThemToItsOwn(Baseline baseline) throws IOException {
-        Build release = Build.of(baseline);
+    @Test
+    void aClientUsesNodesOfTheOtherBuildAndFollowsThemToItsOwn() throws IOException {
+        Build release = Build.of(Baseline.newest());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
             old.assertRuns(release);

@@ -26,19 +26,16 @@ class ReleasedSourcesTest {
     private Path directory;
 
     static Stream<Arguments> sources() {
-        return Baseline.atThisLevel().stream()
-                .filter(Baseline.since("0.4.0")::contains)
-                .flatMap(release -> Stream.of(
-                        Arguments.of(release, Application.EVERYDAY, "omnipaxos"),
-                        Arguments.of(release, Application.SQLITE, "raft"),
-                        Arguments.of(release, Application.ROCKSDB, "omnipaxos")));
+        return Stream.of(
+                Arguments.of(Application.EVERYDAY, "omnipaxos"),
+                Arguments.of(Application.SQLITE, "raft"),
+                Arguments.of(Application.ROCKSDB, "omnipaxos"));
     }
 
-    @ParameterizedTest(name = "{0} with {1} under {2}", allowZeroInvocations = true)
+    @ParameterizedTest(name = "{0} under {1}")
     @MethodSource("sources")
-    void aCopyHasTheStateBeforeACommand(Baseline baseline, Application application, String protocol)
-            throws IOException {
-        Build release = Build.of(baseline);
+    void aCopyHasTheStateBeforeACommand(Application application, String protocol) throws IOException {
+        Build release = Build.of(Baseline.newest());
         Cluster original = Cluster.create(directory, "original", protocol, application, MARGINS);
         Node source = original.node(1);
         String log = source.file().toString();

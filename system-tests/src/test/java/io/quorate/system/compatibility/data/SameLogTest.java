@@ -8,22 +8,20 @@ import io.quorate.system.sim.Level;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * An entry of the log has the same effect in every release. n1 and n2 run a release throughout. n3 moves to the present
- * build, replays their log, writes entries of its own, and returns to the release.
+ * An entry of the log has the same effect in the baseline and the present build. n1 and n2 run the baseline throughout. n3 moves to the present
+ * build, replays their log, writes entries of its own, and returns to the baseline.
  *
  * <p>The traces compare which commands were applied, and the result of each one. {@code admin check} compares the bytes
- * of the states, which include sessions and waiting timers. Release 0.1.0 keeps no results, so its traces have none.
+ * of the states, which include sessions and waiting timers.
  */
 @Tag(Baseline.TAG)
 @ResourceLock(Cluster.MANY)
@@ -32,20 +30,19 @@ class SameLogTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    static Stream<Arguments> releasesAndProtocols() {
-        return Baseline.atThisLevel().stream()
-                .flatMap(release -> Level.protocols("raft").stream().map(protocol -> Arguments.of(release, protocol)));
+    static List<String> protocols() {
+        return Level.protocols("raft");
     }
 
-    @ParameterizedTest(name = "{0} under {1}")
-    @MethodSource("releasesAndProtocols")
-    void aLogGivesTheSameResultsAndTheSameStateInBothBuilds(Baseline baseline, String protocol) throws IOException {
-        Build release = Build.of(baseline);
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("protocols")
+    void aLogGivesTheSameResultsAndTheSameStateInBothBuilds(String protocol) throws IOException {
+        Build release = Build.of(Baseline.newest());
         try (HostProcess old = new HostProcess(release, directory.resolve("release.log"));
                 HostProcess present = new HostProcess(release.upgraded(), directory.resolve("present.log"))) {
             old.assertRuns(release);
             present.assertRuns(release.upgraded());
-            Parallel.forEach(applications(baseline), application -> {
+            Parallel.forEach(applications(), application -> {
                 if (application == Application.AUTOPILOT) {
                     compareMembers(JoinedCluster.form(directory, protocol, WholeLog.SETTINGS, old), old, present);
                     return;
@@ -67,9 +64,9 @@ class SameLogTest {
         }
     }
 
-    /** Below the deep level, the failures in RocksDB are left to {@link ReleasedDataTest}. */
-    private static List<Application> applications(Baseline baseline) {
-        return Application.of(baseline).stream()
+    /** Below the deep level, the failures in RocksDB are left to {@link StoredSamplesTest}. */
+    private static List<Application> applications() {
+        return Application.usual().stream()
                 .filter(application -> Level.isDeep() || application != Application.FAILING_ROCKSDB)
                 .toList();
     }
@@ -101,7 +98,7 @@ class SameLogTest {
         ofPresent.assertAreLastIn(cluster);
         ofPresent.assertSessionContinues(third);
         if (!cluster.application().isStored()) {
-            assertThat(StoredHead.ofSnapshot(third).format()).isEqualTo(cluster.headAfterFailure());
+            assertThat(StoredHead.ofSnapshot(third).format()).isEqualTo(StoredHead.WITH_MARKER);
         }
     }
 

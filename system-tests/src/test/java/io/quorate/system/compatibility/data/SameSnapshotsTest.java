@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.Repository;
 import io.quorate.system.compatibility.Baseline;
-import io.quorate.system.compatibility.OnlyRelease;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -17,9 +16,8 @@ import org.junit.jupiter.api.Test;
 @Tag(Baseline.TAG)
 class SameSnapshotsTest {
     @Test
-    @OnlyRelease("0.7.0")
-    void streamedItemsHaveTheSameBytesAsItemsThatWereEncodedInOneArray() throws IOException {
-        List<Path> release = new ArrayList<>(Baseline.named("0.7.0").classPath());
+    void itemsOfAnySizeHaveTheSameBytesAsInTheBaseline() throws IOException {
+        List<Path> release = new ArrayList<>(Baseline.newest().classPath());
         release.add(Repository.module("system-tests").resolve("target/test-classes"));
 
         List<String> released = shapes(Child.command(Build.java(release, "-Xmx128m", SnapshotShapes.class.getName())));

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
-/** Prints the length and the checksum of snapshots of many shapes and sizes. It runs on release 0.7.0 and on the present build. */
+/** Prints the length and the checksum of snapshots of many shapes and sizes. It runs on the baseline and on the present build. */
 final class SnapshotShapes {
     private static final int BLOCK = 1 << 16;
 

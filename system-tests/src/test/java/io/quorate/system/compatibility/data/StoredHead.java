@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * @param index the last entry that the state contains
  */
 record StoredHead(long format, long index) {
-    static final int WITH_FAILURES = 7;
     static final int WITH_MARKER = 8;
 
     private static final int HEADER_OF_SNAPSHOT_FILE = 64;
@@ -66,10 +65,10 @@ record StoredHead(long format, long index) {
     }
 
     /** Waits until a database has committed an entry, in a position of format 2 with changes and failures. */
-    static void awaitPositionInPieces(Node node, long index, long headFormat) {
+    static void awaitPositionInPieces(Node node, long index) {
         Position position = node.await("commits index " + index + " as changes of its position")
                 .until(() -> Position.parse(node.ask("position")), now -> now.head.index >= index && now.hasChanges);
-        assertThat(position.head.format).as("the head of %s", node).isEqualTo(headFormat);
+        assertThat(position.head.format).as("the head of %s", node).isEqualTo(WITH_MARKER);
     }
 
     private static StoredHead read(byte[] bytes, int from) throws IOException {

@@ -34,9 +34,10 @@ import org.tukaani.xz.XZOutputStream;
  *
  * <p>The archive is an uncompressed zip file inside xz, which compresses the nearly equal files of the replicas together.
  */
-record StoredSamples(String release) {
-    static final Path ARCHIVES = Repository.ROOT.resolve("system-tests/src/test/samples");
+public record StoredSamples(String release) {
+    private static final Path ARCHIVES = Repository.ROOT.resolve("system-tests/src/test/samples");
 
+    private static final String SUFFIX = ".zip.xz";
     private static final String DESCRIPTION = "sample.json";
     private static final String DIRECTORY = "@DIRECTORY@";
 
@@ -49,8 +50,17 @@ record StoredSamples(String release) {
 
     private record StoredNode(String name, String address, String settings, int newestVersion) {}
 
+    /** Returns the names of all releases, beginning with the first one. */
+    public static List<String> releases() throws IOException {
+        try (Stream<Path> files = Files.list(ARCHIVES)) {
+            return files.map(file -> file.getFileName().toString().replace(SUFFIX, ""))
+                    .sorted()
+                    .toList();
+        }
+    }
+
     Path file() {
-        return ARCHIVES.resolve(release + ".zip.xz");
+        return ARCHIVES.resolve(release + SUFFIX);
     }
 
     String checksum() throws IOException {

@@ -3,12 +3,10 @@ package io.quorate.system.compatibility.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,18 +45,11 @@ class StoredSamplesTest {
     @TempDir
     private Path sockets;
 
-    static List<String> releases() {
-        return CHECKSUMS.lines().map(line -> line.split(" ")[0]).toList();
-    }
-
     @Test
     void theSamplesNeverChange() throws IOException {
         List<String> lines = new ArrayList<>();
-        try (Stream<Path> files = Files.list(StoredSamples.ARCHIVES)) {
-            for (Path file : files.toList()) {
-                String release = file.getFileName().toString().replace(".zip.xz", "");
-                lines.add(release + " " + new StoredSamples(release).checksum());
-            }
+        for (String release : StoredSamples.releases()) {
+            lines.add(release + " " + new StoredSamples(release).checksum());
         }
         assertThat(lines).containsExactlyInAnyOrderElementsOf(CHECKSUMS.lines().toList());
     }
@@ -98,7 +89,7 @@ class StoredSamplesTest {
 
     @Tag("search")
     @ParameterizedTest(name = "{0}")
-    @MethodSource("releases")
+    @MethodSource("io.quorate.system.compatibility.data.StoredSamples#releases")
     void allSamplesOfAReleaseOpen(String release) throws IOException {
         List<WrittenCluster> all = unpack(release, name -> !name.startsWith("undecided"));
         assertThat(all).isNotEmpty();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Writes the archive of a new release with that release's real code. It runs only by name:
  *
  * <pre>
- * mvn -B -Pquick -pl system-tests -am test -Dtest=StoredSamplesWriter -Dsamples.release=0.10.0 -Dsamples.commit=HASH
+ * ./quorate test StoredSamplesWriter -Dsamples.release=0.10.0 -Dsamples.commit=HASH
  * </pre>
  *
  * Then add the line that it prints to {@code StoredSamplesTest}. If the release has a new format, first make sure that some
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class StoredSamplesWriter {
     private static final List<Application> WITH_WHOLE_LOG =
-            List.copyOf(EnumSet.range(Application.LEDGER, Application.FAILING_ROCKSDB));
+            List.copyOf(EnumSet.range(Application.EVERYDAY, Application.FAILING_ROCKSDB));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -37,41 +37,17 @@ class StoredSamplesWriter {
         String release = System.getProperty("samples.release");
         StoredSamples samples = new StoredSamples(release);
         assertThat(samples.file()).as("samples never change").doesNotExist();
-        Baseline baseline = Baseline.of(System.getProperty("samples.commit"));
-        Build build = Build.withExamples(baseline);
+        Build build = Build.withExamples(Baseline.of(System.getProperty("samples.commit")));
         // The protocols alternate among the applications, and from one release to the next.
         int turn = Integer.parseInt(release.split("\\.")[1]);
 
-        List<Application> applications = new ArrayList<>(Application.of(baseline));
-        if (build.isAtLeast("0.5.0")) {
-            applications.addAll(List.of(Application.POINT, Application.TABLES));
-        }
+        List<Application> applications = new ArrayList<>(Application.usual());
+        applications.addAll(List.of(Application.POINT, Application.TABLES));
         List<WrittenCluster> all = new ArrayList<>();
         all.addAll(writeAndKill(build, applications, (application, writer) -> data(application, turn, writer)));
+        all.addAll(writeAndKill(build, WITH_WHOLE_LOG, (application, writer) -> log(application, turn + 1, writer)));
         all.addAll(writeAndKill(
-                build,
-                applications.stream().filter(WITH_WHOLE_LOG::contains).toList(),
-                (application, writer) -> log(application, turn + 1, writer)));
-        List<Application> both = applications.stream()
-                .filter(one -> one == Application.LEDGER || one == Application.AUTOPILOT)
-                .toList();
-        all.addAll(writeAndKill(build, both, (application, writer) -> data(application, turn + 1, writer)));
-        if (release.equals("0.1.0")) {
-            all.addAll(writeAndKill(build, both, (application, writer) -> log(application, turn, writer)));
-        }
-        if (release.equals("0.3.0")) {
-            all.addAll(writeAndKill(
-                    build, List.of(Application.FAILING_MEMORY, Application.FAILING_SQLITE), (application, writer) -> {
-                        String protocol = protocol(application, 0);
-                        Cluster cluster = Cluster.create(
-                                directory.resolve("undecided-" + application + "-" + protocol),
-                                "undecided-" + application,
-                                protocol,
-                                application,
-                                "");
-                        return new WrittenCluster(cluster, UndecidedFailure.write(cluster, writer));
-                    }));
-        }
+                build, List.of(Application.AUTOPILOT), (application, writer) -> data(application, turn + 1, writer)));
         all.add(InterruptedChange.write(directory.resolve("change"), build));
 
         samples.pack(all);

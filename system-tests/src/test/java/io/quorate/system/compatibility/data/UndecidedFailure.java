@@ -2,7 +2,6 @@ package io.quorate.system.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 
 /**
@@ -12,24 +11,6 @@ import java.util.List;
  * @param notes the application's own state before the command
  */
 record UndecidedFailure(StoredContent content, List<Line> notes) implements WrittenData {
-    static UndecidedFailure write(Cluster cluster, HostProcess writer) throws IOException {
-        FailedEntries.begin(cluster, writer);
-        Node first = cluster.node(1);
-        StoredContent content = StoredContent.write(cluster, first, "a");
-        first.ask("note", "before");
-        first.await("echo").until(() -> first.ask("notes").contains("before.echo"));
-        List<Line> notes = Line.parseAll(first.ask("notes"));
-        first.ask("add-bugs", 0);
-        first.ask("stall");
-        first.send("note", "undecided.corrected");
-        first.await("stalls").until(() -> first.number("stall") >= 3);
-        first.send("append", "after.undecided");
-        for (Node node : cluster.nodes()) {
-            node.await("logs").until(() -> StoredLog.of(node).contains("after.undecided"));
-        }
-        return new UndecidedFailure(content, notes);
-    }
-
     /** The reader has a corrected application, so it applies the command. */
     @Override
     public void assertOpens(Cluster cluster, HostProcess reader) {

@@ -5,11 +5,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Nodes of a release are killed while they replace a member, and a cluster of both builds completes the change. */
 @Tag(Baseline.TAG)
@@ -19,10 +18,9 @@ class UpgradeDuringChangeTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    @ParameterizedTest(name = "with {0}")
-    @MethodSource("io.quorate.system.compatibility.Baseline#selected")
-    void aMixedClusterCompletesReplacementsAtNodesOfBothBuilds(Baseline baseline) throws IOException {
-        Build release = Build.of(baseline);
+    @Test
+    void aMixedClusterCompletesReplacementsAtNodesOfBothBuilds() throws IOException {
+        Build release = Build.of(Baseline.newest());
         try (ChangingCluster cluster = new ChangingCluster(directory, "omnipaxos")) {
             List<Node> nodes = InterruptedChange.interrupt(cluster, release);
             Node n1 = nodes.get(0);

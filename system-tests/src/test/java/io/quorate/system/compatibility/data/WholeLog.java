@@ -71,10 +71,6 @@ record WholeLog(long last, List<String> trace, StoredContent content, List<Faile
         if (cluster.application() == Application.GROUP) {
             cluster.assertGroupIsStored();
         }
-        if (cluster.application() == Application.SQLITE && writer.build().name().equals("0.2.0")) {
-            assertThat(first.ask("sql-of-second-release", "old")).doesNotContain("violated");
-        }
-
         assertThat(first.trace(mark(first)))
                 .extracting(line -> line.split(" ")[1])
                 .as("the commands in the log; add a missing one to CoordinationScript")

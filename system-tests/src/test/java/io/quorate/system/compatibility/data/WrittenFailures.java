@@ -19,7 +19,7 @@ record WrittenFailures(FailedEntries inBackup, FailedEntries last, StoredContent
         long written = Line.parse(first.ask("append", "a.end")).index();
         first.ask("append", "a.beyond"); // Without a later entry, the log could not begin after that index.
         cluster.takeBackup(1, writer);
-        assertThat(StoredHead.ofBackup(cluster.backup()).format()).isEqualTo(cluster.headAfterFailure());
+        assertThat(StoredHead.ofBackup(cluster.backup()).format()).isEqualTo(StoredHead.WITH_MARKER);
         cluster.nodes().forEach(node -> node.cutLogAfter(written));
 
         inSnapshot.correctMigration(cluster);
@@ -28,10 +28,10 @@ record WrittenFailures(FailedEntries inBackup, FailedEntries last, StoredContent
         long last = Line.parse(first.ask("append", "c.end")).index();
         for (Node node : cluster.nodes()) {
             if (cluster.application().isStored()) {
-                StoredHead.awaitPositionInPieces(node, last, cluster.headAfterFailure());
+                StoredHead.awaitPositionInPieces(node, last);
             } else {
                 StoredHead head = StoredHead.ofSnapshot(node);
-                assertThat(head.format()).isEqualTo(cluster.headAfterFailure());
+                assertThat(head.format()).isEqualTo(StoredHead.WITH_MARKER);
                 assertThat(head.index())
                         .isLessThan(later.notes().get(inSnapshot.notes().size()).index());
             }

@@ -125,8 +125,9 @@ class RecordedBytesTest {
     @Test
     @Tag(Baseline.TAG)
     void everyLineThatWasEverCommittedIsStillRecorded() throws IOException {
-        Baseline first = Baseline.all().get(0);
-        first.requireHistory();
+        // The baseline has passed this test, so its file has all earlier lines.
+        Baseline baseline = Baseline.newest();
+        List<String> lines = new ArrayList<>(baseline.committedLines(FILE));
         Path patches = directory.resolve("patches");
         Tool.run(
                 Repository.ROOT,
@@ -141,14 +142,16 @@ class RecordedBytesTest {
                         "--no-color",
                         "--format=",
                         "--output=" + patches,
-                        first.commit() + "..HEAD",
+                        baseline.commit() + "..HEAD",
                         "--",
                         "*/" + FILE));
-        // The first bytes of a key count, so that a commit can undo a wrong edit.
-        Map<String, Recorded> committed = new LinkedHashMap<>();
         Files.readAllLines(patches).stream()
                 .filter(line -> line.startsWith("+"))
-                .flatMap(line -> Recorded.parse(line.substring(1)).stream())
+                .forEach(line -> lines.add(line.substring(1)));
+        // The first bytes of a key count, so that a commit can undo a wrong edit.
+        Map<String, Recorded> committed = new LinkedHashMap<>();
+        lines.stream()
+                .flatMap(line -> Recorded.parse(line).stream())
                 .forEach(line -> committed.putIfAbsent(line.key(), line));
         assertThat(committed).as("the lines of %s in the git history", FILE).isNotEmpty();
         List<Recorded> present = recorded();

@@ -16,9 +16,9 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 
 /**
- * A process that runs replicas for a test. This package is compiled against the jars of each release, so it may use only
- * the published API of the oldest one. The package {@code second} may use that of release 0.2.0, and
- * {@code third} that of 0.3.0.
+ * A process that runs replicas for a test. This package and its direct subpackages are compiled against each release that a
+ * test runs, so they may use only the published API of the oldest one. The stored samples contain their types, so a registered
+ * class must keep its name, its fields and its effect.
  *
  * <p>A request is a line on standard input: a number, an operation and its arguments, separated by tabs. The answer is
  * a line with the same number, {@code ok} or {@code failed}, and a text. Requests run concurrently.
@@ -26,7 +26,7 @@ import java.util.concurrent.Executors;
 public final class Host {
     private final Map<String, Map<String, Operation>> hosted = new ConcurrentHashMap<>();
 
-    /** An application of a later release. Both methods return operations by their names. */
+    /** An application other than the plain ledger. Both methods return operations by their names. */
     public interface Service {
         Map<String, Operation> start(Path settings);
 
@@ -81,7 +81,6 @@ public final class Host {
                 : service(application).start(settings);
     }
 
-    /** Finds the class by its name, because this package also has to compile without it. */
     private static Service service(String name) throws ReflectiveOperationException {
         return Class.forName(Host.class.getPackageName() + "." + name)
                 .asSubclass(Service.class)

@@ -22,8 +22,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
- * An application with remote clients, which has the ledger and coordination as parts. This package may use only the
- * published API of release 0.2.0.
+ * An application with remote clients, which has the ledger and coordination as parts.
  *
  * @param <S> the application's own state
  */

@@ -3,7 +3,7 @@ package io.quorate.system.compatibility.data.program.second;
 import java.util.List;
 
 /**
- * SQL that release 0.2.0 runs, and that must keep its effect. Each line is a statement, and {@code @} stands for the
+ * SQL that must keep its effect. Each line is a statement, and {@code @} stands for the
  * label of a content. Add lines, but change none: users have such entries in their logs.
  */
 final class SqlScript {
@@ -130,33 +130,6 @@ final class SqlScript {
             update @kept set b = 2 returning g
             """;
 
-    /**
-     * Release 0.3.0 stops at each of these situations, so only the logs of 0.2.0 have them. What 0.2.0 would export wrongly is
-     * changed or dropped at once.
-     */
-    private static final String REFUSED_BY_THIRD_RELEASE = """
-            create table @odd(a text, g text as ("b" || a) stored)
-            insert into @odd(a) values('x')
-            alter table @odd add column b text
-            select g from @odd
-            update @odd set b = 'y' returning g
-            create table @twice(doc text)
-            create unique index @hidden on @twice(json_array(doc))
-            insert into @twice values('[1]')
-            insert into @twice values(json('[1]'))
-            select doc from @twice not indexed
-            drop index @hidden
-            create table @short_key(a)
-            create unique index @prefix on @short_key(substr(a, 1, length("b")))
-            insert into @short_key values('x'), ('y')
-            alter table @short_key add column b default ''
-            drop index @prefix
-            select hex(substr(fts5_locale('en', 'x'), 17)) || fts5_locale('', 'plain')
-            select rtreecheck('@twice')
-            select hex(replicate(x'ff', 2) || padl(x'61c3', 3) || padr(x'ff', 2) || padc(x'ff', 3) \
-            || rightstr(x'61fe', 1) || proper(x'61ff'))
-            """;
-
     private static final String CONTENT = """
             create view @content as select json_array(id, name, balance, doubled) from @account \
             union all select json_array(number, account) from @card \
@@ -170,14 +143,7 @@ final class SqlScript {
     private SqlScript() {}
 
     static List<String> statements(String label) {
-        return lines(SCHEMA + ROWS + VIOLATIONS + MIGRATIONS + FUNCTIONS + UPKEEP + CONTENT, label);
-    }
-
-    static List<String> refusedByThirdRelease(String label) {
-        return lines(REFUSED_BY_THIRD_RELEASE, label);
-    }
-
-    private static List<String> lines(String script, String label) {
+        String script = SCHEMA + ROWS + VIOLATIONS + MIGRATIONS + FUNCTIONS + UPKEEP + CONTENT;
         return script.replace("@", label + "_").lines().toList();
     }
 }

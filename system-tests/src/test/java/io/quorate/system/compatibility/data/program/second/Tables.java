@@ -121,11 +121,6 @@ public final class Tables extends HostedService<Sql> {
     @Override
     Map<String, Operation> operations(Client<Sql> client) {
         return Map.of(
-                "sql-of-second-release",
-                        args -> SqlScript.refusedByThirdRelease(args.get(0)).stream()
-                                .map(sql -> client.propose(command(sql)).join().orThrow())
-                                .toList()
-                                .toString(),
                 "update", args -> client.propose(new Update(args.get(0))).join().orThrow(),
                 "select", args -> client.propose(new Select(args.get(0))).join().orThrow());
     }

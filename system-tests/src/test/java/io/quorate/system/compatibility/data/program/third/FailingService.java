@@ -30,8 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * An application whose commands fail alone, and whose versions each have a migration. Its own state is a list of notes, and
- * it has the ledger and coordination as parts. An instance runs one replica. This package may use only the published API of
- * release 0.3.0.
+ * it has the ledger and coordination as parts. An instance runs one replica.
  *
  * @param <S> the application's own state
  */
@@ -98,9 +97,6 @@ abstract class FailingService<S> implements Host.Service {
         Replica<Ledger> ledger = replica.part(LEDGER);
         Map<String, Operation> all = HostedReplica.operationsOf(replica, ledger);
         all.put("add-bugs", args -> Bugs.add(cluster, Integer.parseInt(args.get(0))));
-        all.put("stall", args -> Bugs.stall(cluster));
-        all.put("throw-once", args -> Bugs.throwOnce(cluster));
-        all.put("has-thrown-once", args -> Bugs.hasThrownOnce(cluster));
         all.put("note", args -> propose(replica, command(new Note(cluster, args.get(0), false))));
         all.put("note-by-timer", args -> propose(replica, command(new Note(cluster, args.get(0), true))));
         all.put("note-in-ledger", args -> propose(ledger, new InLedger(cluster, args.get(0))));

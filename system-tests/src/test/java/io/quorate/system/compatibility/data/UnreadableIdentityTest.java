@@ -12,9 +12,6 @@ import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite;
 import io.quorate.storage.file.FileLogStorage;
 import io.quorate.storage.file.RealDisk;
-import io.quorate.system.Repository;
-import io.quorate.system.compatibility.Baseline;
-import io.quorate.system.compatibility.Tool;
 import io.quorate.testkit.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,18 +26,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
-/** A directory from before the first release is refused with its cause, and all its files stay as they are. */
-class DevelopmentBuildTest {
-    private static final String CAUSE = "written by a development build from before release 0.1.0";
+/** A directory of a newer release is refused with its cause, and all its files stay as they are. */
+class UnreadableIdentityTest {
+    /** Format 99, and the cluster orders. */
+    private static final String NEWER = "63" + "066f7264657273";
 
-    /** Version 1, the cluster orders, the node n1 and its incarnation. All layouts of development builds begin so. */
-    private static final String OWNER = "01" + "00066f7264657273" + "00026e31" + "fbbc8d2adb184947b5307820a558e3ca";
+    private static final String CAUSE = "data of format 99";
 
     @TempDir
     private Path parent;
@@ -66,48 +60,28 @@ class DevelopmentBuildTest {
                 }""", cluster, address, storage));
     }
 
-    /** The identity of commit ad1636d, and the one of commit c6f1b6aa, which adds a refusal. */
-    @ParameterizedTest
-    @ValueSource(strings = {OWNER + "0000000000000001" + "00", OWNER + "0000000000000001" + "00" + "0000"})
-    void anOldIdentityIsRefusedAndNoFileChanges(String identity) throws IOException {
-        writeIdentity(identity);
-        assertIsRefusedUnchanged(CAUSE);
-    }
-
-    @Test
-    @Tag("search")
-    @Tag(Baseline.TAG)
-    void aDirectoryOfARealDevelopmentBuildIsRefusedAndNoFileChanges() throws IOException {
-        Path program =
-                Repository.ROOT.resolve("system-tests/src/test/resources/compatibility/DevelopmentCounter.java.txt");
-        List<Path> classPath = Baseline.of("ad1636d").classPathWithExamples();
-        Tool.run(parent, Build.java(classPath, "--source", "17", program.toString(), settings.toString()));
-        assertIsRefusedUnchanged(CAUSE);
-    }
-
     @Test
     void anIdentityOfANewerReleaseIsRefusedAndNoFileChanges() throws IOException {
-        writeIdentity("63" + "066f7264657273");
-        assertIsRefusedUnchanged("data of format 99");
+        writeIdentity(NEWER);
+        assertIsRefusedUnchanged();
     }
 
     @Test
-    void aDamagedIdentityIsNotBlamedOnADevelopmentBuild() throws IOException {
+    void aDamagedIdentityIsReportedAsDamage() throws IOException {
         writeIdentity("01" + "066f7264657273" + "026e");
         assertThatThrownBy(() -> Quorate.start(settings, Coordination.MACHINE))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining("damaged")
-                .hasMessageNotContaining("development build");
+                .hasMessageContaining("damaged");
     }
 
     @Test
-    void aBackupIsNotRestoredIntoAnOldDirectory() throws IOException {
+    void aBackupIsNotRestoredIntoTheDirectoryOfANewerRelease() throws IOException {
         String backup = parent.resolve("backup").toString();
         try (Replica<?> replica = Quorate.start(settings("other", parent.resolve("other")), Coordination.MACHINE)) {
             replica.read(state -> true).join().orThrow();
             quorate(0, "admin", "--connect", address, "backup", backup);
         }
-        writeIdentity(OWNER + "0000000000000001" + "00");
+        writeIdentity(NEWER);
         Map<Path, ByteBuffer> before = files();
         assertThat(quorate(2, "restore", backup, "--config", settings.toString()))
                 .contains(CAUSE);
@@ -121,7 +95,7 @@ class DevelopmentBuildTest {
         }
     }
 
-    private void assertIsRefusedUnchanged(String cause) throws IOException {
+    private void assertIsRefusedUnchanged() throws IOException {
         // A recovery would replace the number of the process, and remove what a crash has left.
         Files.writeString(directory.resolve("LOCK"), "0\n");
         Files.writeString(directory.resolve("spare-9.tmp"), "an unused segment");
@@ -129,11 +103,11 @@ class DevelopmentBuildTest {
 
         assertThatThrownBy(() -> Quorate.start(settings, Coordination.MACHINE))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining(cause);
+                .hasMessageContaining(CAUSE);
         assertThat(quorate(2, "recover", "--config", settings.toString(), "--yes"))
-                .contains(cause);
+                .contains(CAUSE);
         assertThat(quorate(2, "recover", "--config", settings.toString(), "--dry-run"))
-                .contains(cause);
+                .contains(CAUSE);
         // These commands check only the checksums of the storage, which are right.
         for (String command : List.of("inspect", "verify", "entries")) {
             quorate(0, "log", command, directory.toString());
