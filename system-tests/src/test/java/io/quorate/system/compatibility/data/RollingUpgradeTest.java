@@ -136,8 +136,10 @@ class RollingUpgradeTest {
 
     private void startClusters(List<HostProcess> hosts, Application application, String transport) throws IOException {
         for (String protocol : Cluster.PROTOCOLS) {
-            Cluster cluster = Cluster.create(
-                    directory, protocol, protocol, application, "quorate.transport = " + transport + "\n");
+            Cluster cluster = Cluster.create(directory, protocol, protocol, application, "");
+            for (Node node : cluster.nodes()) {
+                node.useTransport("quorate.transport = " + transport + "\n");
+            }
             clusters.put(cluster, new Load(cluster));
         }
         Parallel.forEach(NUMBERS, number -> start(number, hosts.get(number - 1)));
