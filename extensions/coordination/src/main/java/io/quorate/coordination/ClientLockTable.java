@@ -10,9 +10,6 @@ import java.util.UUID;
 
 /** Sends the requests of operators to the cluster. */
 final class ClientLockTable extends LockTable {
-    private static final String OLD_NODE =
-            ". Nodes before release 0.3.0 cannot list locks: if this is one, upgrade it, or connect to an upgraded node";
-
     private final Client<CoordinationState> client;
 
     ClientLockTable(Client<?> client) {
@@ -22,20 +19,19 @@ final class ClientLockTable extends LockTable {
     @Override
     protected List<HeldLock> page(String from, int skipped, int most) {
         return HeldLocks.read(
-                decided(client.query(new HeldLocks(from, skipped, most)).join(), OLD_NODE));
+                decided(client.query(new HeldLocks(from, skipped, most)).join()));
     }
 
     @Override
     protected void withdraw(String name, UUID request) {
-        decided(client.propose(new Withdraw(name, request)).join(), "");
+        decided(client.propose(new Withdraw(name, request)).join());
     }
 
-    private <R> R decided(Outcome<R> outcome, String adviceOnRefusal) {
+    private <R> R decided(Outcome<R> outcome) {
         if (outcome instanceof Outcome.Decided<R> decided) {
             return decided.result();
         } else if (outcome instanceof Outcome.Dropped<R> dropped) {
-            boolean isRefused = !dropped.isRetryable();
-            throw new Failure(dropped.reason() + (isRefused ? adviceOnRefusal : ""), isRefused);
+            throw new Failure(dropped.reason(), !dropped.isRetryable());
         }
         throw new Failure(
                 outcome instanceof Outcome.Unknown<R> unknown ? unknown.reason() : "the node is busy, or does not lead",

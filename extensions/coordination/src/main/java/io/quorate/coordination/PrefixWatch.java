@@ -178,11 +178,4 @@ final class PrefixWatch<E> extends RetriedWatch<Page, Map<String, E>> {
                 && entries.entrySet().stream()
                         .allMatch(entry -> isSame.test(entry.getValue().value(), known.get(entry.getKey())));
     }
-
-    @Override
-    Throwable refusal(Throwable cause) {
-        return reader.mayReachAnOldNode()
-                ? new IllegalStateException(cause.getMessage() + ScopedReader.OLD_NODE, cause)
-                : cause;
-    }
 }

@@ -64,11 +64,6 @@ abstract class RetriedWatch<B, T> implements Chore {
         return history;
     }
 
-    /** Explains why the cluster does not answer the barrier at all. */
-    Throwable refusal(Throwable cause) {
-        return cause;
-    }
-
     /** Returns the future for the application. Completing it ends the watch. */
     final CompletableFuture<T> begin() {
         CompletionStage<T> end = result;
@@ -97,7 +92,7 @@ abstract class RetriedWatch<B, T> implements Chore {
         } else if (outcome.isRetryable()) {
             retry();
         } else {
-            after(client.watch(barrier), answer -> retry(), cause -> result.completeExceptionally(refusal(cause)));
+            after(client.watch(barrier), answer -> retry(), result::completeExceptionally);
         }
     }
 

@@ -2,7 +2,6 @@ package io.quorate.coordination;
 
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
-import io.quorate.api.Replica;
 import io.quorate.coordination.CoordinationState.Item;
 import io.quorate.coordination.CoordinationState.Withdraw;
 import io.quorate.coordination.PrefixQueries.Page;
@@ -23,9 +22,6 @@ import java.util.function.BiFunction;
  * @param <E> a value with its version, or a fencing number
  */
 record ScopedReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E> decoder) {
-    static final String OLD_NODE =
-            ". Nodes before release 0.7.0 cannot list or watch a prefix: if this is one, upgrade all nodes";
-
     static ScopedReader<Long> ofLocks(Coordination owner, String prefix) {
         return new ScopedReader<>(
                 owner,
@@ -71,8 +67,6 @@ record ScopedReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E
             SortedMap<String, E> entries = new TreeMap<>();
             page.entries().forEach((name, item) -> entries.put(name, decode(name, item, page)));
             return new Outcome.Decided<>(decided.index(), Collections.unmodifiableSortedMap(entries));
-        } else if (outcome instanceof Outcome.Dropped<?> dropped && !dropped.isRetryable() && mayReachAnOldNode()) {
-            return new Outcome.Dropped<>(dropped.reason() + OLD_NODE);
         }
         return (Outcome<SortedMap<String, E>>) (Outcome<?>) outcome;
     }
@@ -86,9 +80,5 @@ record ScopedReader<E>(Coordination owner, Scope scope, BiFunction<Item, Page, E
                     + scope.map().orElse("")));
             throw e;
         }
-    }
-
-    boolean mayReachAnOldNode() {
-        return !(owner.replica() instanceof Replica);
     }
 }

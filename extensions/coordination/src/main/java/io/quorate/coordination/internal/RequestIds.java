@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
  * lower half   0   1   22 bits process id, or 0     40 bits counter, from a random start
  * </pre>
  *
- * <p>The bits {@code 0 1} also promise that the holder renews at least every {@link #MOST_SILENT_MILLIS}. Clients before
- * 0.3.0 have {@code 0 0} there, and the locks of ShedLock begin with {@code 1}.
+ * <p>The bits {@code 0 1} also promise that the holder renews at least every {@link #MOST_SILENT_MILLIS}. Stored
+ * requests from before release 0.3.0 have {@code 0 0} there, and the locks of ShedLock begin with {@code 1}.
  */
 public final class RequestIds {
     /** A holder renews at least so often, however long its lease is. An operator can then tell that it is alive. */
