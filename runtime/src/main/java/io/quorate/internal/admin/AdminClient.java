@@ -4,7 +4,6 @@ import io.quorate.api.Change.Progress;
 import io.quorate.api.Change.Result;
 import io.quorate.internal.change.ChangeRequest;
 import io.quorate.internal.change.DryRun;
-import io.quorate.internal.peers.PeerReleases;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Snapshot;
 import io.quorate.spi.plugin.Dialer;
@@ -19,11 +18,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 
 /**
  * Administers a cluster through any one of its nodes. The client needs only the address of this node. Each call opens a
@@ -50,10 +47,6 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         }
     }
 
-    private static final Duration LONGEST_GUESS = Duration.ofSeconds(2);
-    /** An outcome in the refusal of a node before 0.3.0. */
-    private static final Pattern RELEASED_OUTCOME = Pattern.compile("(?:Dropped|Unknown)\\[reason=(.*)]");
-
     /**
      * Returns the node's view of itself and of the other nodes.
      *
@@ -66,30 +59,11 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         }
     }
 
-    /** Returns the view with the releases. A node before 0.3.0 knows none, but its own shows in the requests that it knows. */
+    /** Returns the view with the releases. */
     NodeReport report() throws IOException {
         try (Visit visit = connect()) {
-            Optional<ReleaseList> told = visit.askIfKnown(new AdminRequest.Releases(), ReleaseList.class);
-            if (told.isPresent()) {
-                return new NodeReport(visit.view, told.get().nodes());
-            }
-            String release = releaseBeforeNames(visit);
-            return new NodeReport(
-                    visit.view,
-                    List.of(new NodeReport.Running(
-                            visit.view.status().node(), Optional.of(release), Optional.empty())));
-        }
-    }
-
-    /** Only 0.2.0 knows the request for types. It reads its disk for the answer, so the status does not depend on it. */
-    private static String releaseBeforeNames(Visit visit) throws IOException {
-        visit.deadline = Math.min(visit.deadline, System.nanoTime() + LONGEST_GUESS.toNanos());
-        try {
-            boolean knowsTypes = visit.askIfKnown(new AdminRequest.Types(TypesBlock.MAX_BYTES), byte[].class)
-                    .isPresent();
-            return knowsTypes ? PeerReleases.SECOND : PeerReleases.FIRST;
-        } catch (LostException | RefusedException e) {
-            return PeerReleases.FIRST_OR_SECOND;
+            ReleaseList releases = visit.ask(new AdminRequest.Releases(), ReleaseList.class, progress -> {});
+            return new NodeReport(visit.view, releases.nodes());
         }
     }
 
@@ -134,7 +108,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     /**
      * Copies a snapshot in the same way, and also reports the export of a database that precedes the copy.
      *
-     * @param exporting receives a sentence about once a second; none from a node before 0.3.0
+     * @param exporting receives a sentence about once a second
      */
     public BackupFile backup(
             AdminRequest.Backup request,
@@ -159,7 +133,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
         }
     }
 
-    /** Fetches the types after the snapshot was taken, so that they describe all of it. Release 0.1.0 has none. */
+    /** Fetches the types after the snapshot was taken, so that they describe all of it. */
     private static Optional<byte[]> types(Visit visit) throws IOException {
         ByteArrayOutputStream block = new ByteArrayOutputStream();
         try {
@@ -171,11 +145,6 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
             return block.size() == 0
                     ? Optional.empty()
                     : Optional.of(TypesBlock.read(new ByteArrayInputStream(block.toByteArray())));
-        } catch (RefusedException e) {
-            if (isUnknownRequest(e)) {
-                return Optional.empty();
-            }
-            throw e;
         } catch (MalformedException e) {
             throw TemporaryRefusal.refusal(
                     e.getMessage() + "; they may have changed during the backup, so try again", true);
@@ -229,10 +198,6 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
                         e.getMessage() + "; the change may continue, so first look at the status of any member");
             }
         }
-    }
-
-    private static boolean isUnknownRequest(RefusedException e) {
-        return e.getMessage().startsWith(AdminServer.NOT_UNDERSTOOD);
     }
 
     private <T> T ask(AdminRequest request, Class<T> wanted) throws IOException {
@@ -289,7 +254,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
                     : new IOException("the node sent an unexpected answer: " + answer);
         }
 
-        /** The health also tells of a node that has no state yet, and of one before 0.3.0, which marks no such refusal. */
+        /** The node marks only some temporary refusals. Its health shows the others, as for a node that has no state yet. */
         private RefusedException refusal(AdminRequest request, Result.Refused refused) {
             boolean needsQuorum = request instanceof AdminRequest.Check
                     || (request instanceof AdminRequest.Backup backup && !backup.local());
@@ -298,20 +263,7 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
             boolean passes = needsState
                     && (needsQuorum || view.status().configuration().isEmpty())
                     && TemporaryRefusal.passes(view.status().health().state());
-            return TemporaryRefusal.refusal(
-                    RELEASED_OUTCOME.matcher(refused.reason()).replaceFirst("$1"), refused.retry() || passes);
-        }
-
-        /** Returns the result of a request; empty if the node's release does not understand it. */
-        <T> Optional<T> askIfKnown(AdminRequest request, Class<T> wanted) throws IOException {
-            try {
-                return Optional.of(ask(request, wanted, progress -> {}));
-            } catch (RefusedException e) {
-                if (isUnknownRequest(e)) {
-                    return Optional.empty();
-                }
-                throw e;
-            }
+            return TemporaryRefusal.refusal(refused.reason(), refused.retry() || passes);
         }
 
         /** Fetches a part of a backup, with a time limit of its own. */

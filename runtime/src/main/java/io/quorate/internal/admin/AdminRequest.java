@@ -9,7 +9,7 @@ public sealed interface AdminRequest {
     /** Asks for the node's view of itself and of the other nodes. */
     record Status() implements AdminRequest {}
 
-    /** Asks which releases the node and the other members run. Releases before 0.3.0 do not understand it. */
+    /** Asks which releases the node and the other members run. */
     record Releases() implements AdminRequest {}
 
     /** Takes a snapshot of the node's state. */

@@ -27,9 +27,6 @@ import java.util.function.Consumer;
 public final class AdminServer implements Reception {
     private static final GuardedLogger LOG = new GuardedLogger(AdminServer.class);
 
-    /** Begins the refusal of an unknown request. All releases send this text, and clients recognize it. */
-    static final String NOT_UNDERSTOOD = "this node does not understand the request: ";
-
     private final BiFunction<AdminRequest, Consumer<Progress>, CompletionStage<?>> replica;
     private final boolean insecure;
     /** The clients with an open request. */
@@ -78,7 +75,10 @@ public final class AdminServer implements Reception {
         try {
             request = AdminCodec.REQUESTS.decode(bytes);
         } catch (IllegalArgumentException e) {
-            tell(visitor, new Result.Refused(NOT_UNDERSTOOD + e.getMessage() + "; use the release that it runs"));
+            tell(
+                    visitor,
+                    new Result.Refused("this node does not understand the request: " + e.getMessage()
+                            + "; use the release that it runs"));
             return;
         }
         if (request instanceof AdminRequest.Part part && !part.mark().equals(copied.get(visitor))) {

@@ -1,6 +1,7 @@
 package io.quorate.internal.admin;
 
 import io.quorate.api.NodeId;
+import io.quorate.internal.state.SnapshotHead;
 import io.quorate.spi.MalformedException;
 import io.quorate.spi.Mark;
 import io.quorate.spi.Snapshot;
@@ -27,7 +28,7 @@ import java.util.zip.CRC32C;
  * 15 bytes "quorate backup\n" | int length of the description | description | int its CRC-32C | types | snapshot
  * </pre>
  *
- * <p>Only version 2 has the application's types. A backup without them has version 1, which the first release can restore.
+ * <p>Only version 2 has the application's types. A backup without them has version 1.
  *
  * @param cluster the name of the cluster
  * @param node the node that has taken the snapshot
@@ -105,7 +106,7 @@ public record BackupFile(String cluster, NodeId node, Instant time, Snapshot sna
      * Reads the description of the application's types that the node had stored.
      *
      * @param file the file
-     * @return the bytes; empty if the node had none, or if the node or the client was of the first release
+     * @return the bytes; empty if the node had none
      * @throws IOException if the file cannot be read, or is damaged
      */
     public Optional<byte[]> types(Path file) throws IOException {
@@ -114,8 +115,20 @@ public record BackupFile(String cluster, NodeId node, Instant time, Snapshot sna
         }
     }
 
-    void skipToSnapshot(Path file, InputStream in) throws IOException {
-        readAgain(file, in);
+    /**
+     * Verifies the snapshot, and returns its head.
+     *
+     * @param file the file
+     * @throws IOException if the file cannot be read, or is damaged
+     */
+    public SnapshotHead snapshotHead(Path file) throws IOException {
+        copy(file, part -> {});
+        try (InputStream in = Files.newInputStream(file)) {
+            readAgain(file, in);
+            return SnapshotHead.read(in, snapshot.mark());
+        } catch (MalformedException e) {
+            throw new IOException("this release cannot read " + file + ": " + e.getMessage(), e);
+        }
     }
 
     private Head readAgain(Path file, InputStream in) throws IOException {

@@ -28,7 +28,7 @@ public record NodeReport(NodeView view, List<Running> releases) {
     }
 
     /**
-     * Asks a node, which may run any release.
+     * Asks a node.
      *
      * @throws IOException as for all calls of the client
      */

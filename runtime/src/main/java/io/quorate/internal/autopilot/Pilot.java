@@ -31,7 +31,7 @@ public interface Pilot extends Component {
         return Optional.empty();
     }
 
-    /** Returns a note for each member whose zone is known. They must follow the outlook, for the tool of 0.3.0. */
+    /** Returns a note for each member whose zone is known. They must follow the outlook, which the tool expects first. */
     default List<String> zones() {
         return List.of();
     }

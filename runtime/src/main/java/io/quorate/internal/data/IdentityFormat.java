@@ -59,15 +59,6 @@ public final class IdentityFormat {
                         in.optional(IdentityFormat::text)));
     }
 
-    /**
-     * Tells if an identity has one of the layouts that development builds wrote before the first release. They also
-     * claim version 1, but give the length of the cluster's name in two bytes, of which the first is 0. In the released
-     * layout, that byte is the length itself, and no cluster has an empty name.
-     */
-    public static boolean predatesFirstRelease(byte[] identity) {
-        return identity.length > 2 && identity[0] == 1 && identity[1] == 0 && identity[2] != 0;
-    }
-
     private static Start start(WireInput in) {
         return new Start(
                 in.number(), in.number(), in.list(Start.MAX_WRITERS, from -> new Writer(from.bits(), from.number())));

@@ -27,9 +27,7 @@ public final class StorageRecovery {
     /** Does the same, and may pass the entries on. */
     static Recovery recover(LogStorage storage, Optional<RecoveredEntries> entries) throws IOException {
         storage.peekIdentity().ifPresent(StorageRecovery::check);
-        // A mock that was written for an earlier release answers the newer method with null.
-        Recovery shown = entries.isPresent() ? storage.recover(entries.get()) : null;
-        Recovery recovery = shown == null ? storage.recover() : shown;
+        Recovery recovery = entries.isPresent() ? storage.recover(entries.get()) : storage.recover();
         recovery.cell(Cell.IDENTITY).ifPresent(StorageRecovery::check);
         if (entries.isPresent()) {
             entries.get().readUnlessShown(storage, recovery);
@@ -39,14 +37,6 @@ public final class StorageRecovery {
 
     /** Throws a {@link StartException} if this release cannot read an identity. */
     public static void check(byte[] identity) {
-        if (IdentityFormat.predatesFirstRelease(identity)) {
-            throw new StartException(
-                    Subject.STORAGE,
-                    "the directory was written by a development build from before release 0.1.0 of Quorate, in a"
-                            + " format that no release reads. This is not damage, and the data is unchanged. To keep"
-                            + " the data, run the build that wrote it, and copy the data through your application into"
-                            + " a new cluster. To start without the data, give every node another, empty directory");
-        }
         try {
             IdentityFormat.identity(identity);
         } catch (MalformedException e) {

@@ -202,11 +202,9 @@ class AdminClientTest {
     }
 
     @Test
-    void aNodeWithoutTypesOrOfTheFirstReleaseGivesABackupWithoutTypes(@TempDir Path directory) throws IOException {
+    void aNodeWithoutTypesGivesABackupWithoutTypes(@TempDir Path directory) throws IOException {
         assertThat(typesOfABackup(directory, BackupSource.part(Optional.empty(), new AdminRequest.Types(0))))
                 .isEmpty();
-        Result refusal = new Result.Refused("this node does not understand the request: the bytes cannot be decoded");
-        assertThat(typesOfABackup(directory, refusal)).isEmpty();
     }
 
     @Test

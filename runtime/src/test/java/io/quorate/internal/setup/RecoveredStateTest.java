@@ -80,15 +80,15 @@ class RecoveredStateTest {
         assertThat(start("raft").epoch().orElseThrow().goal()).contains(next);
     }
 
-    /** This storage cannot show its identity before the recovery. The bytes are those of commit ad1636d. */
+    /** This storage cannot show its identity before the recovery. */
     @Test
-    void theIdentityOfADevelopmentBuildIsRefusedAndStays() throws IOException {
+    void anUnreadableIdentityIsRefusedAndStays() throws IOException {
         byte[] old =
                 HexFormat.of().parseHex("0100066f726465727300026e31fbbc8d2adb184947b5307820a558e3ca000000000000000100");
         storage.write(LogWrite.of(Cell.IDENTITY, old));
         assertThatThrownBy(() -> start("raft"))
                 .isInstanceOf(StartException.class)
-                .hasMessageContaining("written by a development build from before release 0.1.0");
+                .hasMessageContaining("records that this release cannot read");
         assertThat(storage.recover().cell(Cell.IDENTITY)).contains(old);
     }
 

@@ -85,19 +85,19 @@ class LongLogTest {
                         + (isStored ? "state.directory = \"" + data + "/state\"\n" : "") + more + " }");
     }
 
-    /** Hides the methods that came with 0.6.0, as a plugin of an earlier release does. */
-    private static LogStorage ofEarlierRelease(LogStorage real) {
+    /** Shows no entries during the recovery, like a plugin that keeps the default method. */
+    private static LogStorage showingNoEntries(LogStorage real) {
         InvocationHandler handler = (proxy, method, values) ->
                 method.getName().equals("recover") ? real.recover() : method.invoke(real, values);
         return (LogStorage)
                 Proxy.newProxyInstance(LogStorage.class.getClassLoader(), new Class<?>[] {LogStorage.class}, handler);
     }
 
-    @ParameterizedTest(name = "storage of an earlier release: {0}")
+    @ParameterizedTest(name = "storage shows no entries: {0}")
     @ValueSource(booleans = {false, true})
-    void restartsNeitherLiftTheLimitNorCostTheMargin(boolean isEarlier) throws IOException {
+    void restartsNeitherLiftTheLimitNorCostTheMargin(boolean hidesEntries) throws IOException {
         StateMachine<Shelf> machine = StateMachine.of(Shelf::new).command(1, Put.class);
-        rollOut(file("shop", "n1", false, LIMITS), machine, new Put(new byte[DOCUMENT_BYTES]), isEarlier);
+        rollOut(file("shop", "n1", false, LIMITS), machine, new Put(new byte[DOCUMENT_BYTES]), hidesEntries);
     }
 
     @Test
@@ -106,10 +106,11 @@ class LongLogTest {
     }
 
     /** No process alone writes as much as the margin. */
-    private static <S> void rollOut(Path file, StateMachine<S> machine, Command<S, Long> command, boolean isEarlier) {
+    private static <S> void rollOut(
+            Path file, StateMachine<S> machine, Command<S, Long> command, boolean hidesEntries) {
         for (int rollOut = 1; rollOut <= 6; rollOut++) {
             try (Replica<S> node = Quorate.builder()
-                    .decorate(LogStorage.class, real -> isEarlier ? ofEarlierRelease(real) : real)
+                    .decorate(LogStorage.class, real -> hidesEntries ? showingNoEntries(real) : real)
                     .start(file, machine)) {
                 await(() -> node.status().canServe());
                 Stream.generate(() -> node.propose(command))

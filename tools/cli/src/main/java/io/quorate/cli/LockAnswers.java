@@ -60,7 +60,8 @@ final class LockAnswers {
                 refused("the holder (" + holder + ") is alive: it has just renewed " + lease
                         + ". Stop that process, and repeat the command if the lock stays held");
             case NEEDS_FORCE ->
-                refused("the holder of " + lease + " is ShedLock or a client before 0.3.0, so its silence does not show"
+                refused("the holder of " + lease
+                        + " does not renew regularly, as with ShedLock, so its silence does not show"
                         + " that it is dead. If you are sure that its process has ended, add --force");
             case UNSTEADY ->
                 Answer.failed(

@@ -65,8 +65,7 @@ final class LocksCommand implements Callable<Integer> {
 
     @Option(
             names = "--force",
-            description =
-                    "Also ends a lease whose holder cannot be watched: that of ShedLock, or of a client before 0.3.0.")
+            description = "Also ends a lease whose holder cannot be watched, such as that of ShedLock.")
     private boolean force;
 
     @Option(names = "--json", description = "Prints one JSON object per line.")

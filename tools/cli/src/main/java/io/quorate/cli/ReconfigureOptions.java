@@ -156,7 +156,7 @@ final class ReconfigureOptions {
         return Stream.concat(Stream.of(names(learners)), retained).toArray(String[]::new);
     }
 
-    /** Returns the effects that the operator may not expect. Nodes of an older release do not report them. */
+    /** Returns the effects that the operator may not expect. */
     List<String> notes(Configuration current, Configuration next) {
         List<String> notes = new ArrayList<>();
         for (NodeId node : ids(added)) {

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The notes of a node. The line of its autopilot travels among them, so that older tools show it, but it is no problem.
+ * The notes of a node. The line of its autopilot travels among them, but it is no problem.
  *
  * @param problems the notes that need an operator
  * @param autopilot what the autopilot does next; empty without it

@@ -234,7 +234,7 @@ class AutopilotTest {
         assertThat(asked).allMatch(Operation::isDecided);
     }
 
-    /** The tool of 0.3.0 shows the first note of the autopilot, and ignores the others. */
+    /** {@code admin status} takes the autopilot's first note for its outlook. */
     @Test
     void theZonesFollowTheOutlookInTheStatus() throws IOException {
         files.put("n1", Fleet.settings(3, "east", 1));
