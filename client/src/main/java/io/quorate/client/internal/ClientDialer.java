@@ -1,5 +1,6 @@
 package io.quorate.client.internal;
 
+import io.quorate.spi.Release;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.plugin.Dialer;
@@ -18,7 +19,8 @@ import java.util.concurrent.ThreadLocalRandom;
 
 /** Connects one client to nodes with the transport {@code tcp}. Thread-safe. */
 public final class ClientDialer implements Dialer {
-    static final String OLD_RELEASE = "it runs a release of Quorate that serves no clients; upgrade all nodes";
+    static final String OLD_RELEASE = "it runs a release of Quorate before 0.6.0, but this client runs release "
+            + Release.PRESENT.version() + ": upgrade that node";
 
     private static final GuardedLogger LOG = new GuardedLogger(ClientDialer.class);
 

@@ -103,11 +103,10 @@ final class ClusterHistory {
 
     /**
      * Notes a node without an objection. The first one fixes the cluster, even if it does not serve. A later one may know
-     * more about the same cluster, because it has started completely, or runs a newer release.
+     * more about the same cluster, because it has started completely.
      */
     void meet(Claim claim) {
-        boolean knowsMore = own.map(known -> known.lineage() == 0).orElse(true)
-                || (claim.lineage() != 0 && claim.descent().isComplete());
+        boolean knowsMore = own.map(known -> known.lineage() == 0).orElse(true);
         if (isSame(claim) && knowsMore) {
             own = Optional.of(claim);
         }

@@ -96,8 +96,7 @@ class ImplicitSession extends CommandStream {
 
     /** Lets the cluster release the results, and lend the session to another client. All commands must have ended. */
     void giveBack() {
-        NodeLink link = core.contact.serving();
-        if (session != 0 && !isSpent && link != null && link.isNewer()) {
+        if (session != 0 && !isSpent && core.contact.serving() != null) {
             farewell = Optional.of(new SessionReturn(session, nextSequence - 1));
             core.ready(this);
         }
@@ -195,7 +194,7 @@ class ImplicitSession extends CommandStream {
 
         private void judge(Failure failure) {
             switch (failure.cause()) {
-                case REFUSED -> abandon(this, Retries.ofNode(failure.reason()));
+                case REFUSED -> abandon(this, failure.reason());
                 case FAILED ->
                     endWith(() -> {
                         throw FailedAnswers.exception(failure);

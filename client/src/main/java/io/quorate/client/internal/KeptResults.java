@@ -51,7 +51,7 @@ final class KeptResults {
     }
 
     private boolean areTooMany(NodeLink serving) {
-        return answered - settled > RemoteLimits.OPEN_REQUESTS && link.equals(serving) && link.isNewer();
+        return answered - settled > RemoteLimits.OPEN_REQUESTS && link.equals(serving);
     }
 
     /** Notes a tick without open commands. Returns true if {@link #next} has a request. */

@@ -25,7 +25,7 @@ final class SessionOpening extends RepeatedCalls.Repeated {
 
     @Override
     RemoteRequest build(long id) {
-        return core.contact.serving().isNewer() ? new RemoteRequest.Borrow(id, mayBeUsed) : new RemoteRequest.Open(id);
+        return new RemoteRequest.Borrow(id, mayBeUsed);
     }
 
     @Override
@@ -33,9 +33,6 @@ final class SessionOpening extends RepeatedCalls.Repeated {
         if (answer instanceof RemoteAnswer.Lent lent) {
             finish();
             receiver.opened(lent.session(), lent.settled() + 1);
-        } else if (answer instanceof RemoteAnswer.Opened session) {
-            finish();
-            receiver.opened(session.session(), 1);
         } else if (answer instanceof RemoteAnswer.Failure failure) {
             abandon(failure.reason());
         } else {

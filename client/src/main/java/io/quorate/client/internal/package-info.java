@@ -9,7 +9,7 @@
  * <tr><td>{@code ClusterHistory}<td>decides which cluster the client follows, and notices when that has lost history
  * <tr><td>{@code Claim}, {@code Succession}<td>tell if another cluster is a successor, and if the own one is gone
  * <tr><td>{@code NodeLink}, {@code NodeRoom}<td>number the requests of one connection, and keep them within the memory of the node
- * <tr><td>{@code Uploads}, {@code SizeLimit}<td>send large requests in pieces, and refuse those that a node does not take
+ * <tr><td>{@code Uploads}<td>sends large requests in pieces
  * <tr><td>{@code CommandStream}<td>sends the commands of a session in order, and repeats them
  * <tr><td>{@code ImplicitSession}, {@code RemoteSession}<td>the session behind {@code propose}, and those with tokens
  * <tr><td>{@code RenewalSession}<td>lets the renewals of leases pass all other requests

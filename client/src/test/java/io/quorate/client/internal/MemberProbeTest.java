@@ -110,6 +110,7 @@ class MemberProbeTest {
             dials.add(link.address());
             events.add(() -> {
                 core.opened(link, MEMBERS.contains(link.address()) ? link.address() : introduction);
+                core.received(link, AnswerFrames.of(new RemoteAnswer.Largest(0, 1 << 20)));
                 core.received(link, AnswerFrames.of(new RemoteAnswer.Welcome(1, "production", true, "")));
                 stand(link);
             });

@@ -63,7 +63,7 @@ class NodeLinkTest {
     }
 
     private RemoteCall answer(long id) {
-        return link.take(new RemoteAnswer.Opened(id, 1));
+        return link.take(new RemoteAnswer.Lent(id, 1, 1, 0));
     }
 
     @Test

@@ -47,10 +47,6 @@ class NodeRoomTest {
         public void lost() {}
     }
 
-    NodeRoomTest() {
-        link.restoredFrom = Optional.of("");
-    }
-
     /** Returns the number of commands that the link has sent in the last of some round trips. */
     private int roundTrips(int count, Call call, IntUnaryOperator ticksFor, int resultBytes) {
         List<Long> sent = new ArrayList<>();
@@ -115,12 +111,6 @@ class NodeRoomTest {
     @Test
     void largeCommandsUseTheRoomToo() {
         assertThat(far(20, new Call(Count.class, 60_000), 8)).isBetween(60, RemoteLimits.ROOM_BYTES / 60_000);
-    }
-
-    @Test
-    void anEarlierNodeIsNeverAskedForRoom() {
-        link.restoredFrom = Optional.empty();
-        assertThat(far(20, new Call(Count.class, 16), 8)).isEqualTo(RemoteLimits.OPEN_REQUESTS);
     }
 
     @Test

@@ -8,8 +8,10 @@ import io.quorate.internal.format.RequestFormats;
 import io.quorate.internal.messages.RemoteAnswer;
 import io.quorate.internal.messages.RemoteAnswer.Descent;
 import io.quorate.internal.messages.RemoteAnswer.Service;
+import io.quorate.spi.Release;
 import io.quorate.spi.support.Randomness;
 import io.quorate.spi.support.Ticks;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
@@ -24,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which cluster a client follows, and when. The client was given one address, and its cluster has two more. */
 class SuccessionTest {
@@ -43,6 +46,9 @@ class SuccessionTest {
             RequestFormats.of(StateMachine.of(Object::new)),
             new ClientCore.Setup(List.of(GIVEN), Ticks.ofMillis(5_000), new Randomness(1), events::add, events::add),
             new Network());
+    /** The addresses of the nodes whose release is before 0.6.0. */
+    private final Set<String> outdated = new HashSet<>();
+
     private final Set<String> details = new HashSet<>();
     private int dials;
     private Service ownService = Service.SERVES;
@@ -94,6 +100,9 @@ class SuccessionTest {
                 core.refused(link, "it has 1 clients already");
             } else {
                 core.opened(link, link.address());
+                if (!outdated.contains(link.address())) {
+                    send(link, new RemoteAnswer.Largest(0, 1 << 20));
+                }
                 send(link, new RemoteAnswer.Ancestry(0, node.claim.descent().restoredFrom()));
                 send(link, new RemoteAnswer.Welcome(1, node.claim.name(), true, ""));
                 send(link, node.claim.descent());
@@ -145,12 +154,40 @@ class SuccessionTest {
         return Optional.ofNullable(core.contact.serving()).map(link -> nodes.get(link.address()).claim);
     }
 
+    @Test
+    void aNewClientFailsLongBeforeItsDeadlineIfItsNodeIsTooOld() {
+        outdated.add(GIVEN);
+        serve(GIVEN, PRODUCTION);
+        core.start();
+
+        run(1_000);
+
+        assertThat(core.contact.admission)
+                .failsWithin(Duration.ZERO)
+                .withThrowableThat()
+                .withMessageContainingAll(GIVEN, "before 0.6.0", Release.PRESENT.version(), "upgrade that node");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"b:1", "c:1"})
+    void aClientPassesOverMembersThatAreTooOld(String upgraded) {
+        beginIn(PRODUCTION);
+        stopAll();
+        outdated.addAll(MEMBERS);
+        outdated.remove(upgraded);
+        MEMBERS.forEach(address -> serve(address, PRODUCTION));
+
+        run(2_000);
+
+        assertThat(core.contact.serving().address()).isEqualTo(upgraded);
+    }
+
     static Stream<Arguments> successors() {
         return Stream.of(
                 arguments("its recovery", PRODUCTION, RECOVERED),
                 arguments("two recoveries later", PRODUCTION, recovered(4, 2L, 1L)),
                 arguments("its restored backup", PRODUCTION, STAGING),
-                arguments("restored, on nodes of 0.3.0", PRODUCTION, restored("staging", 3, "production", 0)),
+                arguments("restored without a date", PRODUCTION, restored("staging", 3, "production", 0)),
                 arguments("restored under the earlier name", STAGING, restored("production", 4, "staging", 200)),
                 arguments("a newer copy with its name", copy("test", 4), copy("test", 5)),
                 arguments("empty directories", RECOVERED, new Claim("production", 4, Descent.of(""))));
@@ -192,7 +229,6 @@ class SuccessionTest {
                 arguments("the original of a restored cluster", STAGING, PRODUCTION),
                 arguments("another restore of the original", STAGING, restored("other", 4, "production", 100)),
                 arguments("an original with an earlier name", restored("production", 4, "staging", 200), STAGING),
-                arguments("an ancestor on nodes of 0.3.0", recovered(4, 2L, 1L), recovered(2)),
                 arguments("a copy", PRODUCTION, copy("staging", 4)),
                 arguments("a copy with its name", PRODUCTION, copy("production", 4)),
                 arguments("the original of a copy", copy("production", 4), STAGING));
@@ -212,7 +248,7 @@ class SuccessionTest {
         assertThat(core.health().detail()).contains("create a new client");
     }
 
-    /** Nodes of 0.3.0 do not name their recoveries, so both clusters look like successors of each other. */
+    /** Two clusters that were formed under the same name look like successors of each other. */
     @Test
     void aClientNeverReturnsToAClusterThatItHasLeft() {
         Claim next = new Claim("production", 2, Descent.of(""));

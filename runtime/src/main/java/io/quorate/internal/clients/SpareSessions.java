@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /**
  * The sessions that closed clients have given back to this node. The next clients continue them, so that short-lived ones do
- * not fill the table of sessions. No entry removes a session, because earlier releases could not apply it. Thread-safe.
+ * not fill the table of sessions. There is no log entry that removes a session. Thread-safe.
  */
 final class SpareSessions {
     private static final int MOST = 4_096;

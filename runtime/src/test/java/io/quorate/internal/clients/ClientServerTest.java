@@ -23,8 +23,8 @@ import io.quorate.internal.messages.RemoteAnswer.Value;
 import io.quorate.internal.messages.RemoteLimits;
 import io.quorate.internal.messages.RemoteRequest;
 import io.quorate.internal.messages.RemoteRequest.Ask;
+import io.quorate.internal.messages.RemoteRequest.Borrow;
 import io.quorate.internal.messages.RemoteRequest.Cancel;
-import io.quorate.internal.messages.RemoteRequest.Open;
 import io.quorate.internal.messages.RemoteRequest.Ping;
 import io.quorate.internal.messages.RemoteRequest.Propose;
 import io.quorate.internal.messages.RemoteRequest.Pull;
@@ -164,7 +164,7 @@ class ClientServerTest extends ConfCase {
     }
 
     private static long session(FakeClient client) {
-        return ((RemoteAnswer.Opened) client.ask(new Open(1))).session();
+        return ((RemoteAnswer.Lent) client.ask(new Borrow(1, false))).session();
     }
 
     private static ByteBuffer bytes(Command<?, ?> command) {
@@ -239,7 +239,7 @@ class ClientServerTest extends ConfCase {
     void eachKindOfRequestNeedsItsRight() {
         serve();
         FakeClient reader = admitted("reader");
-        assertRefused(reader.ask(new Open(1)), "lacks the right to propose commands");
+        assertRefused(reader.ask(new Borrow(1, false)), "lacks the right to propose commands");
         assertRefused(reader.ask(new Propose(2, 1, 1, 0, bytes(NOTE))), "use Note");
         assertRefused(reader.ask(new Ask(3, 0, false, bytes(new Longer(0)))), "use Longer");
         assertRefused(reader.ask(new Watch(4, 0, bytes(new Longer(0)))), "use Longer");
@@ -462,7 +462,7 @@ class ClientServerTest extends ConfCase {
         assertRefused(
                 client.ask(firstPiece(1, Integer.MAX_VALUE)), "at most 1048576 are allowed (limits.command-bytes");
         client.send(List.of(new RemoteRequest.Piece(1, Integer.MAX_VALUE, 100, ByteBuffer.allocate(100))));
-        assertThat(client.ask(new Open(2))).isInstanceOf(RemoteAnswer.Opened.class);
+        assertThat(client.ask(new Borrow(2, false))).isInstanceOf(RemoteAnswer.Lent.class);
         awaitReleasedMemory();
     }
 
@@ -471,7 +471,7 @@ class ClientServerTest extends ConfCase {
         serve("limits.pending-bytes = 2MiB");
         FakeClient client = admitted("writer");
         client.send(List.of(firstPiece(1, 1 << 20)));
-        assertThat(client.ask(new Open(2))).isInstanceOf(RemoteAnswer.Opened.class);
+        assertThat(client.ask(new Borrow(2, false))).isInstanceOf(RemoteAnswer.Lent.class);
         assertThat(client.answerTo(1)).isNotDone();
     }
 
@@ -512,7 +512,7 @@ class ClientServerTest extends ConfCase {
         }
         awaitQueries(20);
         assertThat(bufferedBytes()).isBetween(800_000.0, 1_600_000.0);
-        assertThat(admitted("writer").ask(new Open(1))).isInstanceOf(RemoteAnswer.Opened.class);
+        assertThat(admitted("writer").ask(new Borrow(1, false))).isInstanceOf(RemoteAnswer.Lent.class);
         deaf.forEach(node::left);
         awaitReleasedMemory();
     }

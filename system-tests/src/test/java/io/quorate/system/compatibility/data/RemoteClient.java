@@ -7,9 +7,15 @@ import java.util.stream.Stream;
 record RemoteClient(String name, HostProcess host) implements Caller {
     /** Connects to a node, by the number in its name. */
     static RemoteClient connect(Cluster cluster, int number, HostProcess host) {
+        return connect(cluster, number, host, "tcp");
+    }
+
+    /** Connects to a node with the transport {@code tcp} or {@code grpc}. */
+    static RemoteClient connect(Cluster cluster, int number, HostProcess host, String transport) {
         Node node = cluster.node(number);
         RemoteClient client = new RemoteClient("the client of " + node, host);
-        client.ask("connect", cluster.application().program(), node.address());
+        client.ask(
+                "connect", cluster.application().program(), (transport.equals("grpc") ? "grpc:" : "") + node.address());
         return client;
     }
 

@@ -14,21 +14,12 @@ import io.quorate.api.StateMachine;
 import io.quorate.coordination.Coordination;
 import io.quorate.coordination.Lease;
 import io.quorate.internal.lanes.Renewal;
-import io.quorate.internal.messages.ClientFrame;
-import io.quorate.internal.messages.RemoteCodec;
-import io.quorate.internal.messages.RemoteLimits;
-import io.quorate.internal.messages.RemoteRequest;
-import io.quorate.spi.Reception;
-import io.quorate.spi.Transport;
 import io.quorate.spi.support.Ticks;
-import io.quorate.spi.wire.WireOutput;
 import io.quorate.testkit.sim.SimClient;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimInternals;
 import io.quorate.testkit.sim.SimInternals.World;
 import io.quorate.testkit.sim.SimSetup;
-import java.lang.reflect.Proxy;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,54 +81,13 @@ class LargeRequestsTest {
     private SimClient<Tally> process;
     private Client<Tally> client;
 
-    private void start(int deadlineMillis, String... oldNodes) {
+    private void start(int deadlineMillis) {
         World world = World.of(SimSetup.of(Quorate.with().protocol("raft"), 1), MACHINE);
-        world.atSetUp(node -> {
-            if (List.of(oldNodes).contains(node.id().text())) {
-                node.around(LargeRequestsTest::withoutPieces);
-            }
-        });
         cluster = world.start();
         cluster.runFor(3_000);
         process = SimInternals.client(cluster, MACHINE, List.of("n1"), Ticks.ofMillis(deadlineMillis));
         client = process.client();
         assertThat(await(client.propose(new Renew(10_000))).orThrow()).isZero();
-    }
-
-    /** Hides the client's notice, which a node of 0.5.0 ignores. */
-    private static Transport withoutPieces(Transport real) {
-        return (Transport) Proxy.newProxyInstance(
-                Transport.class.getClassLoader(), new Class<?>[] {Transport.class}, (self, method, values) -> {
-                    if (values != null && values[0] instanceof Reception reception) {
-                        return method.invoke(real, new OldReception(reception));
-                    }
-                    return method.invoke(real, values);
-                });
-    }
-
-    private record OldReception(Reception real) implements Reception {
-        @Override
-        public Optional<String> refusal(Visitor visitor) {
-            return real.refusal(visitor);
-        }
-
-        @Override
-        public void asked(Visitor visitor, ByteBuffer request) {
-            var parts = ClientFrame.read(request);
-            assertThat(parts).noneMatch(RemoteRequest.Piece.class::isInstance);
-            if (parts.remove(RemoteRequest.Cancel.SENDS_PIECES)) {
-                WireOutput rest = new WireOutput(RemoteLimits.FRAME_BYTES).number(RemoteCodec.MESSAGES);
-                parts.forEach(part -> RemoteCodec.REQUESTS.write((RemoteRequest) part, rest));
-                real.asked(visitor, ByteBuffer.wrap(rest.toBytes()));
-            } else {
-                real.asked(visitor, request);
-            }
-        }
-
-        @Override
-        public void left(Visitor visitor) {
-            real.left(visitor);
-        }
     }
 
     private <T> T await(CompletableFuture<T> future) {
@@ -268,13 +218,17 @@ class LargeRequestsTest {
 
     @Test
     void aLateRefusalLetsTheCommandsBehindItContinue() {
-        start(5_000, "n1", "n2", "n3");
+        start(5_000);
         Session<Tally> session = await(client.session());
+        cluster.crash("n1");
+        assertThat(cluster.runUntil(() -> !client.health().state().canServe(), 5_000))
+                .isTrue();
 
-        var refused = session.propose(new Put(new byte[LARGE]));
+        var refused = session.propose(new Put(new byte[2 * LARGE]));
         var next = session.propose(new Put(new byte[1]));
 
-        assertThat(await(refused)).asString().contains("Refused", "a release before 0.6.0");
+        assertThat(refused).as("without a node, the client knows no limit").isNotDone();
+        assertThat(await(refused)).asString().contains("Refused", "limits.command-bytes");
         assertThat(await(next)).hasFieldOrPropertyWithValue("result", 1L);
         assertThat(await(session.propose(2, new Put(new byte[1])))).hasFieldOrPropertyWithValue("result", 2L);
     }
@@ -303,23 +257,5 @@ class LargeRequestsTest {
         assertThat(await(uploads.get(2)).orThrow()).isEqualTo(3);
         assertThat(cluster.nowMillis()).isGreaterThan(24_000);
         assertThat(lease.held()).isTrue();
-    }
-
-    @Test
-    void duringARollingUpgradeTheClientFindsTheUpgradedNode() {
-        start(5_000, "n1", "n2");
-
-        assertThat(await(put(LARGE)).orThrow()).isEqualTo(1);
-        assertThat(process.node()).contains("n3");
-    }
-
-    @Test
-    void oldNodesGiveAClearRefusalAndAreNotSearchedAgainAtOnce() {
-        start(5_000, "n1", "n2", "n3");
-
-        assertThat(await(put(LARGE))).asString().contains("Dropped", "a release before 0.6.0");
-
-        assertThat(put(LARGE)).isDone();
-        assertThat(await(put(1)).orThrow()).isEqualTo(1);
     }
 }

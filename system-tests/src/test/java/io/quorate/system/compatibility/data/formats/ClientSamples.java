@@ -48,7 +48,6 @@ final class ClientSamples {
         return List.of(
                 new RemoteRequest.Greet(300, -5),
                 new RemoteRequest.Ping(300),
-                new RemoteRequest.Open(300),
                 new RemoteRequest.Propose(300, 4, 6, 5, BYTES),
                 new RemoteRequest.Ask(300, 4, true, BYTES),
                 new RemoteRequest.Watch(300, 4, BYTES),
@@ -66,7 +65,6 @@ final class ClientSamples {
         return List.of(
                 new RemoteAnswer.Welcome(300, "orders", true, "types"),
                 new RemoteAnswer.Standing(300, -5, RemoteAnswer.Service.NONE, "why", List.of("h:1", "h:2")),
-                new RemoteAnswer.Opened(300, 4),
                 new RemoteAnswer.Value(300, 4, Optional.of(BYTES)),
                 new RemoteAnswer.Commands(300, 5, List.of(new RemoteAnswer.Applied(4, BYTES, Optional.empty()))),
                 new RemoteAnswer.Behind(300, 4),

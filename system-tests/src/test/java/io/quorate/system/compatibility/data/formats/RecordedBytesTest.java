@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -37,6 +38,9 @@ class RecordedBytesTest {
     private static final Path RECORD = Repository.ROOT
             .resolve("system-tests/src/test/resources/compatibility")
             .resolve(FILE);
+
+    /** The messages that neither the baseline nor the present build sends. Their numbers stay reserved. */
+    private static final Set<String> RETIRED = Set.of("client/request-3", "client/answer-3");
 
     /** A line of the file. The key has the name of the sample and the versions of its formats. */
     private record Recorded(String key, String name, String hex) {
@@ -157,7 +161,7 @@ class RecordedBytesTest {
         List<Recorded> present = recorded();
         assertNone(
                 committed.values().stream()
-                        .filter(line -> !present.contains(line))
+                        .filter(line -> !present.contains(line) && !RETIRED.contains(line.name()))
                         .map(line -> line.key() + " " + line.hex())
                         .toList(),
                 "These committed lines of " + FILE

@@ -13,6 +13,7 @@ import io.quorate.system.compatibility.data.program.Host;
 import io.quorate.system.compatibility.data.program.HostedReplica;
 import io.quorate.system.compatibility.data.program.Operation;
 import io.quorate.system.compatibility.data.program.Trace;
+import io.quorate.transport.grpc.GrpcDialer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -27,6 +28,9 @@ import java.util.function.UnaryOperator;
  * @param <S> the application's own state
  */
 abstract class HostedService<S> implements Host.Service {
+    /** Precedes the address of a node with that transport. */
+    private static final String GRPC = "grpc:";
+
     private final StateMachine<S> machine;
 
     HostedService(StateMachine<S> own) {
@@ -63,7 +67,10 @@ abstract class HostedService<S> implements Host.Service {
 
     @Override
     public final Map<String, Operation> connect(String address) {
-        Client<S> client = Clients.to(address).deadline(Duration.ofMinutes(1)).connect(machine);
+        Clients cluster = address.startsWith(GRPC)
+                ? Clients.to(address.substring(GRPC.length())).dialer(new GrpcDialer())
+                : Clients.to(address);
+        Client<S> client = cluster.deadline(Duration.ofMinutes(1)).connect(machine);
         return withOwnOperations(new RemoteLedger(client).operations(), client);
     }
 
