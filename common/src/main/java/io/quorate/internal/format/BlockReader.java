@@ -27,7 +27,7 @@ final class BlockReader {
         if (length < 0 || length > ValueFormat.MOST_BYTES) {
             throw new MalformedException("a part of " + length + " bytes; the limit is " + ValueFormat.MOST_BYTES);
         }
-        return WireStreams.input(length, this::fill);
+        return new WireInput(length, this::fill);
     }
 
     private void fill(ByteBuffer buffer) {

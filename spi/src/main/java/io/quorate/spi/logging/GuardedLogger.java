@@ -94,9 +94,7 @@ public final class GuardedLogger {
         Object[] printable = new Object[arguments.length];
         for (int i = 0; i < arguments.length; i++) {
             boolean isCause = i == arguments.length - 1 && arguments[i] instanceof Throwable;
-            printable[i] = isCause
-                    ? PrintableCause.of((Throwable) arguments[i])
-                    : ForeignText.line(String.valueOf(arguments[i]));
+            printable[i] = isCause ? arguments[i] : ForeignText.line(String.valueOf(arguments[i]));
         }
         return printable;
     }

@@ -63,12 +63,12 @@ public final class WireInput {
     }
 
     /**
-     * Creates an input that fetches its bytes as it needs them. It cannot read ballots. Snapshots call this constructor by
-     * reflection.
+     * Creates an input that fetches its bytes as it needs them. It cannot read ballots.
      *
+     * @param length the number of bytes that the source has
      * @param source fills the remaining bytes of a buffer, or throws
      */
-    WireInput(int length, Consumer<ByteBuffer> source) {
+    public WireInput(int length, Consumer<ByteBuffer> source) {
         unbuffered = length;
         input = new Input(new byte[Math.min(length, BUFFER_BYTES)], 0, 0) {
             @Override

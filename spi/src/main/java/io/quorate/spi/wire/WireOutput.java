@@ -36,11 +36,12 @@ public final class WireOutput {
 
     /**
      * Creates an output that passes its bytes on whenever a buffer of at least 128 KiB is full. {@link #size} counts all bytes,
-     * but {@link #toBytes} returns only those that are still in the buffer. Snapshots call this constructor by reflection.
+     * but {@link #toBytes} returns only those that are still in the buffer.
      *
+     * @param maxBytes the maximum size of the buffer
      * @param overflow gets each full buffer, and must copy what it keeps
      */
-    WireOutput(int maxBytes, Consumer<ByteBuffer> overflow) {
+    public WireOutput(int maxBytes, Consumer<ByteBuffer> overflow) {
         output = new Output(Math.min(256, maxBytes), maxBytes) {
             @Override
             public void flush() {
