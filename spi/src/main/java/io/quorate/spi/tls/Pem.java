@@ -18,6 +18,7 @@ final class Pem {
     /** Everything up to the next five dashes. The quantifiers are possessive, so that a search takes linear time. */
     private static final String BODY = "((?:[^-]++|-(?!----))*+)";
 
+    private static final Pattern BEGIN = Pattern.compile("-----BEGIN");
     private static final Pattern PLAIN_KEY = Pattern.compile("-----BEGIN PRIVATE KEY-----([^-]++)-----END");
     private static final Pattern ANY_KEY =
             Pattern.compile("-----BEGIN [A-Z -]{0,16}PRIVATE KEY-----" + BODY + "-----END");
@@ -31,7 +32,7 @@ final class Pem {
     static List<X509Certificate> certificates(TlsFile file) throws IOException {
         byte[] bytes = file.isBinary()
                 ? file.bytes()
-                : withoutKeys(file.text())
+                : withoutKeys(text(file))
                         .replace("----------BEGIN", "-----\n-----BEGIN") // Files that were joined without a line end.
                         .getBytes(StandardCharsets.UTF_8);
         List<X509Certificate> found;
@@ -52,6 +53,22 @@ final class Pem {
         return found;
     }
 
+    /** Refuses a file with a block in another encoding. The parsers would skip that block as if it were a comment. */
+    private static String text(TlsFile file) throws IOException {
+        String text = file.text();
+        if (blocks(text) < blocks(file.content().replace("\0", ""))) {
+            long line = (text.split("\0", 2)[0] + " ").lines().count();
+            throw new IOException(
+                    file + " cannot be read from line " + line
+                            + " on: it mixes encodings, or is neither UTF-8 nor UTF-16 with a byte order mark. Save it as UTF-8");
+        }
+        return text;
+    }
+
+    private static long blocks(String text) {
+        return BEGIN.matcher(text).results().count();
+    }
+
     /** Removes keys, their parameters, and certificate requests. */
     static String withoutKeys(String text) {
         return NO_CERTIFICATE.matcher(text).replaceAll("\n");
@@ -63,7 +80,7 @@ final class Pem {
 
     /** Returns the private key, decrypted, as PKCS#8. */
     static byte[] key(TlsFile file, X509Certificate certificate, Password.Source passwords) throws IOException {
-        String text = file.text();
+        String text = text(file);
         Matcher plain = PLAIN_KEY.matcher(text);
         Matcher any = ANY_KEY.matcher(text);
         try {

@@ -2,8 +2,6 @@ package io.quorate.spi.tls;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_16;
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.spi.logging.ForeignText;
@@ -56,12 +54,7 @@ record TlsFile(String name, String content) {
     }
 
     private Charset charset() {
-        if (content.startsWith("\377\376") || content.startsWith("\376\377")) {
-            return UTF_16;
-        } else if (content.startsWith("\0", 0) && content.startsWith("\0", 2)) {
-            return UTF_16BE;
-        }
-        return content.startsWith("\0", 1) && content.startsWith("\0", 3) ? UTF_16LE : UTF_8;
+        return content.startsWith("\377\376") || content.startsWith("\376\377") ? UTF_16 : UTF_8;
     }
 
     /** Reports a failure of a parser. Those of the JDK also throw unchecked exceptions, and quote the file. */

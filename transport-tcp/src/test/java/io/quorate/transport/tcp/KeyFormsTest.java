@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.security.cert.CertificateFactory;
 import java.util.List;
 import org.assertj.core.util.Throwables;
@@ -99,7 +100,7 @@ final class KeyFormsTest extends TcpCase {
     }
 
     @ParameterizedTest
-    @CsvSource({"UTF-8,true", "UTF-8,false", "UTF-16LE,true", "UTF-16BE,true", "UTF-16LE,false", "UTF-16BE,false"})
+    @CsvSource({"UTF-8,true", "UTF-8,false", "UTF-16LE,true", "UTF-16BE,true"})
     void textIsReadAsWindowsSavesIt(Charset charset, boolean hasMark) throws IOException {
         Path place = files("ca.crt tls.crt=ec.crt tls.key=ec-traditional-aes.key password");
         String mark = hasMark ? "\uFEFF" : "";
@@ -110,6 +111,27 @@ final class KeyFormsTest extends TcpCase {
             Files.writeString(place.resolve(name), text.replace("\n", "\r\n"), charset);
         }
         assertReadable(place);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16LE,ca.crt", "UTF-16BE,tls.crt", "UTF-16LE,tls.key", "X-UTF-32LE-BOM,ca.crt", "UTF-32BE,tls.key"})
+    void anotherEncodingIsRefusedWithItsCure(Charset charset, String name) throws IOException {
+        Path place = files("ca.crt tls.crt=ec.crt tls.key=ec.key");
+        Files.writeString(place.resolve(name), Files.readString(place.resolve(name)), charset);
+        assertThatThrownBy(() -> Credentials.read(place))
+                .hasMessageContainingAll(name + " cannot be read from line 1 on", "Save it as UTF-8");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8,UTF-16LE", "UTF-16,UTF-8"})
+    void aCaThatIsAppendedInAnotherEncodingIsNotSkipped(Charset first, Charset second) throws IOException {
+        Path place = files("ca.crt tls.crt=ec.crt tls.key=ec.key");
+        String trusted = ToolFiles.text("ca.crt");
+        Files.writeString(place.resolve("ca.crt"), trusted, first);
+        Files.writeString(place.resolve("ca.crt"), ToolFiles.text("n2.crt"), second, StandardOpenOption.APPEND);
+        assertThatThrownBy(() -> Credentials.read(place))
+                .hasMessageContaining(
+                        "ca.crt cannot be read from line " + (trusted.lines().count() + 1));
     }
 
     @Test
