@@ -22,6 +22,7 @@
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-transport-tcp</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-storage-file</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
+    <dependency><groupId>com.google.code.gson</groupId><artifactId>gson</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-omnipaxos</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-protocol-raft</artifactId><scope>runtime</scope></dependency>

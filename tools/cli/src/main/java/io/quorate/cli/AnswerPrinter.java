@@ -6,7 +6,6 @@ import io.quorate.spi.logging.ForeignText;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
@@ -48,14 +47,9 @@ record AnswerPrinter(CommandLine line, boolean json) {
         return Arrays.stream(text.split("\r?\n", -1)).map(ForeignText::line).collect(Collectors.joining("\n"));
     }
 
-    /** Prints only ASCII, so that the default charset loses nothing. */
     private void printJson(Map<String, ?> values) {
-        StringBuilder ascii = new StringBuilder();
-        ConfigValueFactory.fromMap(values)
-                .render(ConfigRenderOptions.concise())
-                .chars()
-                .forEach(c -> ascii.append(c < 127 ? Character.toString(c) : String.format(Locale.ROOT, "\\u%04x", c)));
-        line.getOut().println(ascii);
+        String sorted = ConfigValueFactory.fromMap(values).render(ConfigRenderOptions.concise());
+        line.getOut().println(ValueText.FOR_PROGRAMS.escape(sorted));
         line.getOut().flush();
     }
 }

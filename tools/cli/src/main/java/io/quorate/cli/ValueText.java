@@ -1,5 +1,9 @@
 package io.quorate.cli;
 
+import com.google.gson.stream.JsonWriter;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Locale;
@@ -24,36 +28,55 @@ enum ValueText {
 
     /** Anything for which JSON has no type becomes its text. */
     String of(Object value) {
-        if (value instanceof Map<?, ?> map) {
-            return map.entrySet().stream()
-                    .map(one -> of(one.getKey()) + ":" + of(one.getValue()))
-                    .collect(Collectors.joining(",", "{", "}"));
-        } else if (value instanceof List<?> list) {
-            return list.stream().map(this::of).collect(Collectors.joining(",", "[", "]"));
-        } else if (value instanceof byte[] bytes) {
-            return of(ByteBuffer.wrap(bytes));
-        } else if (value instanceof ByteBuffer bytes) {
-            return quoted(text(bytes));
+        StringWriter json = new StringWriter();
+        try {
+            write(value, new JsonWriter(json));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        boolean isLiteral = value == null
-                || value instanceof Boolean
-                || (value instanceof Number number && Double.isFinite(number.doubleValue()));
-        return isLiteral ? String.valueOf(value) : quoted(value.toString());
+        return escape(json.toString());
     }
 
-    private String quoted(String text) {
-        String plain = text.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
-        return '"'
-                + escaped.matcher(plain)
-                        .replaceAll(found -> found.group()
-                                .chars()
-                                .mapToObj(one -> String.format(Locale.ROOT, "\\\\u%04x", one))
-                                .collect(Collectors.joining()))
-                + '"';
+    /** Escapes further characters in JSON without line breaks, where they can occur only within strings. */
+    String escape(String json) {
+        return escaped.matcher(json)
+                .replaceAll(found -> found.group()
+                        .chars()
+                        .mapToObj(one -> String.format(Locale.ROOT, "\\\\u%04x", one))
+                        .collect(Collectors.joining()));
+    }
+
+    private static void write(Object value, JsonWriter json) throws IOException {
+        if (value instanceof Map<?, ?> map) {
+            json.beginObject();
+            for (Map.Entry<?, ?> entry : map.entrySet()) {
+                write(entry.getValue(), json.name(text(entry.getKey())));
+            }
+            json.endObject();
+        } else if (value instanceof List<?> list) {
+            json.beginArray();
+            for (Object item : list) {
+                write(item, json);
+            }
+            json.endArray();
+        } else if (value instanceof Boolean flag) {
+            json.value(flag);
+        } else if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
+            json.value(number);
+        } else {
+            json.value(value == null ? null : text(value));
+        }
+    }
+
+    private static String text(Object value) {
+        if (value instanceof byte[] bytes) {
+            return encoded(ByteBuffer.wrap(bytes));
+        }
+        return value instanceof ByteBuffer bytes ? encoded(bytes) : String.valueOf(value);
     }
 
     /** Keeps printable ASCII, and writes other bytes as in a URL. */
-    private static String text(ByteBuffer bytes) {
+    private static String encoded(ByteBuffer bytes) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < Math.min(bytes.remaining(), MOST_BYTES); i++) {
             byte one = bytes.get(bytes.position() + i);

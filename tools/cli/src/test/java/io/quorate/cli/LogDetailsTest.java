@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.awaitility.Awaitility;
@@ -158,6 +159,8 @@ class LogDetailsTest {
         String text = new String(new int[] {0x202e, 0x9b, 0xe0001, '"'}, 0, 4);
         assertThat(ValueText.FOR_PEOPLE.of(List.of(text, Double.NaN, new byte[] {'a', 27, -1, '%'})))
                 .isEqualTo("[\"\\u202e\\u009b\\udb40\\udc01\\\"\",\"NaN\",\"a%1B%FF%25\"]");
+        assertThat(ValueText.FOR_PROGRAMS.of(Collections.singletonMap("<\u00fc>\t\u007f\\", null)))
+                .isEqualTo("{\"<\\u00fc>\\t\\u007f\\\\\":null}");
         assertThat(ValueText.FOR_PROGRAMS.of(new byte[9_000]))
                 .hasSizeLessThan(4_000)
                 .contains("(9000 bytes)");
