@@ -17,6 +17,7 @@
   <dependencies>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-spi</artifactId></dependency>
     <dependency><groupId>io.quorate</groupId><artifactId>quorate-common</artifactId></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId></dependency>
     <!-- spi brings these, too. But if an application lists quorate-client first, Maven takes spi from there, without them. -->
     <dependency><groupId>com.google.inject</groupId><artifactId>guice</artifactId></dependency>
     <dependency><groupId>com.google.guava</groupId><artifactId>guava</artifactId></dependency>

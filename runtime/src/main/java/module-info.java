@@ -6,6 +6,7 @@ open module io.quorate {
     requires transitive jakarta.inject;
     requires transitive typesafe.config;
     requires io.quorate.common;
+    requires org.apache.commons.io;
     // Guice needs Guava, but cannot say so, because it is an automatic module.
     requires com.google.common;
 

@@ -33,11 +33,11 @@ class PublishedDependenciesTest {
                         .map(module -> module.artifactId() + ": " + libraries(module)))
                 .as("after a change, update \"Shared libraries\" in docs/builds.md")
                 .containsExactlyInAnyOrder(
-                        "quorate-cli: logback-classic picocli",
+                        "quorate-cli: gson logback-classic picocli",
                         "quorate-coordination: slf4j-api",
                         "quorate-coordination-client: config",
                         "quorate-metrics-micrometer: micrometer-core",
-                        "quorate-runtime: config guava guice jakarta.inject-api",
+                        "quorate-runtime: commons-io config guava guice jakarta.inject-api",
                         "quorate-spi: config guava guice jakarta.inject-api kryo5 slf4j-api",
                         "quorate-spring-boot-starter: spring-boot-autoconfigure",
                         "quorate-store-rocksdb: rocksdbjni slf4j-api",

@@ -47,7 +47,7 @@ public final class CounterNode {
     private static Map<String, String> nodes(Path file) {
         Config list = Quorate.read(file).getConfig("shards.nodes");
         Map<String, String> nodes = new TreeMap<>();
-        list.root().keySet().forEach(name -> nodes.put(name, list.getString(name)));
+        list.root().keySet().stream().filter(list::hasPath).forEach(name -> nodes.put(name, list.getString(name)));
         return nodes;
     }
 }

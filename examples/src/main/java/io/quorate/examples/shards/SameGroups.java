@@ -2,7 +2,6 @@ package io.quorate.examples.shards;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigUtil;
 import io.quorate.api.Query;
 import io.quorate.api.StateMachine;
 
@@ -26,8 +25,8 @@ record SameGroups<S>() implements Query<S, Boolean> {
         String allow = "quorate.clients.allow";
         StringBuilder rights = new StringBuilder();
         if (settings.hasPath(allow)) {
-            for (String client : settings.getObject(allow).keySet()) {
-                rights.append(allow + "." + ConfigUtil.quoteString(client) + " += SameGroups\n");
+            for (var client : settings.getConfig(allow).entrySet()) { // Skips a client that is set to null.
+                rights.append(allow + "." + client.getKey() + " += SameGroups\n");
             }
         }
         return ConfigFactory.parseString(rights.toString())

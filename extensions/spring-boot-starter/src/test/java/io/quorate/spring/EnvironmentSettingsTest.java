@@ -91,6 +91,15 @@ class EnvironmentSettingsTest {
     }
 
     @Test
+    void aNumberInYamlLosesNoDigits() throws IOException {
+        assertThat(Quorate.check(read(VALID + "  snapshots.entries: 1e6\n  sessions.max: 20000")))
+                .isEmpty();
+        assertThat(Quorate.check(read(VALID + "  sessions.max: 20.000", "QUORATE_CLIENTS_MAX=2.500")))
+                .hasSize(2)
+                .allMatch(problem -> problem.text().contains("is not a whole number"));
+    }
+
+    @Test
     void membersKeepTheirNames() throws IOException {
         Config config = read("quorate.members: { n1: a, n-2: b }\nquorate: { members: { 0: c } }");
 

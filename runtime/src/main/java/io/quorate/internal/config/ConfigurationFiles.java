@@ -18,7 +18,7 @@ public final class ConfigurationFiles {
     /**
      * Reads a file and resolves its references, also those to environment variables.
      *
-     * @param file a file in HOCON, JSON or properties format, in UTF-8, UTF-16 or UTF-32
+     * @param file a file in HOCON, JSON or properties format, in UTF-8, or in UTF-16 or UTF-32 with a byte order mark
      * @return the content of the file
      * @throws ConfigurationException if the file cannot be read
      */
@@ -27,8 +27,7 @@ public final class ConfigurationFiles {
             String text = Files.exists(file) ? "this is not a file" : "there is no such file";
             throw failure(text, Optional.of(file.toString()));
         }
-        return guarded(
-                () -> ResolvedSize.checked(new FileParser().parse(file)).resolve(), Optional.of(file.toString()));
+        return guarded(() -> new FileParser().parse(file).resolve(), Optional.of(file.toString()));
     }
 
     /**
@@ -47,7 +46,7 @@ public final class ConfigurationFiles {
             return read.get();
         } catch (ConfigException e) {
             throw failure(
-                    SyntaxErrors.of(e),
+                    HoconMessages.ofFile(e),
                     Optional.ofNullable(e.origin())
                             .map(ConfigOrigin::description)
                             .or(() -> file));

@@ -17,7 +17,7 @@ final class DoubtfulValues {
     private static final String PREFIX = ReferenceSettings.ROOT + ".";
     private static final Pattern NUMBER = Pattern.compile("[0-9.]++(?<=[0-9])");
     private static final Pattern ZERO = Pattern.compile("[0.]++");
-    private static final Pattern FRACTION = Pattern.compile("[0-9]*+\\.0*+[1-9][0-9]*+");
+    private static final Pattern GROUPED = Pattern.compile("[1-9][0-9]{0,2}\\.[0-9]{3}\\h*+\\p{L}++");
     private static final Pattern LINE_END = Pattern.compile("\\h#|[;,]$");
 
     /** An unquoted path with two slashes in it, which begin a comment in HOCON. A space after them shows a real comment. */
@@ -36,16 +36,15 @@ final class DoubtfulValues {
     /**
      * Checks the values.
      *
-     * @param given the user's configuration without wrong settings
+     * @param given the user's configuration in its original spelling
+     * @param sound its settings that are not wrong
      * @param problems receives a doubtful directory that contains no log yet
      * @return the warnings
      */
-    static List<Problem> of(Config given, ReferenceSettings reference, Problems problems) {
+    static List<Problem> of(Config given, Config sound, ReferenceSettings reference, Problems problems) {
         DoubtfulValues check = new DoubtfulValues(reference.defaults(), problems);
         Map<String, ConfigValue> values = new TreeMap<>();
-        given.withOnlyPath(ReferenceSettings.ROOT)
-                .entrySet()
-                .forEach(entry -> values.put(entry.getKey(), entry.getValue()));
+        sound.entrySet().forEach(entry -> values.put(entry.getKey(), given.getValue(entry.getKey())));
         values.forEach(check::value);
         given.root().keySet().stream()
                 .filter(name -> !name.equals(ReferenceSettings.ROOT)
@@ -61,7 +60,7 @@ final class DoubtfulValues {
         if (defaults.hasPath(key)) {
             number(key, text.strip(), defaults.getValue(key));
         }
-        if (key.endsWith(".directory")) {
+        if (key.startsWith(PREFIX) && key.endsWith(".directory")) {
             directory(key, text, value.origin());
         } else if (text.contains("\ufffd")) {
             warn(key, "this contains bytes that are not UTF-8, and each is read as U+FFFD; use UTF-8 for new clusters");
@@ -81,10 +80,9 @@ final class DoubtfulValues {
                 && !ZERO.matcher(text).matches()
                 && !NUMBER.matcher(String.valueOf(standard.unwrapped())).matches()) {
             warn(key, text + " has no unit, so it means milliseconds; write " + text + "ms, or " + text + "s");
-        } else if (kind == ValueKind.NUMBER
-                && !(standard.unwrapped() instanceof Double)
-                && FRACTION.matcher(text).matches()) {
-            warn(key, "the point in " + text + " is a decimal point, and the digits after it are ignored");
+        } else if ((kind == ValueKind.DURATION || kind == ValueKind.BYTES)
+                && GROUPED.matcher(text).matches()) {
+            warn(key, "the point in " + text + " is a decimal point; write thousands without a separator");
         }
     }
 

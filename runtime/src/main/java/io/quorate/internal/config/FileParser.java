@@ -11,7 +11,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Locale;
+import java.util.OptionalInt;
+import java.util.regex.Pattern;
 
 /** Parses one configuration file and the files that it includes, within one limit for their size. */
 final class FileParser {
@@ -20,6 +21,13 @@ final class FileParser {
 
     /** Stays below the limit of the HOCON library, whose message would quote whole files. */
     private static final int MAX_DEPTH = 49;
+
+    /** A properties file would silently take these characters as part of a key or a value. */
+    private static final Pattern NOT_TEXT = Pattern.compile("[\\x00\\x1a]");
+
+    /** Finds the line of a malformed escape, which {@link java.util.Properties} does not report. */
+    private static final Pattern BAD_ESCAPE =
+            Pattern.compile("^(?!\\s*+[#!])(?:[^\\\\]|\\\\[^u]|\\\\u\\p{XDigit}{4})*+\\\\u");
 
     private final Deque<Path> open = new ArrayDeque<>();
     private int bytesLeft = ConfigurationText.MAX_BYTES;
@@ -50,31 +58,25 @@ final class FileParser {
     }
 
     private Config parse(Path file, ConfigurationText text) {
-        ConfigSyntax syntax = syntax(file.toString());
-        try {
-            return parse(file, text, syntax);
-        } catch (ConfigException.Parse e) {
-            // A suffix in capitals selects a syntax only for a file that is not HOCON.
-            if (syntax == ConfigSyntax.CONF
-                    && syntax(file.toString().toLowerCase(Locale.ROOT)) == ConfigSyntax.PROPERTIES) {
-                return parse(file, text, ConfigSyntax.PROPERTIES);
-            }
-            throw e;
+        OptionalInt binary = text.linesWith(NOT_TEXT).findFirst();
+        if (binary.isPresent()) {
+            throw refusal(
+                    file,
+                    binary.getAsInt(),
+                    "this line contains a zero byte or Ctrl-Z; save the file as plain text in UTF-8. UTF-16 and UTF-32"
+                            + " need a byte order mark");
         }
-    }
-
-    private Config parse(Path file, ConfigurationText text, ConfigSyntax syntax) {
         ConfigParseOptions options = ConfigParseOptions.defaults()
-                .setSyntax(syntax)
-                .setAllowMissing(false)
+                .setSyntax(syntax(file.toString()))
+                .setOriginDescription(file.toString())
                 .setIncluder(new FileIncluder(file, this::parse));
         try {
-            // Only parseFile gives values an origin with a file name, which applications may use.
-            return text.plain()
-                    ? ConfigFactory.parseFile(file.toFile(), options)
-                    : ConfigFactory.parseString(text.text(), options.setOriginDescription(file.toString()));
+            return ConfigFactory.parseString(text.text(), options);
         } catch (IllegalArgumentException e) {
-            throw refusal(file, "a \\u is not followed by four hexadecimal digits; write / or \\\\ in a path");
+            throw refusal(
+                    file,
+                    text.linesWith(BAD_ESCAPE).findFirst().orElse(-1),
+                    "a \\u is not followed by four hexadecimal digits; write / or \\\\ in a path");
         }
     }
 
@@ -87,6 +89,11 @@ final class FileParser {
     }
 
     private static ConfigException refusal(Path file, String text) {
-        return new ConfigException.IO(ConfigOriginFactory.newFile(file.toString()), text);
+        return refusal(file, -1, text);
+    }
+
+    private static ConfigException refusal(Path file, int line, String text) {
+        return new ConfigException.IO(
+                ConfigOriginFactory.newFile(file.toString()).withLineNumber(line), text);
     }
 }

@@ -29,10 +29,10 @@ record ForgetfulStorage(String name, Problems problems) {
     private static final Map<String, String> SHORT_WAIT = Map.of("quorate.autopilot.replace-after", "5s");
 
     /** Replaces the defaults that assume a disk. */
-    Config withDefaults(Config settings) {
+    Config withDefaults(Config settings, ReferenceSettings reference) {
         Config all = settings;
         for (Map<String, String> group : List.of(SHORT_LOG, SHORT_WAIT)) {
-            if (group.keySet().stream().noneMatch(problems::isSetByUser)) {
+            if (group.keySet().stream().noneMatch(key -> problems.isSetByUser(key) || reference.overrides(key))) {
                 all = ConfigFactory.parseMap(group, "the defaults of storage " + name)
                         .withFallback(all);
             }

@@ -1,9 +1,11 @@
 package io.quorate.internal.config;
 
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigOrigin;
+import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
-import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,14 +19,11 @@ final class HoconMessages {
     private static final Pattern UNRESOLVED =
             Pattern.compile("Could not resolve substitution to a value: (\\$\\{([^}]+)})");
 
-    /** Replacements for messages of the library that name the wrong bracket. */
-    private static final Map<String, String> BRACKETS = Map.of(
-            "expecting a close parentheses ')' here, not: end of file",
-            "the file ends within a section: a '}' is missing somewhere above",
-            "unbalanced close brace '}'",
-            "this '}' closes nothing: there is one too many, here or above",
-            "Expecting a value but got wrong token: 'newline'",
-            "the line ends within a text or before a value: is a '\"' missing?");
+    /** The library continues this message with both values, which may be whole sections with their secrets. */
+    private static final String CONCATENATION = "Cannot concatenate object or list with a non-object-or-list";
+
+    /** A line that names a secret, unless the whole line is a comment. */
+    private static final Pattern NAMES_SECRET = Pattern.compile("(?is)^(?!\\s*+(?:#|//)).*" + Problems.SECRET_WORD);
 
     private HoconMessages() {}
 
@@ -37,10 +36,8 @@ final class HoconMessages {
     static String of(ConfigException e) {
         String place = e.origin() == null ? "" : e.origin().description() + ": ";
         String text = e.getMessage().startsWith(place) ? e.getMessage().substring(place.length()) : e.getMessage();
-        for (Map.Entry<String, String> ours : BRACKETS.entrySet()) {
-            if (text.startsWith(ours.getKey())) {
-                return ours.getValue();
-            }
+        if (text.startsWith(CONCATENATION)) {
+            return "a section or list is joined with a text here; look for a missing comma, line break or quote";
         }
         Matcher unresolved = UNRESOLVED.matcher(text);
         if (unresolved.find()) {
@@ -49,6 +46,46 @@ final class HoconMessages {
         }
         int advice = text.indexOf(" (if you intended");
         return advice < 0 ? text : text.substring(0, advice) + "; put text with special characters in double quotes";
+    }
+
+    /** Describes why a configuration cannot be parsed or resolved, without quoting a secret. */
+    static String ofFile(ConfigException e) {
+        if (e instanceof ConfigException.IO || e instanceof ConfigException.WrongType) {
+            return of(e);
+        }
+        if (e instanceof ConfigException.UnresolvedSubstitution) {
+            return ConfigurationText.of(e.origin())
+                            .map(text -> text.line(e.origin().lineNumber()))
+                            .filter(NAMES_SECRET.asPredicate())
+                            .isPresent()
+                    ? "a reference in this line has no value; it is not shown, because the line looks like a secret"
+                    : of(e);
+        }
+        String reason = e.origin() == null || mayHoldSecret(e.origin())
+                ? "look for a missing '=', quote or bracket, here or above. The text is not shown, because it may contain a"
+                        + " secret"
+                : of(e);
+        return Optional.ofNullable(e.origin())
+                        .flatMap(ConfigurationText::fileOf)
+                        .map(HoconMessages::invalid)
+                        .orElse("")
+                + reason;
+    }
+
+    private static String invalid(String file) {
+        if (file.endsWith(".conf")) {
+            return "this is not valid HOCON: ";
+        }
+        return FileParser.syntax(file) == ConfigSyntax.JSON
+                ? "this is not valid JSON: "
+                : "this is not valid HOCON (only the suffixes .json and .properties, in lower case, select another syntax): ";
+    }
+
+    /** True if any line of the file names a secret. The parser may quote lines before and after the one that it reports. */
+    private static boolean mayHoldSecret(ConfigOrigin origin) {
+        return ConfigurationText.of(origin)
+                .map(text -> text.linesWith(NAMES_SECRET).findAny().isPresent())
+                .orElse(true);
     }
 
     /**
@@ -96,7 +133,14 @@ final class HoconMessages {
         if (section || value.valueType() == ConfigValueType.LIST) {
             return section ? "a section" : "a list";
         }
-        return Problems.isSecret(key) ? "the value (not shown)" : "'" + value.unwrapped() + "'";
+        return Problems.isSecret(key) ? "the value (not shown)" : "'" + typed(value) + "'";
+    }
+
+    /** Returns a value as its author wrote it, for instance {@code 20.000} instead of 20. */
+    static String typed(ConfigValue value) {
+        return value.valueType() == ConfigValueType.NUMBER
+                ? value.atKey("v").getString("v")
+                : String.valueOf(value.unwrapped());
     }
 
     private static String noun(String type) {

@@ -17,6 +17,7 @@ import java.util.TreeSet;
 /**
  * Compares the user's settings with the known ones. Finds unknown keys, and values with another type than their
  * default. Also checks the sections of modules that are not chosen. Drops {@link KubernetesVariables} silently.
+ * In a section with free names, such as {@code members}, null removes an entry or all of them.
  */
 final class KeyCheck {
     private static final String MEMBERS = ReferenceSettings.ROOT + ".members";
@@ -78,6 +79,10 @@ final class KeyCheck {
             return;
         }
         String key = ConfigUtil.joinPath(path);
+        if (isRemoved(given, standard)) {
+            ignored.add(key);
+            return;
+        }
         if (KubernetesVariables.are(path, given)) {
             // The framework has dropped the value of the user, so the default could be wrong.
             refuse(
@@ -111,7 +116,7 @@ final class KeyCheck {
             ConfigValue standard = settings.get(name);
             if (standard != null) {
                 value(inner, given.get(name), standard);
-            } else if (KubernetesVariables.are(inner, given.get(name))) {
+            } else if (isRemoved(given.get(name), settings) || KubernetesVariables.are(inner, given.get(name))) {
                 ignored.add(ConfigUtil.joinPath(inner));
             } else if (!settings.isEmpty()) {
                 refuse(ConfigUtil.joinPath(inner), unknown(path, name, settings));
@@ -120,6 +125,10 @@ final class KeyCheck {
                 }
             }
         }
+    }
+
+    private static boolean isRemoved(ConfigValue given, ConfigValue section) {
+        return given.valueType() == ConfigValueType.NULL && section instanceof ConfigObject names && names.isEmpty();
     }
 
     private void refuse(String key, String text) {

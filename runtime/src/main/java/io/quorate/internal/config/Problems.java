@@ -26,6 +26,9 @@ final class Problems {
      */
     private static final int SHORTEST_SECRET = 4;
 
+    /** Matches the last word in the usual names of secrets. */
+    static final String SECRET_WORD = "(password|secret|token|key)";
+
     private static final Pattern FIRST_PLACE = Pattern.compile("merge of ((.+?): (\\d{1,9}))");
 
     private final Config given;
@@ -65,7 +68,7 @@ final class Problems {
      * @return true for the usual names of secrets
      */
     static boolean isSecret(String key) {
-        return key.matches("(?is).*(password|secret|token|key)\"?");
+        return key.matches("(?is).*" + SECRET_WORD + "\"?");
     }
 
     /**
@@ -106,9 +109,21 @@ final class Problems {
             }
             at = next;
         }
-        return given.isEmpty() && at.origin().filename() == null
+        return given.isEmpty() && ConfigurationText.fileOf(at.origin()).isEmpty()
                 ? Optional.empty()
-                : Optional.of(withoutVariables(at.origin()));
+                : Optional.of(withLine(key, withoutVariables(at.origin())));
+    }
+
+    /** Adds the line of a key in a properties file, whose parser counts no lines. The last assignment wins. */
+    private static ConfigOrigin withLine(String key, ConfigOrigin origin) {
+        if (origin.lineNumber() > 0) {
+            return origin;
+        }
+        Pattern assignment =
+                Pattern.compile("^\\s*+" + Pattern.quote(String.join(".", ConfigUtil.splitPath(key))) + "(?![^\\s=:])");
+        return origin.withLineNumber(ConfigurationText.of(origin)
+                .map(text -> text.linesWith(assignment).max().orElse(-1))
+                .orElse(-1));
     }
 
     /**

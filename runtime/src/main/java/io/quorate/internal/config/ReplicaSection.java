@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -276,7 +277,11 @@ record ReplicaSection(Config config, SectionReader reader, Problems problems) {
             node(key, name); // Certificates have such names.
             if (value instanceof ConfigList rights) {
                 allowed.put(
-                        name, rights.unwrapped().stream().map(String::valueOf).toList());
+                        name,
+                        rights.unwrapped().stream()
+                                .filter(Objects::nonNull)
+                                .map(String::valueOf)
+                                .toList());
             } else if (value.unwrapped() instanceof String rights) { // A properties file has no lists.
                 allowed.put(name, List.of(rights.strip().split("\\s*,\\s*", -1)));
             } else if (value.unwrapped() != null) {

@@ -71,7 +71,7 @@ enum ValueKind {
     private boolean fits(ConfigValue value, ConfigValue standard) {
         return value.valueType() != ConfigValueType.NULL
                 && fits(value)
-                && (this != NUMBER || !isWhole(standard) || isWhole(value));
+                && (this != NUMBER || !isWhole(standard) || reads(value, ValueKind::whole) || hasUnit(value));
     }
 
     /**
@@ -106,9 +106,17 @@ enum ValueKind {
         return new Settings(config).bytes(key, Long.MIN_VALUE, Long.MAX_VALUE);
     }
 
-    /** True for an integer. HOCON would ignore a fraction. */
-    private static boolean isWhole(ConfigValue value) {
-        return !(value.unwrapped() instanceof Double number) || number == Math.rint(number);
+    private static long whole(Config config, String key) {
+        return new Settings(config).number(key, Long.MIN_VALUE, Long.MAX_VALUE);
+    }
+
+    /** True if a default is written as an integer. With a default of {@code 1.0}, a setting may have a fraction. */
+    private static boolean isWhole(ConfigValue standard) {
+        return !HoconMessages.typed(standard).contains(".");
+    }
+
+    private static boolean hasUnit(ConfigValue value) {
+        return HoconMessages.typed(value).matches("(?s).*\\p{L}\\s*") && (DURATION.fits(value) || BYTES.fits(value));
     }
 
     /**
@@ -123,10 +131,13 @@ enum ValueKind {
         if (this == ANY || fits(value, standard)) {
             return Optional.empty();
         }
+        boolean isHuge = this == NUMBER
+                && reads(value, Config::getDouble)
+                && Math.abs(value.atKey("v").getDouble("v")) >= 0x1p63;
         return Optional.of(
                 value.valueType() == ConfigValueType.NULL
                         ? "this is null; leave it out to have the default" + example(standard, ", ")
-                        : HoconMessages.shown(key, value) + " " + complaint
+                        : HoconMessages.shown(key, value) + " " + (isHuge ? "is out of range" : complaint)
                                 + example(standard, "; write for instance "));
     }
 
@@ -144,7 +155,7 @@ enum ValueKind {
     private static boolean reads(ConfigValue value, BiFunction<Config, String, Object> getter) {
         try {
             return getter.apply(value.atKey("v"), "v") != null;
-        } catch (ConfigException | IllegalArgumentException e) {
+        } catch (ConfigException | SettingException | IllegalArgumentException e) {
             return false;
         }
     }

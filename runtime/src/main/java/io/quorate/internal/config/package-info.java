@@ -2,7 +2,7 @@
  * Starts a replica from a configuration file. {@link io.quorate.Quorate} is the entry point.
  *
  * <pre>
- *   file -> ConfigurationFiles (ConfigurationText, FileParser, ResolvedSize) -> Spellings
+ *   file -> ConfigurationFiles (ConfigurationText, FileParser) -> Spellings
  *        -> KeyCheck (against the reference.conf of every jar) -> DoubtfulValues
  *        -> SectionReader (ReplicaSection, MembershipSection, plugins)
  *        -> Wiring (one Guice injector per plugin) -> LocalReplica

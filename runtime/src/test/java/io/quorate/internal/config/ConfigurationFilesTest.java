@@ -8,8 +8,12 @@ import io.quorate.Quorate;
 import io.quorate.api.ConfigurationException;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import org.assertj.core.util.Throwables;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Reading of files, and the complete error message. */
 class ConfigurationFilesTest extends ConfCase {
@@ -33,20 +37,44 @@ class ConfigurationFilesTest extends ConfCase {
     void aFileThatCannotBeUnderstoodSaysWhere() {
         assertProblems(
                 "quorate {\n members { n1 = 10.0.0.1:7400 }\n}",
-                "Expecting close brace } or a comma, got ':'; put text with special characters in double quotes\n"
+                "this is not valid HOCON: Expecting close brace } or a comma, got ':'; put text with special characters in double quotes\n"
                         + "    at n1.conf: 2");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            n1.conf       | a {~  password hunter2~}
+            n1.conf       | a {~  password hunter2~~  # a comment~}
+            n1.conf       | a { user = u, password = x$hunter2 }
+            n1.conf       | password = x,hunter2~b = 1
+            n1.conf       | password =~  "x"$hunter2 hunter2
+            n1.conf       | passwords = [~  x~  y, hunter2 { ]
+            n1.conf       | a { password = x${hunter2} }
+            n1.conf       | password hunter2.. = 1
+            n1.conf       | a = x {~  password = hunter2~}
+            n1.conf       | b = x ${a}~a.password = hunter2
+            n1.conf       | a {~  b = ${HOME~  password = hunter2~}
+            n1.conf       | a {~  ${b = 1~  password = hunter2~}
+            n1.json       | {"user": "u", "password": hunter2}
+            n1.json       | {"password":~ hunter2}
+            n1.json       | {"password" "hunter2"}
+            n1.properties | a=b~password=hunter2\\u
+            n1.yml        | a:~  password: x~  - hunter2
+            """)
+    void aSyntaxErrorHasFileAndLineButNoPassword(String name, String text) throws IOException {
+        Path broken = Files.writeString(directory.resolve(name), text.replace('~', '\n'));
+        for (Path file : List.of(broken, Files.writeString(directory.resolve("top"), "include \"" + name + "\""))) {
+            assertThatThrownBy(() -> Quorate.read(file))
+                    .isInstanceOf(ConfigurationException.class)
+                    .hasMessageFindingMatch(name + ": \\d")
+                    .satisfies(e -> assertThat(Throwables.getStackTrace(e)).doesNotContain("unter2"));
+        }
+    }
+
     @Test
-    void theBracketThatIsMissingIsTheOneThatIsNamed() {
-        assertProblems(
-                "quorate {\n members { n1 = x \n}\n",
-                "the file ends within a section: a '}' is missing somewhere above\n    at n1.conf: 4");
-        assertProblems(
-                "quorate {\n}}\n", "this '}' closes nothing: there is one too many, here or above\n    at n1.conf: 2");
-        assertProblems(
-                "quorate {\n cluster = \"x\n}\n",
-                "the line ends within a text or before a value: is a '\"' missing?\n    at n1.conf: 2");
+    void aCommentOrAnotherLineHidesNoHarmlessDetails() {
+        assertThat(problems("# the key\na = b:1").get(0)).contains("got ':'");
+        assertThat(problems("password = x\na = ${NOBODY_SET_THIS}").get(0)).contains("set NOBODY_SET_THIS");
     }
 
     @Test

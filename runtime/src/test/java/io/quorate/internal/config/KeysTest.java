@@ -108,7 +108,7 @@ class KeysTest extends ConfCase {
                 "quorate.cluster: a list is not a text\n    at n1.conf: 9",
                 "quorate.node: '(not shown)' is not among the members: n1; a node that joins later needs its own address, for instance address = \"10.0.0.4:7400\"\n    at n1.conf: 10");
         assertThat(failure(withLines("storage-memory.password = hun$ter2")).getMessage())
-                .contains("looks like a secret")
+                .contains("may contain a secret")
                 .doesNotContain("ter2");
         assertThat(Problems.isSecret("quorate.x.trust-store-password")).isTrue();
         assertThat(Problems.isSecret("quorate.x.keep-alive")).isFalse();

@@ -41,7 +41,7 @@ class SavedFormsTest extends ConfCase {
                 "a.json", "{\"quorate\": {\n\"cluster\": \"z\u00fcrich\",\n\"node\": \"n1\"}}\n",
                 "a.properties", "quorate.cluster=z\u00fcrich\nquorate.node=n1\n");
         for (Map.Entry<String, String> file : files.entrySet()) {
-            for (String mark : List.of("", "\ufeff")) {
+            for (String mark : encoding.equals("UTF-8") ? List.of("", "\ufeff") : List.of("\ufeff")) {
                 for (String end : List.of("\n", "\r\n", "\r")) {
                     Path saved = save(file.getKey(), mark + file.getValue().replace("\n", end), encoding);
                     assertThat(Quorate.read(saved).root().unwrapped())
@@ -51,33 +51,62 @@ class SavedFormsTest extends ConfCase {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"a.conf", "a.json", "a.properties"})
+    void anUnmarkedEncodingAndCtrlZAreRefused(String name) throws IOException {
+        String text = name.endsWith("json") ? "{\"a\":\n1}" : "a=1\nb=2";
+        for (String encoding : List.of("UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE")) {
+            assertRefused(save(name, text, encoding), "need a byte order mark", name + ": 1");
+        }
+        assertRefused(save(name, text + "\u001a"), "Ctrl-Z", name + ": 2");
+    }
+
+    @Test
+    void joinedFilesMayEachHaveAMark() throws IOException {
+        assertThat(Quorate.read(save("a.properties", "\ufeffa=1\r\n\ufeffb=2\r\n"))
+                        .root())
+                .containsOnlyKeys("a", "b");
+    }
+
+    @Test
+    void aProblemInAPropertiesFileHasItsLine() throws IOException {
+        Path file = save(
+                "a.properties", "quorate.sessions.max=1\r\nquorate.sessions.max = x\r\nquorate.sessions.max-bytes=1M");
+        assertThat(builder().check(Quorate.read(file)))
+                .anySatisfy(problem ->
+                        assertThat(plain(problem)).contains("sessions.max: 'x'").endsWith("a.properties: 2"));
+    }
+
     @Test
     void aFileInUtf16HasTheSameChecksAndPlaces() throws IOException {
         Path twice = save("n1.conf", withLines("members.n1 = \"b:2\""), "UTF-16");
         assertThat(plain(builder().check(Quorate.read(twice)))).contains("n1 is listed twice", "at n1.conf: 8");
         assertRefused(save("n1.conf", "a = 1\nb = c:1", "UTF-16"), "double quotes", "n1.conf: 2");
-        assertRefused(save("n1.conf", "a = 1\npassword = hun$ter2", "UTF-16"), "looks like a secret");
+        assertRefused(save("n1.conf", "a = 1\npassword = hun$ter2", "UTF-16"), "may contain a secret");
     }
 
     @Test
     void bytesThatAreNotUtf8KeepTheirMeaning() throws IOException {
-        Path file = save("n1.conf", withLines("# Gr\u00f6\u00dfe", "cluster = z\u00fcrich"), "ISO-8859-1");
-        Config config = Quorate.read(file);
+        String text = withLines("# Gr\u00f6\u00dfe", "cluster = z\u00fcrich") + "shop.name = caf\u00e9";
+        Config config = Quorate.read(save("n1.conf", text, "windows-1252"));
         assertThat(config.getString("quorate.cluster")).isEqualTo("z\ufffdrich");
-        assertThat(config.getValue("quorate.cluster").origin().filename()).isEqualTo(file.toString());
-        assertThat(builder().risks(config).toString()).contains("quorate.cluster: this contains bytes that are not");
+        assertThat(plain(builder().risks(config)))
+                .contains("quorate.cluster: this contains bytes that are not", "n1.conf: 9")
+                .contains("shop.name: this contains bytes that are not", "n1.conf: 11");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            a.yml        | cluster: c~members:~  - a:1    | looks like YAML
-            a.conf       | quorate:~  cluster: c~         | looks like YAML
-            a.conf       | [quorate]~cluster = c          | looks like TOML or INI
-            a.conf       | <?xml version="1.0"?>          | looks like XML
-            a.conf       | n1 = 'a:1'                     | single quotes
-            a.conf       | n1 = \u201ca:1\u201d           | typographic quotes
-            a.json       | {"a": 1,~}                     | a file with the suffix .conf may have them
+            a.yml        | cluster: c~members:~  - a:1    | not valid HOCON (only the suffixes
+            a.PROPERTIES | a=b:1                          | .properties, in lower case
+            a.conf       | a {~ b { c = d~}~              | a.conf: 4
+            a.conf       | a {~}}~                        | a.conf: 2
+            a.conf       | a {~ b = "c~}~                 | a.conf: 2
+            a.conf       | <?xml version="1.0"?>          | not valid HOCON
+            a.conf       | a = x { b = 1 }                | joined with a text
+            a.json       | {"a": 1,~}                     | not valid JSON
             a.properties | a=C:\\users                    | write / or \\\\ in a path
+            a.properties | #\\u~a=\\\\u\\u00fc~b=C:\\users | a.properties: 3
             a.conf       | include "a"                    | includes itself
             """)
     void theCauseIsNamed(String name, String text, String cause) throws IOException {
@@ -89,7 +118,6 @@ class SavedFormsTest extends ConfCase {
         assertThat(Quorate.read(save("a.yaml", "a { b = 1 }")).getInt("a.b")).isEqualTo(1);
         assertThat(Quorate.read(save("b.PROPERTIES", "a { b = 1 }")).getInt("a.b"))
                 .isEqualTo(1);
-        assertThat(Quorate.read(save("c.PROPERTIES", "a=b:1")).getString("a")).isEqualTo("b:1");
     }
 
     @Test

@@ -1,9 +1,13 @@
 package io.quorate.internal.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigValue;
+import io.quorate.api.ConfigurationException;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.internal.data.ReplicaLimits;
@@ -57,6 +61,50 @@ class SettingsTest extends ConfCase {
         assertThat(settings.initialCluster().quorums()).isEqualTo(new Quorums(2, 2));
         assertThat(settings.initialCluster().members().values())
                 .containsExactly("10.0.0.1:7400", "b:2", "[fd00::1]:7400");
+    }
+
+    @Test
+    void nullRemovesAnEntryOfAMapOrAList() {
+        assertThat(settings(
+                        "members { n2 = \"b:2\", n3 = \"c:3\" }, members.n3 = null",
+                        "clients.allow { a = [Add, null], b = [Add] }, clients.allow.b = null",
+                        "join = [null, \"b:2\"]"))
+                .isEqualTo(settings("members.n2 = \"b:2\", clients.allow.a = [Add], join = [\"b:2\"]"));
+        assertThat(settings("members = null, clients.allow = null, join = [\"b:2\"], address = \"a:1\""))
+                .satisfies(joining ->
+                        assertThat(joining.initialCluster().members()).isEmpty());
+        assertThat(problems(withLines("members.n1 = null")))
+                .singleElement()
+                .asString()
+                .contains("there are no members");
+    }
+
+    @Test
+    void nullAnywhereGivesSettingsOrAProblemWithItsLine() {
+        ClassLoader loader = getClass().getClassLoader();
+        ReferenceSettings reference = ReferenceSettings.load(List.of(loader));
+        Plugins found = Plugins.find(plugins, loader);
+        keys("quorate", reference.root()).forEach(key -> {
+            for (String value : List.of("null", "[null]", "{ a = null }", "{ 0 = null }")) {
+                Config config = ConfigFactory.parseString(withLines() + key + " = " + value);
+                Throwable failure =
+                        catchThrowable(() -> new PartsFactory(config, found, reference, Overrides.NONE).risks());
+                if (failure != null) {
+                    assertThat(failure)
+                            .as("%s = %s", key, value)
+                            .isInstanceOf(ConfigurationException.class)
+                            .hasMessageContaining("at String: ")
+                            .hasMessageNotContaining("Exception");
+                }
+            }
+        });
+    }
+
+    private static Stream<String> keys(String key, ConfigValue value) {
+        Stream<String> inner = value instanceof ConfigObject section
+                ? section.keySet().stream().flatMap(name -> keys(key + "." + name, section.get(name)))
+                : Stream.empty();
+        return Stream.concat(Stream.of(key), inner);
     }
 
     static Stream<Arguments> wrongNames() {

@@ -83,6 +83,16 @@ class TypedFormsTest extends ConfCase {
             limits.deadline = 2 Hours                   | this is 2h, but must be
             limits.DEADLINE = 2s                        | did you mean 'deadline'?
             limits.tail-bytes = "1e99999999 MB"         | is not a size in bytes
+            sessions.max = 20.000                       | '20.000' is not a whole number
+            sessions.max = "10.500"                     | '10.500' is not a whole number
+            sessions.max = 1e30                         | '1e30' is out of range
+            reconfiguration-policy.lag = NaN            | 'NaN' is not a whole number
+            reconfiguration-policy.lag = 5d             | this is not a whole number
+            max-application-version = 1.10              | this is not a whole number
+            quorums { prepare = 1.9, accept = 1 }       | quorums.prepare: this is not a whole number
+            transport-none.max-connections = 2.000      | '2.000' is not a whole number
+            limits.command-bytes = 64.000               | '64.000' is not a size in bytes
+            limits.deadline = 30.000ms                  | this is not a whole number
             reconfiguration-policy.donors = Nobody      | write all or leader
             members = ["a:1", "b:1"]                    | write for instance members { n1 =
             storage-memory.directory = ./data//n1       | // begins a comment, so the directory is ./data;
@@ -95,7 +105,7 @@ class TypedFormsTest extends ConfCase {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             limits.deadline = 10             | 10 has no unit, so it means milliseconds; write 10ms, or 10s
             transport-none.keep-alive = "5"  | 5 has no unit, so it means milliseconds
-            sessions.max = "10.500"          | the digits after it are ignored
+            snapshots.bytes = 1.000 mb       | the point in 1.000 mb is a decimal point
             cluster = 'orders'               | the name of the cluster is <'orders'>
             cluster = "orders "              | the name of the cluster is <orders >
             }, Quorate { forwarding = false  | these settings are ignored

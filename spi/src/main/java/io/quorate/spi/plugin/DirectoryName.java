@@ -80,7 +80,7 @@ final class DirectoryName {
         return computed.get();
     }
 
-    /** False for a value from a program or its environment. Only the description names a properties file that was decoded. */
+    /** False for a value from a program or its environment. A value from a properties file has only a description. */
     private static boolean isInText(ConfigOrigin origin) {
         return origin.filename() != null || origin.lineNumber() > 0 || new File(origin.description()).isFile();
     }

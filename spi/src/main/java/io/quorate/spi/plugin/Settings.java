@@ -1,9 +1,10 @@
 package io.quorate.spi.plugin;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigOrigin;
 import io.quorate.spi.support.HostPort;
 import io.quorate.spi.support.Ticks;
-import java.net.URL;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +34,7 @@ public record Settings(Config config) {
     }
 
     /**
-     * Reads a whole number.
+     * Reads a whole number. Refuses a fraction, and {@code 20.000}, whose point may separate thousands.
      *
      * @param key the key within the section
      * @param min the smallest valid number
@@ -45,7 +46,7 @@ public record Settings(Config config) {
     }
 
     /**
-     * Reads a whole number that can exceed the range of int.
+     * Reads a whole number like {@link #count}, but one that can exceed the range of int.
      *
      * @param key the key within the section
      * @param min the smallest valid number
@@ -53,7 +54,8 @@ public record Settings(Config config) {
      * @return the number
      */
     public long number(String key, long min, long max) {
-        return inRange(key, config.getLong(key), min, max, String::valueOf);
+        return inRange(key, Units.whole(config, key), BigDecimal.valueOf(min), BigDecimal.valueOf(max), String::valueOf)
+                .longValueExact();
     }
 
     /**
@@ -88,8 +90,12 @@ public record Settings(Config config) {
      * @since 0.6.0
      */
     public boolean isDefault(String key) {
-        URL source = config.getValue(key).origin().url();
-        return source != null && source.getPath().endsWith("/reference.conf");
+        ConfigOrigin origin = config.getValue(key).origin();
+        // The values of a concatenated file have its URL only as their description.
+        String source = origin.url() == null
+                ? origin.withLineNumber(-1).description()
+                : origin.url().getPath();
+        return source.endsWith("/reference.conf");
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorate.spi.plugin;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigValueFactory;
+import java.math.BigDecimal;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.util.Locale;
@@ -12,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads durations and sizes. HOCON's own spellings come first and keep their meaning. Other spellings are accepted if they
+ * Reads whole numbers, durations and sizes. HOCON's own spellings come first and keep their meaning. Other spellings are accepted if they
  * have only one meaning: {@code 1M} may be a minute or a month, and {@code 100Mb} may be bits or bytes.
  */
 final class Units {
@@ -24,12 +25,49 @@ final class Units {
     private static final Pattern SIZE = Pattern.compile("([kmgtp])(i?)(b?)");
     private static final Map<String, String> TIMES = Map.of(
             "msec", "ms", "msecs", "ms", "sec", "s", "secs", "s", "min", "m", "mins", "m", "hr", "h", "hrs", "h");
+    /** In much of the world, such a point separates thousands. */
+    private static final String GROUPED = "[-+]?[1-9][0-9]{0,2}\\.[0-9]{3}";
+
+    private static final Pattern GROUPED_MILLIS =
+            Pattern.compile(GROUPED + "\\h*(?i:ms|msecs?|millis?|milliseconds?)?");
+    /** A number of single bytes. HOCON reads it like {@link Double#parseDouble}, which also accepts {@code 5d} and NaN. */
+    private static final Pattern PLAIN_BYTES =
+            Pattern.compile("([-+]?[.0-9]++(?:[eE][-+]?[0-9]++)?[dDfF]?|NaN)\\h*(?i:b|bytes?)?");
+
     private static final String KEY = "value";
 
     private Units() {}
 
+    /** Reads a whole number, where HOCON would cut off a fraction; throws a {@link ConfigException} if the value is no number. */
+    static BigDecimal whole(Config config, String key) {
+        var unused = config.getDouble(key); // Refuses a value of another type.
+        return whole(config.getString(key).strip(), config.getAnyRef(key)).orElseThrow(() -> notWhole(key));
+    }
+
+    private static Optional<BigDecimal> whole(String text, Object value) {
+        // A YAML parser turns 20.000 into a Double, which does not keep the zeros.
+        if (value instanceof Double number && number != 0 && Math.abs(number) < 1000) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(text)
+                    .filter(typed -> typed.length() <= LONGEST_TEXT && !typed.matches(GROUPED))
+                    .map(BigDecimal::new)
+                    .filter(number -> number.stripTrailingZeros().scale() <= 0);
+        } catch (NumberFormatException | ArithmeticException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static SettingException notWhole(String key) {
+        return new SettingException(key, "this is not a whole number; write it without a point or other separators");
+    }
+
     /** Reads a duration; throws a {@link ConfigException} if the value is none. */
     static Duration time(Config config, String key) {
+        if (GROUPED_MILLIS.matcher(TypedText.bare(config.getString(key))).matches()) {
+            throw notWhole(key);
+        }
         try {
             return config.getDuration(key);
         } catch (ConfigException.BadValue e) {
@@ -71,6 +109,10 @@ final class Units {
                 && (text.strip().length() > LONGEST_TEXT
                         || HUGE_EXPONENT.matcher(text).find())) {
             throw new ConfigException.BadValue(config.getValue(key).origin(), key, "this is not a size in bytes");
+        }
+        Matcher plain = PLAIN_BYTES.matcher(TypedText.bare(config.getString(key)));
+        if (plain.matches() && whole(plain.group(1), config.getAnyRef(key)).isEmpty()) {
+            throw notWhole(key);
         }
         try {
             return config.getBytes(key);

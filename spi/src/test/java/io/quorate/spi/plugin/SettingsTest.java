@@ -58,6 +58,43 @@ class SettingsTest {
     }
 
     @Test
+    void aWholeNumberKeepsItsExactValue() {
+        for (String value : List.of("2000", "\" 2000 \"", "2e3", "\"2.0E+3\"", "2000.0", "2000.000")) {
+            assertThat(settings(value).count("a.b", 0, 9999)).as(value).isEqualTo(2000);
+        }
+        assertThat(settings("3.0").count("a.b", 0, 9)).isEqualTo(3);
+        assertThat(settings("9007199254740993.0").number("a.b", 0, Long.MAX_VALUE))
+                .isEqualTo(9007199254740993L);
+        assertRefused(
+                "9223372036854775808",
+                settings -> settings.number("a.b", 0, Long.MAX_VALUE),
+                "this is 9223372036854775808, but");
+        assertRefused(
+                "1e999999999", settings -> settings.number("a.b", 0, Long.MAX_VALUE), "this is 1E+999999999, but");
+    }
+
+    @Test
+    void noFractionIsCutOff() {
+        String problem = "this is not a whole number";
+        for (String value : List.of("20.000", "\"2.500\"", "1.10", "0.5", "1e-999999999", "NaN", "Infinity", "5f")) {
+            assertRefused(value, settings -> settings.count("a.b", 0, 99), problem);
+        }
+        for (String value : List.of("20.000", "1.5", "\"64.000 Bytes\"", "1.5B", "5d", "NaN")) {
+            assertRefused(value, settings -> settings.bytes("a.b", 0, 99), problem);
+        }
+        for (String value : List.of("20.000", "1.500ms", "5.000 Millis")) {
+            assertRefused(value, settings -> settings.time("a.b", Duration.ZERO, Duration.ofDays(1)), problem);
+        }
+        Settings fromYaml = new Settings(ConfigValueFactory.fromAnyRef(20.000).atKey("a"));
+        assertThatThrownBy(() -> fromYaml.count("a", 0, 99)).hasMessageContaining(problem);
+        assertThatThrownBy(() -> fromYaml.bytes("a", 0, 99)).hasMessageContaining(problem);
+        assertThat(settings("1E").bytes("a.b", 0, Long.MAX_VALUE)).isEqualTo(1L << 60);
+        assertThat(settings("1.5KiB").bytes("a.b", 0, 9999)).isEqualTo(1536);
+        assertThat(settings("1.500s").time("a.b", Duration.ZERO, Duration.ofDays(1)))
+                .hasMillis(1500);
+    }
+
+    @Test
     void durationsAreShort() {
         Function<Settings, Duration> reader =
                 settings -> settings.time("a.b", Duration.ofMillis(20), Duration.ofDays(7));

@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.quorate.internal.config.ReferenceSettings;
+import io.quorate.spi.plugin.Plugin;
+import io.quorate.spi.plugin.Settings;
 import io.quorate.system.Repository;
 import java.io.IOException;
 import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -16,9 +19,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Loads the defaults as from a merged jar, which keeps only one {@code reference.conf}. */
+/** Loads the defaults from an application's jars: separate ones, or a merged one with a single {@code reference.conf}. */
 class MergedJarTest {
     private static final ClassLoader SEPARATE_JARS = MergedJarTest.class.getClassLoader();
 
@@ -67,10 +71,41 @@ class MergedJarTest {
         assertThat(defaults.getObject("quorate.protocol-raft")).hasSizeGreaterThan(1);
     }
 
-    @Test
-    void separateJarsUseNoCopy() {
-        Config defaults = ReferenceSettings.load(List.of(SEPARATE_JARS)).defaults();
-        assertThat(defaults.getObject("quorate.protocol-raft").origin().description())
-                .doesNotContain("META-INF");
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theApplicationWinsInAConcatenatedFile(boolean comesFirst) throws IOException {
+        String own = "quorate.protocol-raft.election-timeout = 7s\n";
+        String raft = Repository.read(Repository.module("protocol-raft").resolve("src/main/resources/reference.conf"));
+        Config defaults = defaultsIfTheRemainingFileIs(comesFirst ? own + raft : raft + own);
+        assertThat(defaults.getString("quorate.protocol-raft.election-timeout")).isEqualTo("7s");
+        assertThat(new Settings(defaults).isDefault("quorate.protocol-raft.election-timeout"))
+                .isTrue();
+    }
+
+    /** Quorate's jars are first on the class path, and the application's is last. */
+    @ParameterizedTest
+    @CsvSource({"a, z", "z, a"})
+    void theApplicationOverridesPluginsAndQuorateWhateverItsJarIsNamed(String application, String plugin)
+            throws IOException {
+        URL[] jars = {
+            jar(plugin, "quorate { storage-tape { speed = 1, reels = 1 }, sessions.max = 1, clients.max = 1 }"),
+            jar(
+                    application,
+                    "quorate { storage-tape.speed = 2, sessions.max = 2, protocol-raft.max-pending-reads = 2 }")
+        };
+        Path services = Files.createDirectories(directory.resolve(plugin).resolve("META-INF/services"));
+        Files.writeString(services.resolve(Plugin.class.getName()), "");
+        try (URLClassLoader loader = new URLClassLoader(jars, SEPARATE_JARS)) {
+            Config defaults = ReferenceSettings.load(List.of(loader)).defaults().getConfig("quorate");
+            assertThat(List.of("storage-tape.speed", "sessions.max", "protocol-raft.max-pending-reads"))
+                    .allMatch(key -> defaults.getInt(key) == 2);
+            assertThat(List.of("storage-tape.reels", "clients.max")).allMatch(key -> defaults.getInt(key) == 1);
+        }
+    }
+
+    private URL jar(String name, String settings) throws IOException {
+        Path root = Files.createDirectory(directory.resolve(name));
+        Files.writeString(root.resolve("reference.conf"), settings);
+        return root.toUri().toURL();
     }
 }

@@ -19,6 +19,8 @@ import io.quorate.spi.LogStorage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -221,6 +224,17 @@ final class StorageInMemoryTest extends StorageCluster {
         @Override
         public Long apply(Sum sum, Context context) {
             return ++sum.value;
+        }
+    }
+
+    @Test
+    void theApplicationsDefaultsCountAsItsOwnSizes(@TempDir Path jar) throws IOException {
+        Files.writeString(jar.resolve("reference.conf"), "quorate.snapshots.max-log-bytes = 100MiB");
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {jar.toUri().toURL()})) {
+            assertThat(Quorate.with().classLoader(loader).check(config(1, "storage = memory")))
+                    .singleElement()
+                    .asString()
+                    .contains("this is 100MiB, but must be 256MiB");
         }
     }
 
