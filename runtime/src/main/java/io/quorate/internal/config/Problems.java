@@ -89,7 +89,8 @@ final class Problems {
      * @return the problem without secrets
      */
     Problem problem(String key, String text) {
-        String shown = text;
+        // A value may have swallowed the next line, for instance after a backslash in a properties file.
+        String shown = text.replaceAll("(?i)" + SECRET_WORD + "=[^']++", "$1=(not shown)");
         for (String secret : secrets) {
             shown = shown.replace(secret, "(not shown)");
         }

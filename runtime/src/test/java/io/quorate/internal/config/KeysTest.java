@@ -110,6 +110,9 @@ class KeysTest extends ConfCase {
         assertThat(failure(withLines("storage-memory.password = hun$ter2")).getMessage())
                 .contains("may contain a secret")
                 .doesNotContain("ter2");
+        assertThat(failure(withLines("node = \"n1db.password=hunter2\"")).getMessage())
+                .contains("password=(not shown)")
+                .doesNotContain("hunter2");
         assertThat(Problems.isSecret("quorate.x.trust-store-password")).isTrue();
         assertThat(Problems.isSecret("quorate.x.keep-alive")).isFalse();
     }
