@@ -172,10 +172,9 @@ public record AdminClient(Dialer dialer, String address, Duration patience) {
     }
 
     /**
-     * Lets the entry at which the node waits fail without the reports of origins that have ended, and waits until the node
-     * has passed it.
+     * Lets the entry at which the node waits fail, and waits until the verdict is decided.
      *
-     * @throws IOException as for all calls; also if the node does not wait for such a report
+     * @throws IOException as for all calls; also if the entry cannot be skipped
      */
     public void skip(long index) throws IOException {
         ask(new AdminRequest.Skip(index, false), Long.class);

@@ -28,7 +28,6 @@ public final class OpenCommands {
     private long first = 1;
 
     private long next = 1;
-    private long answered;
     /** The newest sequence that the applier has reached, whether its command was still open or not. */
     private long reached;
     /** Commands that have ended, but whose work is still measured, by their sequences. */
@@ -113,7 +112,7 @@ public final class OpenCommands {
      * @param result the result of the state machine, or the {@link CommandFailure} of a skipped command
      */
     public void applied(long sequence, long index, Object result) {
-        Pending command = decided(sequence, index, true);
+        Pending command = decided(sequence, true);
         if (command instanceof PendingCommand single && result instanceof CommandFailure failure) {
             single.future.fail(failure.exception());
         } else if (command != null) {
@@ -162,8 +161,8 @@ public final class OpenCommands {
     }
 
     /** Removes and counts a decided command, after all that it has overtaken. Returns null if it has ended already. */
-    private Pending decided(long sequence, long index, boolean hasRun) {
-        Pending command = removeIfFirst(sequence, index, hasRun);
+    private Pending decided(long sequence, boolean hasRun) {
+        Pending command = removeIfFirst(sequence, hasRun);
         if (command == null) {
             for (long older = first(); older < sequence; older = first()) {
                 settle(older, Outcome.Dropped.retryable("overtaken by a later command on the way to the leader"));
@@ -177,19 +176,13 @@ public final class OpenCommands {
         return command;
     }
 
-    private synchronized Pending removeIfFirst(long sequence, long index, boolean hasRun) {
+    private synchronized Pending removeIfFirst(long sequence, boolean hasRun) {
         Pending command = measured(sequence);
         if (command != null && hasRun) {
             command.executed++;
         }
-        answered = index; // Before the command is removed: see lastAnswered.
         reached = sequence;
         return sequence == first ? remove(sequence) : null;
-    }
-
-    /** Returns an index after which no command has got its result. Once all commands have ended, that stays true. */
-    public synchronized long lastAnswered() {
-        return answered;
     }
 
     /**
@@ -202,7 +195,7 @@ public final class OpenCommands {
         boolean hasRun = verdict instanceof SessionVerdict.Answered known
                 ? known.index() == index
                 : verdict instanceof SessionVerdict.Failed;
-        Pending command = decided(sequence, index, hasRun);
+        Pending command = decided(sequence, hasRun);
         if (command != null) {
             command.judged(sequence, index, verdict);
         }

@@ -7,14 +7,12 @@ import io.quorate.api.Quorums;
 import io.quorate.internal.component.Component;
 import io.quorate.internal.component.Routes;
 import io.quorate.internal.data.DirectoryId;
-import io.quorate.internal.data.OriginNumber;
 import io.quorate.internal.epoch.CurrentEpoch;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.internal.wire.RuntimeMessage.DownloadProgress;
 import io.quorate.internal.wire.RuntimeMessage.Standing;
 import io.quorate.internal.wire.RuntimeMessage.StateReport;
 import io.quorate.spi.Hello;
-import io.quorate.spi.Origin;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayList;
 import java.util.List;
@@ -415,10 +413,5 @@ public final class PeerReports implements Component {
 
     private boolean isFresh(Heard report) {
         return now - report.at <= REACHABLE_TICKS;
-    }
-
-    /** Returns the process of a member that has reported last, as the origin of its commands. */
-    public Optional<Origin> origin(Member member) {
-        return hello(member).map(from -> new Origin(from.node(), OriginNumber.of(from)));
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.SystemEntry.Verdict;
 import io.quorate.internal.format.StoredState;
 import io.quorate.internal.lanes.Guard;
+import java.util.Optional;
 
 /**
  * The state machine cannot continue: it has thrown, or this release cannot read the next command. The log itself is
@@ -20,6 +21,7 @@ public final class ApplyFailure extends RuntimeException {
 
     private final String values;
     private long needed;
+    private transient Optional<Verdict> verdictIfSkipped = Optional.empty();
 
     private ApplyFailure(long index, String message, Throwable cause) {
         this(index, message, cause, false, "");
@@ -48,6 +50,17 @@ public final class ApplyFailure extends RuntimeException {
                         "a restart replays this command, so deploy a release in which it does not throw"
                                 + " (see also failingAlone())");
         return failure.ofEntry(values);
+    }
+
+    /** Creates the failure of an entry before the marker. It may have worked elsewhere, so only an operator can let it fail alone. */
+    static ApplyFailure beforeMarker(Verdict ifSkipped, String values, Throwable cause) {
+        long index = ifSkipped.index();
+        String advice = "this entry precedes the marker, so it cannot fail alone. Deploy a release in which it does not"
+                + " throw. Or, if it has never worked on any node, run `admin skip " + index
+                + "`, and restart the nodes";
+        ApplyFailure failure = thrown(index, cause, advice).ofEntry(values);
+        failure.verdictIfSkipped = Optional.of(ifSkipped);
+        return failure;
     }
 
     /** Creates the failure of the migration that prepares an empty state. */
@@ -172,6 +185,11 @@ public final class ApplyFailure extends RuntimeException {
     /** Returns the entry that a better leader has passed. */
     public long needed() {
         return needed;
+    }
+
+    /** Returns the verdict with which an operator can let the entry fail; empty unless it has thrown before the marker. */
+    public Optional<Verdict> verdictIfSkipped() {
+        return verdictIfSkipped;
     }
 
     /** True if the state before the entry at the {@link #index} is good, and the replica can return to it. */

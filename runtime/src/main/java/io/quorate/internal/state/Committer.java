@@ -17,10 +17,6 @@ import java.util.OptionalLong;
  * {@link ApplyFailure} if the store fails, and nothing is committed after that.
  */
 public final class Committer {
-    /** The largest position that a closing replica makes one array. Release 0.2.0 reads only that form. */
-    private static final long MOST_BYTES_AT_END =
-            Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 16);
-
     private final Applier applier;
     private final ReplicatedState state;
     private final Store<?> store;
@@ -141,16 +137,16 @@ public final class Committer {
 
     /** Commits like {@link #commit}, but leaves no commands of parts in the position, as a snapshot in memory would. */
     public boolean commitWhole() {
-        if (positions.mayKeepCommands() && (positions.wouldChange(0) || state.applied() > committed)) {
-            commit(mark -> positions.prepareWhole(cluster, mark, 0));
+        if (positions.mayKeepCommands()) {
+            commitWithoutChanges();
         }
         return commit();
     }
 
-    /** Commits before the replica closes, in the form that the next start reads most easily. */
-    public void commitAtEnd() {
-        if (positions.wouldChange(MOST_BYTES_AT_END) || state.applied() > committed) {
-            commit(mark -> positions.prepareWhole(cluster, mark, MOST_BYTES_AT_END));
+    /** Commits a position that the next start reads without repeating any changes. */
+    public void commitWithoutChanges() {
+        if (positions.hasChanges() || state.applied() > committed) {
+            commit(mark -> positions.prepareWhole(cluster, mark));
         }
     }
 

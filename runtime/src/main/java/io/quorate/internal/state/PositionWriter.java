@@ -105,11 +105,11 @@ final class PositionWriter {
     /** Prepares the present position in the form that costs least. */
     Prepared prepare(long cluster, Mark mark) throws IOException {
         if (form.range.isEmpty()) {
-            return prepareWhole(cluster, mark, pieceBytes);
+            return prepareWhole(cluster, mark);
         }
         Range range = form.range.get();
         if (form.changedBytes + BYTES_PER_PIECE * (range.end() - range.changes()) > form.bytes) {
-            return prepareWhole(cluster, mark, pieceBytes);
+            return prepareWhole(cluster, mark);
         }
         PositionPieces.Output out = new PositionPieces.Output(pieces, range.end(), pieceBytes, 0);
         state.changes.write(out);
@@ -118,10 +118,10 @@ final class PositionWriter {
         return inPieces(cluster, mark, new Form(Optional.of(longer), form.bytes, form.changedBytes + out.size()));
     }
 
-    /** Prepares the present position without changes: as one array up to a size, and otherwise in pieces. */
-    Prepared prepareWhole(long cluster, Mark mark, long mostArrayBytes) throws IOException {
+    /** Prepares the present position without changes: as one array if it fits into a piece, and otherwise in pieces. */
+    Prepared prepareWhole(long cluster, Mark mark) throws IOException {
         SnapshotPreface preface = state.preface(mark);
-        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, mostArrayBytes);
+        PositionPieces.Output out = new PositionPieces.Output(pieces, form.end(), pieceBytes, pieceBytes);
         preface.sessions().write(out);
         preface.timers().write(out);
         application.save(out);
@@ -158,9 +158,9 @@ final class PositionWriter {
         return isInPieces() && application.hasParts();
     }
 
-    /** True if {@link #prepareWhole} would give the position another form. */
-    boolean wouldChange(long mostArrayBytes) {
-        return isInPieces() && (form.changedBytes > 0 || form.bytes <= mostArrayBytes);
+    /** True if the last commit has added changes to a position in pieces. */
+    boolean hasChanges() {
+        return form.changedBytes > 0;
     }
 
     /** Returns the bytes that each commit writes whatever has changed, because the store has no pieces; otherwise 0. */

@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /**
  * The framework's part at the beginning of every snapshot. The client sessions and the bytes of the state machine
  * follow. A released format never changes. Format 7 adds the failures, and format 8 the marker. Each is written only if it is
- * needed, so that earlier releases read all other snapshots.
+ * needed, because replicas compare the bytes of their snapshots.
  *
  * @param mark the end of the snapshot
  * @param log the digest of all entries that the snapshot replaces

@@ -9,7 +9,6 @@ import io.quorate.internal.component.Component;
 import io.quorate.internal.data.Rulings;
 import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.Thrown;
-import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.spi.Status;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +36,7 @@ public interface FailingAlone extends Component {
         return false;
     }
 
-    /** True if this replica has waited for a verdict for long. */
+    /** True if this replica has waited for a verdict or for the marker for long. */
     default boolean lacksVerdict() {
         return false;
     }
@@ -60,7 +59,7 @@ public interface FailingAlone extends Component {
     /** Notes the end of a task of the applier. */
     default void applied(long index, AppliedChunk chunk) {}
 
-    /** Undoes an entry that has thrown on this replica, and lets the cluster judge it. */
+    /** Undoes a trial in which an entry has thrown. */
     default void threw(Thrown thrown) {}
 
     /**
@@ -89,10 +88,5 @@ public interface FailingAlone extends Component {
     /** Carries out {@code admin skip}. The result completes when the entry has failed. */
     default void skip(long index, CompletableFuture<Long> result) {
         result.completeExceptionally(VerdictMessages.notAwaited(index, Optional.empty()));
-    }
-
-    /** Says goodbye before the replica closes. Returns the ticks that this message needs to leave. */
-    default int leave() {
-        return 0;
     }
 }

@@ -3,8 +3,6 @@ package io.quorate.internal.verdict;
 import io.quorate.internal.data.Caller;
 import io.quorate.internal.data.SystemEntry;
 import io.quorate.internal.epoch.EpochRun;
-import io.quorate.internal.verdict.shared.LoggedVerdicts;
-import io.quorate.internal.verdict.shared.Surroundings;
 import io.quorate.spi.support.Ticks;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -2,7 +2,6 @@ package io.quorate.internal.verdict;
 
 import io.quorate.api.Role;
 import io.quorate.internal.peers.PeerFacts;
-import io.quorate.internal.verdict.shared.LoggedVerdicts;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.Status;
 import io.quorate.spi.support.Ticks;

@@ -2,7 +2,6 @@ package io.quorate.internal.verdict;
 
 import io.quorate.api.NodeId;
 import io.quorate.internal.epoch.CurrentEpoch;
-import io.quorate.internal.verdict.shared.LoggedVerdicts;
 import io.quorate.spi.support.Ticks;
 import java.util.Set;
 

@@ -1,9 +1,6 @@
 package io.quorate.internal.verdict;
 
 import io.quorate.internal.data.AdminHint;
-import io.quorate.internal.verdict.shared.LoggedVerdicts;
-import io.quorate.internal.verdict.shared.Surroundings;
-import io.quorate.internal.verdict.shared.VerdictMessages;
 import io.quorate.internal.wire.Fact;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.Ticks;

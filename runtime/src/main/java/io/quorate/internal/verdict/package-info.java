@@ -32,8 +32,18 @@
  *
  * <h2>Before the marker</h2>
  *
- * <p>Nodes of release 0.3.0 answer a success without a verdict. So the rules above hold only after the <em>marker</em>, which the leader
- * appends when it has heard that every member runs a later release, and only if the application needs it. Earlier entries keep the rule
- * of 0.3.0, in the package {@code legacy}. {@code Judgement} chooses the rule, and the package {@code shared} has what both rules use.
+ * <p>Release 0.3.0 has logged a verdict only for an entry that had thrown. The rules above therefore begin at the <em>marker</em>, and
+ * earlier entries are applied without a trial.
+ *
+ * <ol>
+ *   <li>A leader appends the marker as soon as the application needs it. Commands that can fail alone wait until the marker is decided
+ *       ({@code MarkerWait}).
+ *   <li>An earlier entry with the verdict <em>failed</em> is skipped, so a replica does not apply an entry while its verdict may be on the
+ *       way ({@code UnmarkedEntries}).
+ *   <li>The state counts the skipped entries, and each failure has its ordinal. A replica whose count is too low has applied a failed
+ *       entry, and is degraded.
+ *   <li>An earlier entry that throws without a verdict degrades the replica, because it may have been acknowledged. Only an operator can
+ *       let it fail ({@code UnmarkedSkips}).
+ * </ol>
  */
 package io.quorate.internal.verdict;

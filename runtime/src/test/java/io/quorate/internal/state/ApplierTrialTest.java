@@ -14,6 +14,7 @@ import io.quorate.api.StateMachine;
 import io.quorate.internal.Tasks;
 import io.quorate.internal.command.CommandPath;
 import io.quorate.internal.data.Caller;
+import io.quorate.internal.data.CommandFailure;
 import io.quorate.internal.data.LeaderRound;
 import io.quorate.internal.data.LeaderTime;
 import io.quorate.internal.data.ReplicaLimits;
@@ -194,6 +195,17 @@ class ApplierTrialTest {
         var unused = add(5);
         undoTrial();
         assertThat(applier.takeExceptions()).isEmpty();
+    }
+
+    @Test
+    void aStateThatHasAppliedAFailedEntryBeforeTheMarkerStopsAtItsVerdict() {
+        applier.beginReplay();
+        applier.state().empty();
+        applier.endReplay();
+        var unused = add(5);
+        byte[] verdict = SystemEntry.Verdict.failed(1, new CommandFailure(1, "the command", "a bug", ""))
+                .encode();
+        assertThatThrownBy(() -> applyOfLeader(verdict)).hasMessageContaining("has failed on the others");
     }
 
     @Test

@@ -91,12 +91,13 @@ class CommitterTest {
     }
 
     @Test
-    void aClosingReplicaLeavesTheFirstFormat() throws IOException {
-        StoredNode node = withManyTimers();
-        assertThat(format()).isEqualTo(2);
-        node.committer.commitAtEnd();
-        assertThat(format()).isEqualTo(1);
-        assertThat(store.committed).isEmpty();
+    void aClosingReplicaLeavesNoChangesInThePosition() throws IOException {
+        StoredNode node = withManyTimers().apply(new Cancel(1));
+        node.committer.commit();
+        node.committer.commitWithoutChanges();
+        StorePosition.Range range =
+                StorePosition.of(store).orElseThrow().range().orElseThrow();
+        assertThat(range.changes()).isEqualTo(range.end());
         assertThat(start().state()).isEqualTo(node.state());
     }
 

@@ -59,7 +59,7 @@ class PositionSearchTest {
                 node.committer.commit();
             } else if (random.chance(0.15)) {
                 if (random.chance(0.2)) {
-                    node.committer.commitAtEnd();
+                    node.committer.commitWithoutChanges();
                 }
                 restartsWithChanges += hasChanges(store) ? 1 : 0;
                 node = new StoredNode(store, 1, pieceBytes);

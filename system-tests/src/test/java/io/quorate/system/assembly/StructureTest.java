@@ -14,7 +14,6 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures.LayeredArchitecture;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import io.quorate.internal.verdict.Judgement;
 import io.quorate.system.Repository;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,8 +61,6 @@ class StructureTest {
             "health",
             "join",
             "verdict",
-            "verdict.legacy",
-            "verdict.shared",
             "apply",
             "change",
             "peers",
@@ -159,20 +156,6 @@ class StructureTest {
                 })
                 .should()
                 .beFreeOfCycles()
-                .check(RUNTIME);
-    }
-
-    @Test
-    void onlyJudgementRefersToTheLegacyRule() {
-        String legacy = INTERNAL + ".verdict.legacy";
-        noClasses()
-                .that()
-                .resideOutsideOfPackage(legacy)
-                .and()
-                .doNotBelongToAnyOf(Judgement.class)
-                .should()
-                .dependOnClassesThat()
-                .resideInAPackage(legacy)
                 .check(RUNTIME);
     }
 

@@ -11,7 +11,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
-import io.quorate.internal.verdict.shared.VerdictMessages;
+import io.quorate.internal.verdict.VerdictMessages;
 import org.junit.jupiter.api.Test;
 
 /** Checks the Logback configuration of the command line. */

@@ -1,10 +1,10 @@
-package io.quorate.internal.verdict.shared;
+package io.quorate.internal.verdict;
 
 import io.quorate.internal.state.Thrown;
 import io.quorate.spi.logging.GuardedLogger;
 import java.util.Optional;
 
-/** The messages to operators that are the same before and after the marker. */
+/** The messages to operators about trials and skips. */
 public final class VerdictMessages {
     /** The logger of the stack traces. Configurations of logging contain this name, so it must not change. */
     public static final String LOGGER = "io.quorate.internal.verdict.VerdictExchange";
@@ -14,7 +14,7 @@ public final class VerdictMessages {
     private VerdictMessages() {}
 
     /** Logs the stack trace of an entry that has thrown. */
-    public static void log(Surroundings replica, Thrown thrown) {
+    static void log(Surroundings replica, Thrown thrown) {
         LOG.warn(
                 "{}: {} has thrown at index {}, and is undone",
                 replica.me().node(),
@@ -24,7 +24,7 @@ public final class VerdictMessages {
     }
 
     /** Logs the undo of a trial that has worked, but whose verdict is different or has not come. */
-    public static void logUndo(Surroundings replica, long first, long last) {
+    static void logUndo(Surroundings replica, long first, long last) {
         LOG.info(
                 "{} undoes the unconfirmed entries {} to {}, usually because the leader has changed. It answers no clients"
                         + " until it has reloaded its last snapshot or commit, and replayed the later commands",
@@ -34,7 +34,7 @@ public final class VerdictMessages {
     }
 
     /** Returns the refusal of {@code admin skip} for an entry at which this replica does not wait. */
-    public static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
+    static IllegalStateException notAwaited(long index, Optional<Long> awaited) {
         return new IllegalStateException("this node does not wait for a verdict on index " + index
                 + awaited.map(other -> ", but on index " + other + "; its status names the entry at which it waits")
                         .orElse(", nor on any other. If its status still shows a problem, follow the advice there"));

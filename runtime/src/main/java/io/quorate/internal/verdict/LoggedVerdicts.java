@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict.shared;
+package io.quorate.internal.verdict;
 
 import io.quorate.api.EntryKind;
 import io.quorate.api.StartException;
@@ -68,7 +68,6 @@ public final class LoggedVerdicts implements LogListener {
 
     private Set<Long> skipped = Set.of();
     private long judged;
-    private long unneeded;
     private long changedFrom = Long.MAX_VALUE;
 
     private record Logged(long position, Verdict verdict) {}
@@ -162,27 +161,16 @@ public final class LoggedVerdicts implements LogListener {
     private void noteSuccess(Logged logged) {
         successes.add(logged);
         if (successes.size() > MOST_SUCCESSES) {
-            Logged oldest = successes.remove();
-            if (oldest.verdict.index() > unappliedMarker()) {
-                forget(oldest);
-            }
+            forget(successes.remove());
         }
-    }
-
-    private long unappliedMarker() {
-        return firstMarker() < Long.MAX_VALUE ? firstMarker() : 0;
     }
 
     /** Only the entries that a leader may still try need their callers, and those are at the end of the log. */
     private void joinOldestRuns() {
-        Map.Entry<Long, Run> first = runs.higherEntry(unappliedMarker());
-        Map.Entry<Long, Run> second = first == null ? null : runs.higherEntry(first.getKey());
-        if (second != null) {
-            Run joined = new Run(first.getValue().origin, Run.OF_LEADER);
-            joined.last = second.getValue().last;
-            runs.remove(second.getKey());
-            runs.put(first.getKey(), joined);
-        }
+        Map.Entry<Long, Run> first = runs.pollFirstEntry();
+        Run joined = new Run(first.getValue().origin, Run.OF_LEADER);
+        joined.last = runs.pollFirstEntry().getValue().last;
+        runs.put(first.getKey(), joined);
     }
 
     private void changes(Verdict verdict) {
@@ -236,7 +224,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Notes the entry before the log, the last applied one, and the last one in which a verdict counts. */
-    public void progress(long base, long applied, long newHeld) {
+    void progress(long base, long applied, long newHeld) {
         for (Long next = byPosition.higherKey(held);
                 next != null && next <= newHeld;
                 next = byPosition.higherKey(next)) {
@@ -258,17 +246,10 @@ public final class LoggedVerdicts implements LogListener {
         }
     }
 
-    /**
-     * Forgets the failures and refusals that no replay needs, because the log may be kept for months. Those before the marker stay,
-     * since a replica that lags there would be told of a success.
-     */
-    public void replaysAfter(long index, long marker) {
-        long from = Math.max(marker, unneeded);
-        if (index > from) {
-            unneeded = index;
-            List.copyOf(byPosition.subMap(from, false, index, true).values()).stream()
-                    .filter(logged -> logged.verdict.index() > marker)
-                    .forEach(this::forget);
+    /** Forgets the failures and refusals that no replay needs, because the log may be kept for months. */
+    void replaysAfter(long index) {
+        if (index > 0) {
+            forget(byPosition.headMap(index, true));
             forgetUpTo(refusals, index);
         }
     }
@@ -282,12 +263,12 @@ public final class LoggedVerdicts implements LogListener {
     // Verdicts
 
     /** True if the log has a verdict on an entry, decided or not. A success is forgotten once the entry is applied. */
-    public boolean has(long index) {
+    boolean has(long index) {
         return bySubject.containsKey(index);
     }
 
     /** True if a verdict that counts says that an entry has failed. */
-    public boolean hasFailed(long index) {
+    boolean hasFailed(long index) {
         Logged logged = bySubject.get(index);
         return logged != null
                 && logged.position <= held
@@ -295,7 +276,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the last failure that counts, among the entries up to an index. */
-    public Optional<Verdict> lastFailureUpTo(long index) {
+    Optional<Verdict> lastFailureUpTo(long index) {
         Long subject = bySubject.isEmpty() ? null : bySubject.floorKey(index);
         while (subject != null && !hasFailed(subject)) {
             subject = bySubject.lowerKey(subject);
@@ -304,7 +285,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the verdicts that count, and all refusals. A refusal precedes the verdict on its entries, so it counts no later. */
-    public Rulings rulings(long first, long last) {
+    Rulings rulings(long first, long last) {
         Map<Long, Verdict> found = new HashMap<>();
         bySubject.subMap(first, true, last, true).forEach((index, logged) -> {
             if (logged.position <= held) {
@@ -321,28 +302,28 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the last entry with a verdict that counts. */
-    public long judged() {
+    long judged() {
         return judged;
     }
 
     /** True if a log that was just read has the marker, or successes, which are rare before it. */
-    public boolean seemsMarked() {
+    boolean seemsMarked() {
         return firstMarker() < Long.MAX_VALUE
                 || byPosition.values().stream()
                         .anyMatch(logged -> logged.verdict.failure().isEmpty());
     }
 
     /** Returns the last entry with any verdict. */
-    public long lastSubject() {
+    long lastSubject() {
         return bySubject.isEmpty() ? judged : Math.max(judged, bySubject.lastKey());
     }
 
-    public boolean hasUndecided() {
+    boolean hasUndecided() {
         return !byPosition.isEmpty() && byPosition.lastKey() > held;
     }
 
     /** Returns the first entry after an index whose verdict does not count yet; the highest number if there is none. */
-    public long firstUndecided(long after) {
+    long firstUndecided(long after) {
         if (!hasUndecided()) {
             return Long.MAX_VALUE;
         }
@@ -354,33 +335,33 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Returns the first entry that has been truncated since {@link #watch}, or has got or lost a failure or a refusal. */
-    public long changedFrom() {
+    long changedFrom() {
         return changedFrom;
     }
 
-    public void watch() {
+    void watch() {
         changedFrom = Long.MAX_VALUE;
     }
 
     // The entries that are not applied yet. A search without a result returns the highest number.
 
     /** Returns the next command, timer or switch. */
-    public long firstCommandAfter(long index) {
+    long firstCommandAfter(long index) {
         Long around = runs.floorKey(index);
         Long next = runs.higherKey(index);
         return around != null && runs.get(around).last > index ? index + 1 : next == null ? Long.MAX_VALUE : next;
     }
 
     /** Returns the last command, timer or switch; 0 if there is none. */
-    public long lastCommand() {
+    long lastCommand() {
         return runs.isEmpty() ? 0 : runs.get(runs.lastKey()).last;
     }
 
-    public long firstSwitchAfter(long index) {
+    long firstSwitchAfter(long index) {
         return first(SystemEntry.SWITCH, index);
     }
 
-    public long firstMarker() {
+    long firstMarker() {
         return first(SystemEntry.MARKER, 0);
     }
 
@@ -392,30 +373,30 @@ public final class LoggedVerdicts implements LogListener {
         return next == null ? Long.MAX_VALUE : next;
     }
 
-    public boolean isSwitch(long index) {
+    boolean isSwitch(long index) {
         return solitary.getOrDefault(index, SystemEntry.CHECK) == SystemEntry.SWITCH;
     }
 
     /** Returns the last entry that may be in one chunk with the entry after an index. */
-    public long endOfChunk(long after) {
+    long endOfChunk(long after) {
         Long next = solitary.higherKey(after);
         return next == null ? Long.MAX_VALUE : Math.max(after + 1, next - 1);
     }
 
     /** Returns the origins of the entries from an index to the end of the log. */
-    public Set<Origin> originsFrom(long index) {
+    Set<Origin> originsFrom(long index) {
         Set<Origin> origins = new LinkedHashSet<>();
         runs.values().stream().filter(run -> run.last >= index).forEach(run -> origins.add(run.origin));
         return origins;
     }
 
     /** Notes the entries of the last applied chunk whose commands had no effect: they have failed, or were refused, repeated or out of order. */
-    public void skipped(Set<Long> indexes) {
+    void skipped(Set<Long> indexes) {
         skipped = indexes;
     }
 
     /** Counts the other entries of each caller in that chunk. Call this before {@link #progress} forgets the callers. */
-    public Map<Caller, Long> successes(long first, long last) {
+    Map<Caller, Long> successes(long first, long last) {
         Map<Caller, Long> counts = callers(first, last);
         for (long index : skipped) {
             Map.Entry<Long, Run> run = runs.floorEntry(index);
@@ -427,7 +408,7 @@ public final class LoggedVerdicts implements LogListener {
     }
 
     /** Counts the entries of each caller from one index to another. */
-    public Map<Caller, Long> callers(long first, long last) {
+    Map<Caller, Long> callers(long first, long last) {
         Map<Caller, Long> counts = new LinkedHashMap<>();
         runs.headMap(last, true).forEach((begin, run) -> {
             if (run.last >= first) {

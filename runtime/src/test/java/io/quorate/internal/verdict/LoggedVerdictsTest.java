@@ -1,4 +1,4 @@
-package io.quorate.internal.verdict.shared;
+package io.quorate.internal.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -122,36 +122,16 @@ class LoggedVerdictsTest {
         assertThat(log.firstCommandAfter(log.judged())).isEqualTo(199_999);
     }
 
-    @Test
-    void successesAndCallersBeforeTheMarkerStayUntilTheyAreApplied() {
-        append(4, Verdict.applied(3).encode());
-        append(5, new byte[] {SystemEntry.MARKER});
-        for (long index = 6; index < 200_000; index += 2) {
-            log.append(index, Blocks.commands("n2", 1, index, "d"));
-            append(index + 1, Verdict.applied(index).encode());
-        }
-        assertThat(log.has(3)).isTrue();
-        assertThat(log.callers(1, 3)).isEqualTo(Map.of(Caller.of(N1), 3L));
-    }
-
     @ParameterizedTest
     @MethodSource("rulings")
-    void afterTheMarkerAFailureOrRefusalStaysOnlyUntilASnapshotCoversIt(byte[] ruling) {
+    void aFailureOrRefusalStaysOnlyUntilASnapshotCoversIt(byte[] ruling) {
         append(4, ruling);
         log.progress(0, 4, 4);
-        log.replaysAfter(3, 1);
+        log.replaysAfter(3);
         assertThat(log.rulings(2, 2)).isNotEqualTo(Rulings.NONE);
 
-        log.replaysAfter(4, 1);
+        log.replaysAfter(4);
         assertThat(log.rulings(2, 2)).isEqualTo(Rulings.NONE);
-    }
-
-    @Test
-    void aFailureBeforeTheMarkerOutlastsASnapshot() {
-        append(4, FAILURE.encode());
-        log.progress(0, 4, 4);
-        log.replaysAfter(4, 3);
-        assertThat(log.hasFailed(2)).isTrue();
     }
 
     @Test
@@ -159,11 +139,13 @@ class LoggedVerdictsTest {
         append(4, FAILURE.encode());
         log.progress(0, 0, 3);
         assertThat(log.hasUndecided()).isTrue();
+        assertThat(log.lastFailureUpTo(3)).isEmpty();
         assertThat(log.judged()).isZero();
         assertThat(log.rulings(1, 3)).isEqualTo(Rulings.NONE);
 
         log.progress(0, 0, 4);
         assertThat(log.hasUndecided()).isFalse();
+        assertThat(log.lastFailureUpTo(3)).contains(FAILURE);
         assertThat(log.judged()).isEqualTo(2);
         assertThat(log.rulings(1, 3).verdicts()).isEqualTo(Map.of(2L, FAILURE));
     }
