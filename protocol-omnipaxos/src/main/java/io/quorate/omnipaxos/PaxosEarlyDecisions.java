@@ -38,12 +38,6 @@ final class PaxosEarlyDecisions {
         awaited.merge(follower, index, Math::max);
     }
 
-    /** Forgets a follower after a new connection. Its new process may not know the message. */
-    void forget(NodeId follower) {
-        awaited.remove(follower);
-        told.remove(follower);
-    }
-
     /**
      * Tells a follower of the awaited entries that the leader has accepted.
      *

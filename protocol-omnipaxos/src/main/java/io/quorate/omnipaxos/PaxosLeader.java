@@ -401,7 +401,6 @@ final class PaxosLeader {
     void connected(NodeId id) {
         Peer peer = peers.get(id);
         peer.reconnected();
-        earlyDecisions.forget(id);
         remind(peer);
     }
 

@@ -113,18 +113,6 @@ class PaxosEarlyTest {
     }
 
     @Test
-    void aFollowerMustAskAgainOnANewConnection() {
-        lead(3);
-        cores.autoPersist("n1", false);
-        forward("x");
-        cores.connected("n1", "n2");
-        cores.persist("n1");
-        assertThat(cores.inFlight()).noneMatch(HELD);
-        await();
-        assertThat(cores.inFlight()).anyMatch(HELD);
-    }
-
-    @Test
     void aFollowerOfALaterLeaderConfirmsNothing() {
         lead(3);
         replaceLeader();

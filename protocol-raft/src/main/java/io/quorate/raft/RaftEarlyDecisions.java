@@ -33,12 +33,6 @@ final class RaftEarlyDecisions {
         awaited.merge(follower, index, Math::max);
     }
 
-    /** Forgets a follower after a new connection. Its new process may not know the message. */
-    void forget(NodeId follower) {
-        awaited.remove(follower);
-        told.remove(follower);
-    }
-
     /** Tells a follower of the awaited entries that have reached the leader's disk. */
     void tell(NodeId follower) {
         long index = Math.min(awaited.getOrDefault(follower, 0L), server.log.durable());

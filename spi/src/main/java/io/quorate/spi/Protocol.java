@@ -114,7 +114,7 @@ public interface Protocol {
      * Hints that clients of a follower wait for the entries that the log has now. A leader may then let that follower decide them before
      * the leader does. From then on, each read index must cover them. By default, nothing happens.
      *
-     * @param follower another member, which runs release 0.5.0 or a later one until the next call of {@link #connected}
+     * @param follower another member
      * @since 0.5.0
      */
     default void awaitedBy(NodeId follower) {}

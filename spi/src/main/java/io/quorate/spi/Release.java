@@ -1,9 +1,13 @@
 package io.quorate.spi;
 
+import io.quorate.api.NodeId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A release of Quorate and the formats of frames that it reads and writes. Two nodes use the newest format that both
@@ -16,8 +20,12 @@ import java.util.OptionalInt;
 public record Release(String version, int oldest, int newest) {
     private static final String UNKNOWN_VERSION = "development";
 
+    /** The beginning of {@link #mismatch}. It is the same in all releases, and must stay so, because other nodes read it. */
+    private static final Pattern MISMATCH =
+            Pattern.compile("(\\S+) runs release ([ -~]{1,64}?) \\(formats (\\d{1,9}) to (\\d{1,9})\\), ");
+
     /** This build. */
-    public static final Release PRESENT = new Release(builtVersion(), 1, 3);
+    public static final Release PRESENT = new Release(builtVersion(), 3, 3);
 
     /**
      * Reads the version from a resource. Class directories have no manifest, and the manifest of a shaded jar describes the
@@ -65,6 +73,21 @@ public record Release(String version, int oldest, int newest) {
         boolean isOlder = newest < theirs.newest;
         return self + " runs " + this + ", " + other + " runs " + theirs + "; upgrade " + (isOlder ? self : other)
                 + " first, to a release that also knows format " + (isOlder ? theirs.oldest : oldest);
+    }
+
+    /**
+     * Reads the release of a node from its reason for refusing a connection.
+     *
+     * @param node the node that was dialed
+     * @param reason the sentence in the refusal
+     * @return the release; empty unless the sentence is a {@link #mismatch} of that node
+     */
+    public static Optional<Release> ofMismatch(NodeId node, String reason) {
+        Matcher found = MISMATCH.matcher(reason);
+        return found.lookingAt() && found.group(1).equals(node.text())
+                ? Optional.of(
+                        new Release(found.group(2), Integer.parseInt(found.group(3)), Integer.parseInt(found.group(4))))
+                : Optional.empty();
     }
 
     @Override

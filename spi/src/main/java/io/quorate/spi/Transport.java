@@ -224,5 +224,15 @@ public interface Transport extends AutoCloseable {
          * @param frame the whole frame; the receiver may keep and change it
          */
         void received(Hello from, ByteBuffer frame);
+
+        /**
+         * Called when a handshake with a peer fails because the two releases have no {@linkplain Release#common common format},
+         * whichever node has dialed. Repeated with each attempt. Never called for a node that this one does not
+         * {@linkplain Transport#dial dial}, or for a node of another cluster. By default, nothing happens.
+         *
+         * @param peer the peer
+         * @param release the release of the peer
+         */
+        default void incompatible(NodeId peer, Release release) {}
     }
 }

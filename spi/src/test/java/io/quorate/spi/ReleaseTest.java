@@ -2,6 +2,7 @@ package io.quorate.spi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.api.NodeId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
@@ -25,6 +26,15 @@ class ReleaseTest {
         assertThat(OLD.common(OLD)).hasValue(3);
         assertThat(OLD.common(LATER)).isEmpty();
         assertThat(LATER.common(OLD)).isEmpty();
+    }
+
+    @Test
+    void theReleaseOfARefusingNodeIsReadFromItsSentence() {
+        NodeId n2 = NodeId.of("n2");
+        assertThat(Release.ofMismatch(n2, OLD.mismatch("n2", "n1", LATER))).contains(OLD);
+        assertThat(Release.ofMismatch(n2, OLD.mismatch("n3", "n1", LATER))).isEmpty();
+        assertThat(Release.ofMismatch(n2, "it belongs to cluster billing, not to orders"))
+                .isEmpty();
     }
 
     @Test

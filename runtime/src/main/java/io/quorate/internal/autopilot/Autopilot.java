@@ -77,7 +77,7 @@ public final class Autopilot implements Pilot {
         }
         EpochRun run = epoch.get();
         if (hasJustReported.getAsBoolean()) { // In the same frame, so that no node wakes more often.
-            run.tellOthersSinceFormatTwo(profile(watch.links(run.configuration())));
+            run.tellOthers(profile(watch.links(run.configuration())));
         }
         if (now % PERIOD_TICKS == 0) {
             watch.count(run.configuration(), acts(run) ? PERIOD_TICKS : 0);
@@ -164,7 +164,7 @@ public final class Autopilot implements Pilot {
 
     @Override
     public void knocked(NodeId at) {
-        outbox.tellSinceFormatTwo(at, profile(List.of()));
+        outbox.tell(at, profile(List.of()));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Publishes the status of the replica. The loop and the applier write it; any thread may read it. */
 public final class StatusPublisher {
@@ -36,7 +37,7 @@ public final class StatusPublisher {
     private final NodeId node;
     private final Callbacks callbacks;
     private final BooleanSupplier loopIsStalled;
-    private final Optional<String> unreachable;
+    private final Supplier<Optional<String>> unreachable;
     private final List<Listener<ReplicaStatus>> listeners = new CopyOnWriteArrayList<>();
     private final LongAdder leaderChanges = new LongAdder();
     private Optional<NodeId> lastLeader = Optional.empty();
@@ -61,12 +62,12 @@ public final class StatusPublisher {
     }
 
     public StatusPublisher(NodeId node, Callbacks callbacks, BooleanSupplier loopIsStalled) {
-        this(node, callbacks, loopIsStalled, Optional.empty());
+        this(node, callbacks, loopIsStalled, Optional::empty);
     }
 
-    /** Creates a publisher that also says why other machines cannot connect, whenever the node lacks its peers. */
+    /** Creates a publisher that also says why other nodes cannot connect, whenever the node lacks its peers. */
     public StatusPublisher(
-            NodeId node, Callbacks callbacks, BooleanSupplier loopIsStalled, Optional<String> unreachable) {
+            NodeId node, Callbacks callbacks, BooleanSupplier loopIsStalled, Supplier<Optional<String>> unreachable) {
         this.unreachable = unreachable;
         this.node = node;
         this.callbacks = callbacks;
@@ -127,9 +128,8 @@ public final class StatusPublisher {
     }
 
     private Health withCause(Health health) {
-        return unreachable.isPresent() && WITHOUT_PEERS.contains(health.state())
-                ? new Health(health.state(), health.detail() + ". But " + unreachable.get())
-                : health;
+        Optional<String> cause = WITHOUT_PEERS.contains(health.state()) ? unreachable.get() : Optional.empty();
+        return cause.isPresent() ? new Health(health.state(), health.detail() + ". But " + cause.get()) : health;
     }
 
     /**

@@ -14,10 +14,10 @@ public interface Fitness {
     /** True if the member is connected, and has the entries that were decided a few seconds ago. It can then help to decide. */
     boolean hasLog(Member member);
 
-    /** True if the member says that only a restart can make it serve. Releases before 0.8.0 never say so. */
+    /** True if the member says that only a restart can make it serve. */
     boolean isDegraded(Member member);
 
-    /** Returns the last entry that the member has applied, while it works off a backlog; otherwise 0, as for releases before 0.8.0. */
+    /** Returns the last entry that the member has applied, while it works off a backlog; otherwise 0. */
     long replayed(Member member);
 
     /** Returns why a member is neither usable nor recovering, and the remedy, as words that follow "because". */

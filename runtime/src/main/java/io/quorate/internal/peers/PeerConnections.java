@@ -112,6 +112,13 @@ public final class PeerConnections implements Component {
         return dialled.containsValue(address);
     }
 
+    /** True for a member of the running epoch. Before that, it is true for all nodes that this one dials. */
+    public boolean isMember(NodeId node) {
+        return epoch.running()
+                .map(now -> now.configuration().member(node).isPresent())
+                .orElseGet(() -> dialled.containsKey(node));
+    }
+
     @Override
     public void register(Routes routes) {
         routes.fromPeers.on(RuntimeMessage.Moved.class, (from, moved) -> told(from, moved.entry()));

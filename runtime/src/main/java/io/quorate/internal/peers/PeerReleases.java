@@ -1,54 +1,36 @@
 package io.quorate.internal.peers;
 
 import io.quorate.api.Member;
-import io.quorate.api.NodeId;
 import io.quorate.internal.data.DirectoryId;
 import io.quorate.internal.wire.RuntimeMessage;
 import io.quorate.spi.Hello;
-import io.quorate.spi.support.Ticks;
+import io.quorate.spi.Release;
+import java.lang.module.ModuleDescriptor.Version;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
-/**
- * Finds out which release of Quorate the other members run. Owned by the loop.
- *
- * <p>Since 0.3.0, a member names its release. The two releases before it are recognized by their messages: both know only
- * format 1 of frames, and only 0.2.0 tells its types. The names in their handshakes are of no use, because they are equal, or
- * those of the application's jar.
- */
+/** Keeps the release of Quorate that each member has named, and the time at which its process was first heard. Owned by the loop. */
 public final class PeerReleases {
-    /** The release that compares no types. */
-    public static final String FIRST = "0.1.0";
-    /** The last release that does not name itself. */
-    public static final String SECOND = "0.2.0";
-    /** One of these two. */
-    public static final String FIRST_OR_SECOND = SECOND + " or older";
+    /** The oldest release that is supported beside this one. It can share a cluster with all earlier releases, too. */
+    static final String OLDEST_SUPPORTED = "0.9.0";
 
-    /** Release 0.2.0 repeats its types every 10 s. So it has had two chances in this time. */
-    private static final long WITHOUT_TYPES_TICKS = Ticks.ofMillis(25_000);
     /** Any program can invent node names. */
     private static final int MOST_NODES = 256;
 
-    private static final Pattern BEFORE_FACTS = Pattern.compile("0\\.[123]\\..*");
-
     private final PeerReports reports;
-    private final Map<DirectoryId, Evidence> nodes = new TreeMap<>();
+    private final Map<DirectoryId, Start> starts = new TreeMap<>();
 
-    /** What the newest start of a directory has shown. */
-    private static final class Evidence {
-        final long start;
+    /** The start of a directory that was heard last. */
+    private static final class Start {
+        final long id;
+        final long heardSince;
         Optional<String> release = Optional.empty();
-        /** The ticks of the first and the last report since the last silence. */
-        long since;
 
-        long last;
-
-        Evidence(long start, long now) {
-            this.start = start;
-            this.since = now;
-            this.last = now;
+        Start(long id, long heardSince) {
+            this.id = id;
+            this.heardSince = heardSince;
         }
     }
 
@@ -56,47 +38,24 @@ public final class PeerReleases {
         this.reports = reports;
     }
 
-    /**
-     * Notes what a message reveals of its sender.
-     *
-     * @param format the newest format of frames that the sender knows
-     */
-    public void heard(Hello from, int format, RuntimeMessage message) {
-        boolean namesItself = format >= RuntimeMessage.Runs.FORMAT;
+    /** Notes what a message reveals of its sender. */
+    public void heard(Hello from, RuntimeMessage message) {
         if (message instanceof RuntimeMessage.Runs runs) {
-            evidence(from).release = Optional.of(runs.release());
-        } else if (message instanceof RuntimeMessage.Types && !namesItself) {
-            evidence(from).release = Optional.of(SECOND);
+            start(from).release = Optional.of(runs.release());
         } else if (message instanceof RuntimeMessage.Standing) {
-            Evidence evidence = evidence(from);
-            if (!namesItself && !evidence.release.equals(Optional.of(SECOND))) {
-                reportedWithoutTypes(evidence);
-            }
+            start(from);
         }
     }
 
-    private void reportedWithoutTypes(Evidence evidence) {
-        long now = reports.now();
-        if (now - evidence.last > PeerReports.REACHABLE_TICKS) {
-            evidence.since = now;
-        }
-        evidence.last = now;
-        if (now - evidence.since >= WITHOUT_TYPES_TICKS) {
-            evidence.release = Optional.of(FIRST);
-        } else if (evidence.release.isEmpty()) {
-            evidence.release = Optional.of(FIRST_OR_SECOND);
-        }
-    }
-
-    private Evidence evidence(Hello from) {
-        if (nodes.size() > MOST_NODES) {
-            nodes.clear();
+    private Start start(Hello from) {
+        if (starts.size() > MOST_NODES) {
+            starts.clear();
         }
         DirectoryId sender = DirectoryId.of(from);
-        Evidence known = nodes.get(sender);
-        if (known == null || known.start != from.start().id()) {
-            known = new Evidence(from.start().id(), reports.now());
-            nodes.put(sender, known);
+        Start known = starts.get(sender);
+        if (known == null || known.id != from.start().id()) {
+            known = new Start(from.start().id(), reports.now());
+            starts.put(sender, known);
         }
         return known;
     }
@@ -104,35 +63,31 @@ public final class PeerReleases {
     /** Returns the release of a member; empty if it is not heard, because it may return with another one. */
     public Optional<String> of(Member member) {
         return reports.standing(member)
-                .map(heard -> nodes.get(DirectoryId.of(member)))
-                .flatMap(evidence -> evidence.release);
-    }
-
-    /** True if the last start of a member that this node has heard runs 0.4.0 or a later release. */
-    public boolean knowsMarker(Member member) {
-        return isRecent(nodes.get(DirectoryId.of(member)));
-    }
-
-    /** The same for any directory with a name. */
-    public boolean knowsFacts(NodeId node) {
-        return nodes.entrySet().stream().anyMatch(one -> one.getKey().node().equals(node) && isRecent(one.getValue()));
-    }
-
-    /** True if a member is heard, and runs a release before 0.4.0. */
-    public boolean isKnownToBeOlder(Member member) {
-        return of(member).isPresent() && !knowsMarker(member);
-    }
-
-    private static boolean isRecent(Evidence evidence) {
-        return evidence != null
-                && evidence.release
-                        .filter(release -> !BEFORE_FACTS.matcher(release).matches())
-                        .isPresent();
+                .map(heard -> starts.get(DirectoryId.of(member)))
+                .flatMap(start -> start.release);
     }
 
     /** Returns the tick at which this node first heard the present start of a member; the highest number if it has not. */
     public long heardSince(Member member) {
-        Evidence evidence = nodes.get(DirectoryId.of(member));
-        return evidence == null ? Long.MAX_VALUE : evidence.since;
+        Start start = starts.get(DirectoryId.of(member));
+        return start == null ? Long.MAX_VALUE : start.heardSince;
+    }
+
+    /** Returns a status note for each member that can connect, although its release is no longer supported. */
+    public List<String> notes(List<Member> members) {
+        return members.stream()
+                .flatMap(member -> of(member).filter(PeerReleases::isUnsupported).stream()
+                        .map(release -> member.id() + " runs Quorate " + release + ", but " + Release.PRESENT.version()
+                                + " supports only members with " + OLDEST_SUPPORTED + " or later: upgrade "
+                                + member.id()))
+                .toList();
+    }
+
+    private static boolean isUnsupported(String release) {
+        try {
+            return Version.parse(release).compareTo(Version.parse(OLDEST_SUPPORTED)) < 0;
+        } catch (IllegalArgumentException e) {
+            return false; // A build without Maven has no version number.
+        }
     }
 }

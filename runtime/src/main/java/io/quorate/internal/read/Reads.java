@@ -17,7 +17,6 @@ import java.util.PriorityQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -84,7 +83,6 @@ public final class Reads {
     private final ReplicaLimits limits;
     private final Executor applier;
     private final ReadScheduler scheduler;
-    private final Predicate<NodeId> keepsSeveral;
     private Deque<PendingRead<?>> waiting = new ArrayDeque<>();
     private final PriorityQueue<Granted> granted =
             new PriorityQueue<>(Comparator.comparingLong(Granted::index).thenComparingLong(Granted::request));
@@ -121,18 +119,10 @@ public final class Reads {
      *
      * @param limits the limits; that on waiting reads includes local ones
      * @param applier passes the reads to their turns
-     * @param keepsSeveral false for another node that keeps only the newest request of each replica, as those before 0.4.0 do
      * @param earlier the number before the first request. Each directory of a node uses other numbers, so that a late
      *     answer to an earlier directory is ignored
      */
-    public Reads(
-            NodeId self,
-            ReplicaLimits limits,
-            Executor applier,
-            ReadScheduler scheduler,
-            Predicate<NodeId> keepsSeveral,
-            long earlier) {
-        this.keepsSeveral = keepsSeveral;
+    public Reads(NodeId self, ReplicaLimits limits, Executor applier, ReadScheduler scheduler, long earlier) {
         this.limits = limits;
         this.applier = applier;
         this.scheduler = scheduler;
@@ -297,8 +287,8 @@ public final class Reads {
             return OptionalLong.empty();
         }
         NodeId leader = leadership.leader().get();
-        boolean isDue = (needsRequest() && mayBegin(leader) && begin(leader))
-                || (!asked.isEmpty() && now - askedAt > PATIENCE_TICKS);
+        boolean isDue =
+                (needsRequest() && mayBegin() && begin(leader)) || (!asked.isEmpty() && now - askedAt > PATIENCE_TICKS);
         askedAt = isDue ? now : askedAt;
         return isDue ? OptionalLong.of(request) : OptionalLong.empty();
     }
@@ -313,11 +303,8 @@ public final class Reads {
     }
 
     /** Over a distance, reads need not wait for earlier ones. A near leader answers within the tick, so its batches stay as large. */
-    private boolean mayBegin(NodeId leader) {
-        return asked.isEmpty()
-                || (now > askedAt
-                        && asked.size() < LeaderReads.MOST_OF_ONE
-                        && (leader.equals(self) || keepsSeveral.test(leader)));
+    private boolean mayBegin() {
+        return asked.isEmpty() || (now > askedAt && asked.size() < LeaderReads.MOST_OF_ONE);
     }
 
     /** Begins a request for all waiting reads. Returns false if they must go to the leader themselves. */

@@ -13,6 +13,6 @@
  *
  * <p>A follower may {@linkplain io.quorate.spi.Protocol#awaitedBy decide its commands before the leader does}. So the leader's
  * decided index does not cover all acknowledged commands; only a read index does. That index may in turn be undecided, and get lost.
- * {@code Reads} therefore asks each new leader again, and {@code LeaderReads} gives older releases only decided indexes.
+ * {@code Reads} therefore asks each new leader again.
  */
 package io.quorate.internal.read;

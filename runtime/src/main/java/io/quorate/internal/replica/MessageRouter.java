@@ -151,7 +151,6 @@ final class MessageRouter {
 
     void disconnected(NodeId peer) {
         connected.remove(peer);
-        outbox.disconnected(peer);
         routes.disconnections.pass(peer);
     }
 
@@ -179,7 +178,7 @@ final class MessageRouter {
         }
         if (frame.channel() == Channel.RUNTIME) {
             for (Message message : frame.messages(RuntimeCodec.CODEC)) {
-                releases.heard(from, frame.newest(), (RuntimeMessage) message);
+                releases.heard(from, (RuntimeMessage) message);
                 receivedOfRuntime(from, address.epoch(), (RuntimeMessage) message);
             }
         } else if (epoch.active().isPresent()) {
@@ -189,7 +188,7 @@ final class MessageRouter {
 
     /** Tells the parts that know other nodes only by their names. */
     private void heardUnderItsName(Hello from, Frame.Reader frame) {
-        outbox.heard(from.node(), frame.newest(), frame.clientsWait());
+        outbox.heard(from.node(), frame.clientsWait());
         if (announcer.heard(from.node(), frame.address().epoch())) {
             epoch.active().ifPresent(now -> now.connected(from));
         }

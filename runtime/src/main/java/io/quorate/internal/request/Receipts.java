@@ -3,7 +3,6 @@ package io.quorate.internal.request;
 import io.quorate.api.NodeId;
 import io.quorate.api.Role;
 import io.quorate.internal.wire.Outbox;
-import io.quorate.internal.wire.RuntimeMessage.Awaiting;
 import io.quorate.internal.wire.RuntimeMessage.Suspicion;
 import io.quorate.spi.Status;
 import java.util.Comparator;
@@ -35,7 +34,7 @@ final class Receipts {
     /** Pings the voters, if this replica leads. A node answers each suspicion of itself, and repeats its number. */
     void ask(Status status) {
         for (NodeId voter : status.configuration().voterIds()) {
-            if (status.role() == Role.LEADER && !voter.equals(self) && outbox.knows(voter, Awaiting.FORMAT)) {
+            if (status.role() == Role.LEADER && !voter.equals(self)) {
                 outbox.tell(voter, new Suspicion(voter, outbox.lastEntrySentTo(voter)));
             }
         }

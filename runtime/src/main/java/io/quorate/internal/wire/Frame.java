@@ -27,9 +27,9 @@ import java.util.Optional;
  * then per message: int length of the head | head | long index of the first entry | int length of the entries | entries
  * </pre>
  *
- * <p>The first two bytes are the same in all formats. The receiver learns from them which format it may use for its own
- * frames. Format 2 has the layout of format 1, and adds the messages {@link RuntimeMessage.Runs} and
- * {@link RuntimeMessage.Moved}. Format 3 adds {@link RuntimeMessage.FollowerReadIndexRequest} and {@link RuntimeMessage.Awaiting}.
+ * <p>The first two bytes are the same in all formats. Formats 1 to 3 have this layout, and differ only in their kinds of messages.
+ * Release 0.9.0 knows all three, and uses format 1 for its replies and at the start of each connection. So the second byte
+ * tells if a sender is too old, and the first one if a frame is too new.
  */
 public final class Frame {
     /** The offset of the channel code in a frame. */
@@ -93,7 +93,7 @@ public final class Frame {
         private int count;
 
         /**
-         * Creates an empty frame in the oldest format of this release, which every peer can read.
+         * Creates an empty frame in the oldest format of this release, which every accepted peer can read.
          *
          * @param address the address of the frame
          * @param channel the channel of the messages
@@ -101,15 +101,10 @@ public final class Frame {
          * @param head a reusable buffer for the heads of messages
          */
         public Writer(Address address, Channel channel, MessageCodec codec, WireOutput head) {
-            this(Release.PRESENT.oldest(), address, channel, codec, head);
-        }
-
-        /** Creates an empty frame in a format that the receiver knows. */
-        Writer(int format, Address address, Channel channel, MessageCodec codec, WireOutput head) {
             this.codec = codec;
             this.head = head;
             ByteBuffer.wrap(header)
-                    .put((byte) format)
+                    .put((byte) Release.PRESENT.oldest())
                     .put((byte) Release.PRESENT.newest())
                     .putLong(address.cluster())
                     .putInt(address.group())
@@ -199,7 +194,6 @@ public final class Frame {
         private final WireInput head = new WireInput(new byte[0]);
         private final List<Message> messages = new ArrayList<>();
         private ByteBuffer frame;
-        private int newest;
         private Address address = new Address(0, 0, 0);
         private Channel channel;
         private int skipped;
@@ -232,9 +226,10 @@ public final class Frame {
                 throw new MalformedException("frame of " + frame.remaining() + " bytes");
             }
             int format = frame.get();
-            newest = frame.get();
-            if (!Release.PRESENT.knows(format)) {
-                throw new MalformedException("frame of format " + format + ", and this node runs " + Release.PRESENT
+            int newest = frame.get();
+            if (format < 1 || format > Release.PRESENT.newest() || newest < Release.PRESENT.oldest()) {
+                throw new MalformedException("frame of format " + format + " from a node whose newest format is "
+                        + newest + ", and this node runs " + Release.PRESENT
                         + "; upgrade the node with the older release first");
             }
             readAddress();
@@ -261,15 +256,6 @@ public final class Frame {
          */
         public boolean clientsWait() {
             return clientsWait;
-        }
-
-        /**
-         * Returns the newest format that the sender knows.
-         *
-         * @return the format; this release may not know it
-         */
-        public int newest() {
-            return newest;
         }
 
         /**

@@ -8,7 +8,6 @@ import io.quorate.spi.EntryRange;
 import io.quorate.spi.Hello;
 import io.quorate.spi.Message;
 import io.quorate.spi.Outgoing;
-import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import io.quorate.spi.wire.MessageCodec;
 import io.quorate.spi.wire.WireOutput;
@@ -38,7 +37,6 @@ import java.util.function.LongSupplier;
  */
 public final class Outbox implements Component {
     private static final int MAX_NODES = 1_000;
-    private static final RuntimeMessage RUNS = new RuntimeMessage.Runs(Release.PRESENT.version());
 
     private final Transport transport;
     private final EntryLoader bytes;
@@ -64,8 +62,6 @@ public final class Outbox implements Component {
     private static final class Recipient {
         final NodeId id;
         final Map<Channel, Route> routes = new EnumMap<>(Channel.class);
-        /** The newest format that both nodes know. */
-        int format = Release.PRESENT.oldest();
         /** True if its clients wait for decided entries. */
         boolean clientsWait;
         /** True if the last frame to it said that clients of this replica wait. */
@@ -81,11 +77,7 @@ public final class Outbox implements Component {
     /** The next frame of one channel to one node. */
     private final class Route {
         final Recipient to;
-        final Channel channel;
-        /** The format of {@link #frame}. */
-        int format;
-
-        Frame.Writer frame;
+        final Frame.Writer frame;
         /** True if the frame has a message that is not deferrable. */
         boolean isUrgent;
         /** The first tick in which a frame may leave that is not urgent. */
@@ -97,13 +89,7 @@ public final class Outbox implements Component {
 
         Route(Recipient to, Channel channel) {
             this.to = to;
-            this.channel = channel;
-            beginInFormatOfRecipient();
-        }
-
-        void beginInFormatOfRecipient() {
-            format = to.format;
-            frame = new Frame.Writer(format, address, channel, codecs.apply(channel), head);
+            this.frame = new Frame.Writer(address, channel, codecs.apply(channel), head);
         }
 
         boolean isDue() {
@@ -153,57 +139,14 @@ public final class Outbox implements Component {
         recipients.values().forEach(recipient -> recipient.routes.clear());
     }
 
-    /**
-     * Notes a new connection. The peer may run another release now, so it gets frames of the oldest format until it has
-     * sent a frame.
-     *
-     * @param peer the other node
-     */
+    /** Notes a new connection. Clients of the peer may wait, until one of its frames says otherwise. */
     public void connected(NodeId peer) {
-        heard(peer, Release.PRESENT.oldest(), true); // Its clients may wait, too.
+        heard(peer, true);
     }
 
-    /**
-     * Notes the header of a frame.
-     *
-     * @param from the sender of a frame
-     * @param newest the newest format that it knows
-     * @param clientsWait true if its clients wait for decided entries
-     */
-    public void heard(NodeId from, int newest, boolean clientsWait) {
-        Recipient recipient = recipient(from);
-        recipient.clientsWait = clientsWait;
-        recipient.format = Math.max(Release.PRESENT.oldest(), Math.min(newest, Release.PRESENT.newest()));
-    }
-
-    /**
-     * Notes the end of a connection. The peer may return with an older release, so frames begin in the oldest format.
-     *
-     * @param peer the other node
-     */
-    public void disconnected(NodeId peer) {
-        recipient(peer).format = Release.PRESENT.oldest();
-    }
-
-    /**
-     * Names this release to a peer. One with an older release gets nothing, because it would report a skipped message.
-     *
-     * @param to the receiver
-     */
-    public void tellRelease(NodeId to) {
-        tellSinceFormatTwo(to, RUNS);
-    }
-
-    /** Sends a message that came with format 2 of frames, unless the receiver would have to skip it. */
-    public void tellSinceFormatTwo(NodeId to, RuntimeMessage message) {
-        if (knows(to, RuntimeMessage.Runs.FORMAT)) {
-            tell(to, message);
-        }
-    }
-
-    /** True if a peer has shown on its present connection that it knows a format of frames. */
-    public boolean knows(NodeId peer, int format) {
-        return recipient(peer).format >= format;
+    /** Notes if the clients of a peer wait for decided entries, as the header of its frame says. */
+    public void heard(NodeId from, boolean clientsWait) {
+        recipient(from).clientsWait = clientsWait;
     }
 
     /** Returns the index of the newest entry that the protocol has sent to a peer; 0 if there is none. */
@@ -213,7 +156,7 @@ public final class Outbox implements Component {
 
     private Recipient recipient(NodeId id) {
         if (recipients.size() > MAX_NODES) {
-            // Any program can invent node names. Peers get frames of the oldest format until they are heard again.
+            // Any program can invent node names.
             flush();
             recipients.clear();
         }
@@ -324,14 +267,7 @@ public final class Outbox implements Component {
         if (!to.routes.containsKey(channel)) {
             to.routes.put(channel, new Route(to, channel));
         }
-        Route route = to.routes.get(channel);
-        if (route.format > to.format && unsent.remove(route)) {
-            route.send(); // The peer may drop this frame now, so later messages must not join it.
-        }
-        if (route.format != to.format && route.frame.isEmpty()) {
-            route.beginInFormatOfRecipient();
-        }
-        return route;
+        return to.routes.get(channel);
     }
 
     /**
@@ -368,8 +304,7 @@ public final class Outbox implements Component {
      * @param messages the messages of one frame, without entries
      */
     public void reply(Hello to, Frame.Address known, RuntimeMessage... messages) {
-        Frame.Writer frame =
-                new Frame.Writer(Release.PRESENT.oldest(), known, Channel.RUNTIME, RuntimeCodec.CODEC, head);
+        Frame.Writer frame = new Frame.Writer(known, Channel.RUNTIME, RuntimeCodec.CODEC, head);
         List.of(messages).forEach(frame::add);
         transport.reply(to, frame.take(writes.getAsLong(), ownClientsWait));
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.Change.Result.Refused;
 import io.quorate.api.Configuration;
-import io.quorate.api.Member;
 import io.quorate.api.NodeId;
 import io.quorate.api.Quorums;
 import io.quorate.internal.Nodes;
@@ -65,25 +64,6 @@ class DryRunTest {
         assertThat(dryRun.possible()).as("%s", dryRun).isTrue();
         assertThat(replica.requests).isEmpty();
         return dryRun.steps();
-    }
-
-    @Test
-    void theNumberOfAGroupNeedsARecentReleaseOnAllMembers() {
-        replica.older.add(NodeId.of("n3"));
-        assertThat(steps(new ChangeRequest.UpdateAddress(N2, "n2:7500"))).isNotEmpty();
-        ChangeRequest shared = new ChangeRequest.UpdateAddress(N2, "n2:7500/7");
-        refuses("cannot dial; first upgrade [n3]", shared);
-        replica.older.clear();
-        assertThat(steps(shared)).isNotEmpty();
-    }
-
-    @Test
-    void aNodeOfAnOlderReleaseDoesNotJoinMembersThatShareTheirPorts() {
-        Member n2 = replica.newest.member(N2).orElseThrow();
-        replica.newest = replica.newest.withMember(new Member(N2, n2.incarnation(), "n2:7400/7"));
-        replica.peerReports.waiting().heard(Nodes.hello(Nodes.member("n4")), true);
-        replica.older.add(NodeId.of("n4"));
-        refuses("cannot dial; first upgrade [n4]", new ChangeRequest.AddLearner(NodeId.of("n4"), true));
     }
 
     @Test

@@ -75,8 +75,8 @@ final class FakeChangeContext {
         return requests.get(requests.size() - 1);
     }
 
-    /** The members that run a release before 0.4.0. */
-    final Set<NodeId> older = new HashSet<>();
+    /** The members that tell no progress of a replay, although they lag. */
+    final Set<NodeId> withoutReplayFact = new HashSet<>();
 
     /** Returns what a change sees of this replica. */
     ChangeContext context(ReconfigurationPolicy policy) {
@@ -89,7 +89,6 @@ final class FakeChangeContext {
                 () -> core,
                 this::asked,
                 this::probe,
-                member -> older.contains(member.id()),
                 Set.of(NodeId.of("listed")),
                 false,
                 new FakeFitness());
@@ -121,7 +120,7 @@ final class FakeChangeContext {
 
         @Override
         public long replayed(Member member) {
-            return of(member) == Use.RECOVERING && !older.contains(member.id())
+            return of(member) == Use.RECOVERING && !withoutReplayFact.contains(member.id())
                     ? Math.max(0, peerReports.applied(member))
                     : 0;
         }

@@ -23,6 +23,7 @@ import io.quorate.internal.log.ConfigurationHistory;
 import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.log.LocalLog;
 import io.quorate.internal.log.LogCache;
+import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.read.OpenWatches;
 import io.quorate.internal.read.PendingRead;
@@ -76,8 +77,8 @@ class EpochRunTest {
     private final Tasks applier = new Tasks();
     private final CommandPath path = CommandPath.of(
             N1.id(), OriginNumber.of(hello(N1)), new ReplicaLimits(true, 1_000, 1_000, 100, 1_000, 0, 0, 0), loop);
-    private final Reads reads = new Reads(
-            N1.id(), ReplicaLimits.DEFAULT, applier, new ReadScheduler(applier, () -> 0, 100), leader -> false, 0);
+    private final Reads reads =
+            new Reads(N1.id(), ReplicaLimits.DEFAULT, applier, new ReadScheduler(applier, () -> 0, 100), 0);
     private final ClientRequests<Texts> requests = new ClientRequests<>(
             path.proposals(),
             path.forwarder(),
@@ -145,8 +146,9 @@ class EpochRunTest {
     private EpochRun second(Protocol core) {
         ProtocolFactory factory = stub(ProtocolFactory.class, method -> RuntimeCodec.CODEC);
         outbox.address(new Frame.Address(1, 0, 1));
+        LogWriter writer = new LogWriter(null, 0, loop, loop, System::nanoTime, failure -> {});
         ReadyExecutor executor = new ReadyExecutor(
-                core, new Epoch(5, SECOND), 5, new LocalLog(new LogCache(5, 1_000), null, null), outbox);
+                core, new Epoch(5, SECOND), 5, new LocalLog(new LogCache(5, 1_000), null, writer), outbox);
         return new EpochRun(hello(N1), new EpochRun.Core(factory, core, 5, 1), executor, requests);
     }
 
@@ -196,29 +198,23 @@ class EpochRunTest {
     }
 
     /** Lets n1 lead, and permit a read of n2 at index 6, which is not decided. */
-    private EpochRun permitUndecidedRead(RuntimeMessage ask) {
+    private void permitUndecidedRead(RuntimeMessage ask) {
         role = Role.LEADER;
         EpochRun epoch = second(core());
         lead(N1, 1);
         epoch.received(hello(N2), 1, ask);
         epoch.requests().answer(new ReadPermit(1, 6));
         epoch.route(epoch.status(), false);
-        return epoch;
     }
 
     @Test
-    void aFollowerOfAnOlderReleaseGetsItsReadIndexOnceItIsDecided() {
-        EpochRun epoch = permitUndecidedRead(new RuntimeMessage.ReadIndexRequest(7, 1));
-        assertThat(sentFrames()).as("before the decision").isZero();
-
-        decided = 6;
-        epoch.route(epoch.status(), false);
-
-        assertThat(sentFrames()).as("after the decision").isOne();
+    void aLearnerGetsAnUndecidedReadIndexAtOnce() {
+        permitUndecidedRead(new RuntimeMessage.ReadIndexRequest(7, 1));
+        assertThat(sentFrames()).isOne();
     }
 
     @Test
-    void aFollowerOfThisReleaseGetsAnUndecidedReadIndexAtOnce() {
+    void aFollowerGetsAnUndecidedReadIndexAtOnce() {
         permitUndecidedRead(new RuntimeMessage.FollowerReadIndexRequest(7, 1, Ballot.of(1, 0, N1.id())));
         assertThat(sentFrames()).isOne();
     }

@@ -16,7 +16,6 @@ import io.quorate.internal.log.LogWriter;
 import io.quorate.internal.peers.ConnectedNodes;
 import io.quorate.internal.peers.PeerConnections;
 import io.quorate.internal.peers.PeerFacts;
-import io.quorate.internal.peers.PeerReleases;
 import io.quorate.internal.peers.PeerReports;
 import io.quorate.internal.setup.RememberedTypes;
 import io.quorate.internal.setup.ReplicaControl;
@@ -86,7 +85,7 @@ class DirectoryCheckTest implements Transport, ReplicaControl {
                 loop,
                 epoch,
                 new PeerReports(),
-                new PeerFacts(epoch, new PeerReleases(new PeerReports())),
+                new PeerFacts(epoch),
                 connected,
                 entries);
         return new DirectoryCheck(

@@ -1,6 +1,7 @@
 package io.quorate.internal.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.quorate.api.Member;
 import io.quorate.api.NodeId;
@@ -12,10 +13,11 @@ import io.quorate.spi.support.Ticks;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PeerReleasesTest {
     private static final Member N2 = new Member(NodeId.of("n2"), new UUID(0, 2), "h:2");
-    private static final RuntimeMessage TYPES = new RuntimeMessage.Types("", "");
 
     private final PeerReports reports = new PeerReports();
     private final PeerReleases releases = new PeerReleases(reports);
@@ -24,58 +26,50 @@ class PeerReleasesTest {
         return new Hello("c", N2.id(), N2.incarnation(), new Hello.Start(number, number, 0), N2.address(), List.of());
     }
 
-    private void report(Hello from, int format, int seconds) {
+    private void report(Hello from) {
         Standing standing = new Standing(0, 0, 0, DownloadProgress.NOTHING, 1);
-        for (int i = 0; i < seconds; i++) {
-            pass(1);
-            reports.heard(from, standing);
-            releases.heard(from, format, standing);
-        }
+        reports.heard(from, standing);
+        releases.heard(from, standing);
     }
 
-    private void pass(int seconds) {
-        for (int i = 0; i < Ticks.ofMillis(1_000 * seconds); i++) {
+    private void report(Hello from, String release) {
+        report(from);
+        releases.heard(from, new RuntimeMessage.Runs(release));
+    }
+
+    @Test
+    void aSilentMemberHasNoRelease() {
+        report(start(1), "1.2.0");
+        assertThat(releases.of(N2)).contains("1.2.0");
+        for (int i = 0; i < Ticks.ofMillis(60_000); i++) {
             reports.tick();
         }
-    }
-
-    @Test
-    void aMemberThatCanNameItsReleaseIsNeverTakenForAnOlderOne() {
-        releases.heard(start(1), 2, TYPES);
-        report(start(1), 2, 30);
         assertThat(releases.of(N2)).isEmpty();
-        releases.heard(start(1), 2, new RuntimeMessage.Runs("1.2.0"));
-        assertThat(releases.of(N2)).contains("1.2.0");
-    }
-
-    @Test
-    void onlyTheSecondReleaseTellsItsTypes() {
-        releases.heard(start(1), 1, TYPES);
-        report(start(1), 1, 30);
-        assertThat(releases.of(N2)).contains("0.2.0");
-    }
-
-    @Test
-    void theFirstReleaseIsNamedOnlyAfterTheSecondWouldHaveRepeatedItsTypes() {
-        report(start(1), 1, 21);
-        assertThat(releases.of(N2)).contains("0.2.0 or older");
-        report(start(1), 1, 5);
-        assertThat(releases.of(N2)).contains("0.1.0");
-    }
-
-    @Test
-    void aSilenceIsNoEvidence() {
-        report(start(1), 1, 1);
-        pass(60);
-        assertThat(releases.of(N2)).isEmpty();
-        report(start(1), 1, 1);
-        assertThat(releases.of(N2)).contains("0.2.0 or older");
     }
 
     @Test
     void aRestartedMemberLosesTheNameOfItsEarlierRelease() {
-        releases.heard(start(1), 2, new RuntimeMessage.Runs("1.2.0"));
-        report(start(2), 1, 1);
-        assertThat(releases.of(N2)).contains("0.2.0 or older");
+        report(start(1), "1.2.0");
+        report(start(2));
+        assertThat(releases.of(N2)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.5.0", "0.8.0", "0.8.12"})
+    void aMemberWithAnUnsupportedReleaseGetsANoteUntilItIsUpgraded(String release) {
+        report(start(1), release);
+        assertThat(releases.notes(List.of(N2)))
+                .singleElement(STRING)
+                .contains("n2 runs Quorate " + release, "0.9.0 or later: upgrade n2");
+        report(start(2), "0.9.0");
+        assertThat(releases.notes(List.of(N2))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.9.0", "0.10.0", "0.11.0-SNAPSHOT", "1.0.0", "development", ""})
+    void otherReleasesGetNoNote(String release) {
+        report(start(1), release);
+        assertThat(releases.of(N2)).contains(release);
+        assertThat(releases.notes(List.of(N2))).isEmpty();
     }
 }

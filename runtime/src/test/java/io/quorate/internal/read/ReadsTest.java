@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.api.NodeId;
 import io.quorate.api.Outcome;
-import io.quorate.api.Role;
 import io.quorate.internal.Tasks;
 import io.quorate.internal.data.KnownLeader;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.spi.Admission;
 import io.quorate.spi.Ballot;
 import io.quorate.spi.ReadPermit;
-import io.quorate.spi.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +30,7 @@ class ReadsTest {
 
     /** All other nodes keep only one request of each replica. */
     private Reads reads(NodeId self, boolean forwards) {
-        return new Reads(self, new ReplicaLimits(forwards, 100, 0, 0, 0, 0, 0, 3), applier, turns, leader -> false, 0);
+        return new Reads(self, new ReplicaLimits(forwards, 100, 0, 0, 0, 0, 0, 3), applier, turns, 0);
     }
 
     private void route() {
@@ -127,12 +125,13 @@ class ReadsTest {
         ticks(31);
         add("b");
         ticks(10);
-        assertThat(asked).containsExactly(1L, 1L);
+        assertThat(asked).containsExactly(1L, 1L, 2L);
         answer(1, 5, 9);
         applier.runAll();
         assertThat(heard).containsExactly("a");
-        route();
-        assertThat(asked).containsExactly(1L, 1L, 2L);
+        answer(2, 5, 9);
+        applier.runAll();
+        assertThat(heard).containsExactly("a", "b");
     }
 
     /** A new question would cancel the first one, which a quorum may be about to confirm. */
@@ -140,7 +139,7 @@ class ReadsTest {
     void theLeaderAsksItsProtocolOnceForARepeatedQuestion() {
         List<Long> rounds = new ArrayList<>();
         LeaderReads leader = new LeaderReads();
-        LeaderReads.Question question = new LeaderReads.Question(N2, 7, 1, true);
+        LeaderReads.Question question = new LeaderReads.Question(N2, 7, 1);
         LongFunction<Admission> protocol = number -> {
             rounds.add(number);
             return Admission.ACCEPTED;
@@ -148,31 +147,9 @@ class ReadsTest {
         assertThat(leader.ask(question, protocol)).isTrue();
         assertThat(leader.ask(question, protocol)).isTrue();
         assertThat(rounds).hasSize(1);
-        assertThat(leader.answered(new ReadPermit(rounds.get(0), 5), 5)).contains(question);
+        assertThat(leader.answered(new ReadPermit(rounds.get(0), 5))).contains(question);
         leader.ask(question, protocol);
         assertThat(rounds).as("the answer was lost").hasSize(2);
-    }
-
-    @Test
-    void anOlderReleaseGetsOnlyDecidedIndexes() {
-        LeaderReads leader = new LeaderReads();
-        for (long request = 1; request <= 3; request++) {
-            leader.ask(new LeaderReads.Question(N2, 7, request, request < 3), number -> Admission.ACCEPTED);
-        }
-        assertThat(leader.answered(new ReadPermit(1, 5), 4)).isEmpty();
-        assertThat(leader.answered(new ReadPermit(2, 6), 4)).isEmpty();
-        assertThat(leader.answered(new ReadPermit(3, 6), 4)).as("this release").isPresent();
-
-        assertThat(released(leader, Role.LEADER, 4)).isEmpty();
-        assertThat(released(leader, Role.LEADER, 5)).containsExactly(new ReadPermit(1, 5));
-        assertThat(released(leader, Role.FOLLOWER, 5)).containsExactly(ReadPermit.refused(2));
-    }
-
-    private static List<ReadPermit> released(LeaderReads leader, Role role, long decided) {
-        List<ReadPermit> sent = new ArrayList<>();
-        Status status = new Status(role, LED.leader(), LED.round(), LED.round(), null, 9, 9, decided);
-        leader.release(status, permit -> leader.answered(permit, decided).ifPresent(question -> sent.add(permit)));
-        return sent;
     }
 
     @Test
@@ -246,8 +223,6 @@ class ReadsTest {
         add("late");
         route();
         answer(1, 5, 5);
-        reads.reconnected(N2);
-        route();
         ticks(1);
         answer(2, 5, 5);
         ticks(39);

@@ -60,12 +60,4 @@ class WaitingFollowersTest {
         followers.reads(READER);
         assertThat(nextVerdict()).isEmpty();
     }
-
-    @Test
-    void aReaderAwaitsNothingAfterANewConnection() {
-        followers.add(WRITER);
-        followers.reads(READER);
-        followers.forget(READER);
-        assertThat(nextVerdict()).containsExactly(WRITER);
-    }
 }

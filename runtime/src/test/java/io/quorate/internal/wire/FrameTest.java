@@ -21,6 +21,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class FrameTest {
     private static final Frame.Address ADDRESS = new Frame.Address(7, 0, 3);
@@ -55,6 +57,18 @@ class FrameTest {
         List<Message> read = reader.messages(RuntimeCodec.CODEC);
         assertThat(read).isEqualTo(MESSAGES);
         assertThat(Blocks.payloads(read.get(2).entries().block().orElseThrow())).containsExactly("a", "b");
+    }
+
+    /** Release 0.9.0 replies in format 1, and 0.4.0 knows no format after 2. */
+    @ParameterizedTest(name = "format {0} from a node that knows format {1}")
+    @CsvSource({"1, 3, true", "3, 3, true", "3, 4, true", "1, 2, false", "2, 2, false", "4, 4, false", "0, 3, false"})
+    void aFrameIsReadUnlessItIsTooNewOrItsSenderTooOld(byte format, byte newest, boolean isRead) {
+        ByteBuffer frame = ByteBuffer.wrap(frame()).put(0, format).put(1, newest);
+        if (isRead) {
+            assertThat(new Frame.Reader(frame).messages(RuntimeCodec.CODEC)).isEqualTo(MESSAGES);
+        } else {
+            assertThatThrownBy(() -> new Frame.Reader(frame)).hasMessageContaining("upgrade the node");
+        }
     }
 
     @Test

@@ -7,7 +7,6 @@ import io.quorate.internal.log.EntryLoader;
 import io.quorate.internal.log.LogCache;
 import io.quorate.spi.Message;
 import io.quorate.spi.Outgoing;
-import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import io.quorate.spi.wire.MessageCodec;
 import java.lang.reflect.Proxy;
@@ -26,7 +25,6 @@ class OutboxTest {
             MessageCodec.of(Note.class, (note, out) -> out.flag(note.isDeferrable), in -> new Note(in.flag()));
 
     private final List<Frame.Reader> sent = new ArrayList<>();
-    private final List<Integer> formats = new ArrayList<>();
     private final Transport transport = (Transport) Proxy.newProxyInstance(
             Transport.class.getClassLoader(),
             new Class<?>[] {Transport.class},
@@ -39,7 +37,6 @@ class OutboxTest {
     private Object send(List<?> parts) {
         ByteBuffer frame = ByteBuffer.allocate(1_000);
         parts.forEach(part -> frame.put((ByteBuffer) part));
-        formats.add((int) frame.get(0));
         sent.add(new Frame.Reader(frame.flip()));
         return null;
     }
@@ -74,55 +71,6 @@ class OutboxTest {
     }
 
     @Test
-    void onlyAPeerThatKnowsTheMessageIsToldTheRelease() {
-        Outbox runtime = new Outbox(
-                transport,
-                new EntryLoader(new LogCache(0, 1_000), null),
-                channel -> RuntimeCodec.CODEC,
-                1_000,
-                () -> 0);
-        runtime.address(new Frame.Address(1, 0, 1));
-        runtime.heard(N2, 1, true);
-        runtime.tellRelease(N2);
-        runtime.flush();
-        assertThat(sent).isEmpty();
-
-        runtime.heard(N2, 2, true);
-        runtime.tellRelease(N2);
-        runtime.flush();
-        assertThat(sent.remove(0).messages(RuntimeCodec.CODEC))
-                .containsExactly(new RuntimeMessage.Runs(Release.PRESENT.version()));
-
-        runtime.disconnected(N2);
-        runtime.tellRelease(N2);
-        runtime.flush();
-        assertThat(sent).as("it may return with an older release").isEmpty();
-    }
-
-    @Test
-    void eachFrameBeginsInTheFormatThatItsReceiverKnowsThen() {
-        turn(URGENT);
-        outbox.heard(N2, 9, true);
-        turn(URGENT);
-        outbox.connected(N2);
-        turn(URGENT);
-        assertThat(formats).containsExactly(1, Release.PRESENT.newest(), 1);
-    }
-
-    /** The peer may have returned with an older release, which would drop the whole frame. */
-    @Test
-    void aMessageForANewConnectionDoesNotJoinADeferredFrameOfANewerFormat() {
-        outbox.heard(N2, Release.PRESENT.newest(), false);
-        deferADecision();
-        outbox.disconnected(N2);
-        outbox.connected(N2);
-        outbox.send(new Outgoing(N2, URGENT));
-        outbox.endTurn(false);
-        assertThat(formats).last().isEqualTo(Release.PRESENT.oldest());
-        assertThat(sent).extracting(frame -> frame.messages(CODEC)).containsExactly(List.of(DECISION), List.of(URGENT));
-    }
-
-    @Test
     void nothingLeavesAfterTheEnd() {
         outbox.send(new Outgoing(N2, URGENT));
         outbox.close();
@@ -147,7 +95,7 @@ class OutboxTest {
     @Test
     void noMessageIsDeferredWhileClientsOfTheReceiverWait() {
         deferADecision();
-        outbox.heard(N2, Release.PRESENT.oldest(), true);
+        outbox.heard(N2, true);
         assertThat(turn()).containsExactly(DECISION);
         assertThat(turn(DECISION)).containsExactly(DECISION);
     }

@@ -2,6 +2,7 @@ package io.quorate.spi.stream;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Release;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -86,6 +87,12 @@ final class PeerStream {
             there = transport.connect(address, Greeting.of(transport.self(), node));
         } catch (IOException e) {
             transport.warn("connect " + node, "cannot connect to " + node + " at " + address + ": " + e.getMessage());
+            if (e instanceof RefusedGreetingException) {
+                // Every release compares the clusters before the formats, so a stranger gives another reason.
+                Release.ofMismatch(node, e.getMessage())
+                        .ifPresent(theirs ->
+                                transport.call(() -> transport.receiver().incompatible(node, theirs)));
+            }
             return false;
         }
         try {

@@ -66,6 +66,11 @@ public final class NextRelease extends ForwardingTransport {
             }
 
             @Override
+            public void incompatible(NodeId peer, Release release) {
+                receiver.incompatible(peer, release);
+            }
+
+            @Override
             public void received(Hello from, ByteBuffer frame) {
                 if (frame.get(frame.position() + 1) >= NEXT) {
                     upgraded.add(from.start().id());

@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelInitializer;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Release;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -125,9 +126,9 @@ final class ConnectionAcceptor {
 
     /**
      * Returns the reason to refuse a node, if there is one. The list of members has no influence, because this node's
-     * list may be outdated.
+     * list may be outdated. The receiver hears of a peer that is refused only for its release.
      */
-    Optional<Handshake.Refused> judge(Handshake.Greeting greeting, IncomingConnection newcomer) {
+    Optional<Handshake.Refused> judge(Handshake.Greeting greeting, Release release, IncomingConnection newcomer) {
         Hello self = transport.self();
         Hello hello = greeting.hello();
         if (!hello.cluster().equals(self.cluster())) {
@@ -140,6 +141,14 @@ final class ConnectionAcceptor {
         }
         if (!greeting.expected().equals(self.node())) {
             return refusal(RefusalReason.WRONG_NODE, "it is " + self.node() + ", not " + greeting.expected());
+        }
+        if (Release.PRESENT.common(release).isEmpty()) {
+            if (transport.links().containsKey(hello.node())) {
+                transport.receiver().incompatible(hello.node(), release);
+            }
+            return refusal(
+                    RefusalReason.UNKNOWN_FORMAT,
+                    Release.PRESENT.mismatch(self.node().text(), hello.node().text(), release));
         }
         if (!known.containsKey(Identity.of(hello)) && !limits.makeRoom(known.values(), newcomer, hello)) {
             return refusal(RefusalReason.TOO_MANY, "it has " + known.size() + " connections already");

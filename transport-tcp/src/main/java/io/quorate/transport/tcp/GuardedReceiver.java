@@ -2,6 +2,7 @@ package io.quorate.transport.tcp;
 
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.GuardedLogger;
 import java.nio.ByteBuffer;
@@ -35,6 +36,11 @@ final class GuardedReceiver implements Transport.Receiver {
     @Override
     public void received(Hello from, ByteBuffer frame) {
         pass(() -> receiver.received(from, frame));
+    }
+
+    @Override
+    public void incompatible(NodeId peer, Release release) {
+        pass(() -> receiver.incompatible(peer, release));
     }
 
     private void pass(Runnable call) {

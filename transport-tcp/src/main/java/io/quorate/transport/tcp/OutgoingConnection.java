@@ -5,6 +5,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Release;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.support.HostPort;
@@ -106,6 +107,7 @@ final class OutgoingConnection extends Connection {
         }
         Handshake.Answer answer = Handshake.answer(body);
         if (answer instanceof Handshake.Refused refused) {
+            Release.ofMismatch(peer, refused.sentence()).ifPresent(link::refusedBy);
             close("it refuses (" + name(refused.code()) + "): " + ForeignText.cut(refused.sentence()));
         } else if (answer instanceof Handshake.Welcome welcome) {
             welcomed(welcome.hello());

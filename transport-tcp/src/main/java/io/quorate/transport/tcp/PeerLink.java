@@ -3,6 +3,7 @@ package io.quorate.transport.tcp;
 import io.netty.util.concurrent.Future;
 import io.quorate.api.NodeId;
 import io.quorate.spi.Hello;
+import io.quorate.spi.Release;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.support.HostPort;
@@ -176,6 +177,18 @@ final class PeerLink {
                 failed(why);
             }
         }
+    }
+
+    /**
+     * Reports that the node at the peer's address has no format in common with this one. Releases up to 0.9.0 say so before they
+     * compare the clusters, so a probe must confirm that the node is not a stranger with the same name.
+     */
+    void refusedBy(Release release) {
+        var unused = Probe.of(transport, address).thenAccept(there -> {
+            if (!closed && there.node().equals(peer)) {
+                transport.receiver().incompatible(peer, release);
+            }
+        });
     }
 
     private void disconnect() {

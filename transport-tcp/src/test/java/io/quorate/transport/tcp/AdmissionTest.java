@@ -80,7 +80,7 @@ final class AdmissionTest extends TcpCase {
         assertThat(refusalOf(node, later))
                 .isEqualTo(new Handshake.Refused(
                         RefusalReason.UNKNOWN_FORMAT,
-                        "n1 runs " + Release.PRESENT + ", the node that dials it runs release 9.1 (formats 5 to 7);"
+                        "n1 runs " + Release.PRESENT + ", n9 runs release 9.1 (formats 5 to 7);"
                                 + " upgrade n1 first, to a release that also knows format 5"));
     }
 
@@ -89,7 +89,7 @@ final class AdmissionTest extends TcpCase {
         TransportNode node = start(N1, new Settings());
         Handshake.Greeting greeting = new Handshake.Greeting(RawSocket.hello("orders", "n9", 1), N1);
         try (RawSocket socket = RawSocket.dial(node.hello().address())) {
-            socket.send(Handshake.bytes(greeting, new Release("0.2", 1, 2)).array());
+            socket.send(Handshake.bytes(greeting, new Release("9.1", 3, 5)).array());
             assertThat(socket.answer()).isInstanceOf(Handshake.Welcome.class);
         }
     }

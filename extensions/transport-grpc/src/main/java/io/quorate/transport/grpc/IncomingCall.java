@@ -34,7 +34,6 @@ final class IncomingCall extends CallChannel {
     ServerCall.Listener<byte[]> start() {
         call.setOnReadyThreshold(MAX_UNSENT_BYTES);
         call.sendHeaders(new Metadata());
-        call.setMessageCompression(false); // A caller of 0.5.0 refuses a full message that compression has made larger.
         call.request(MAX_UNREAD_MESSAGES);
         return new Events();
     }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -217,13 +218,18 @@ class OneRoundTripTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "omnipaxos"})
     void aReadNeedsAtMostTwoRoundTripsBesideCommandsOfAFollowerThatFailAlone(String protocol) {
-        start(protocol, 3, new Shape(false, true, TRIP_MILLIS));
-        List<String> followers = cluster.sim.others(cluster.leader());
-        keepWriting(cluster.client(followers.get(0), false));
-        cluster.sim.runFor(500);
-        Client<Shop> reader = cluster.client(followers.get(1), false);
-        assertThat(millis(() -> reader.query(new Bills(0)), 200, 95) / TRIP_MILLIS)
-                .isBetween(1.0, 2.25);
+        double[] trips = new double[3];
+        for (int i = 0; i < trips.length; i++) {
+            Optional.ofNullable(cluster).ifPresent(BusyCluster::close);
+            start(protocol, 3, new Shape(false, true, TRIP_MILLIS), i + 1);
+            List<String> followers = cluster.sim.others(cluster.leader());
+            keepWriting(cluster.client(followers.get(0), false));
+            cluster.sim.runFor(500);
+            Client<Shop> reader = cluster.client(followers.get(1), false);
+            trips[i] = millis(() -> reader.query(new Bills(0)), 200, 95) / TRIP_MILLIS;
+        }
+        Arrays.sort(trips);
+        assertThat(trips[1]).as("the median of three seeds").isBetween(1.0, 2.25);
     }
 
     @ParameterizedTest

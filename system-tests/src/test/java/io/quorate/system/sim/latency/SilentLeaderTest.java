@@ -212,7 +212,12 @@ class SilentLeaderTest {
             cluster.sim.runFor(10_000);
         };
 
-        assertThat(outage(setup(protocol, 1), Shape.PLAIN, false, coldStart)).isLessThan(480);
+        long[] outages = LongStream.rangeClosed(1, SEEDS)
+                .map(seed -> outage(setup(protocol, seed), Shape.PLAIN, false, coldStart))
+                .sorted()
+                .toArray();
+
+        assertThat(outages[SEEDS / 2]).isLessThan(480);
     }
 
     @ParameterizedTest

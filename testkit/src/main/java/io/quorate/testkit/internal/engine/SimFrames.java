@@ -14,7 +14,7 @@ import java.util.Collection;
 public record SimFrames(Collection<ProtocolFactory> protocols) {
     /** True if a frame of a present format contains a runtime message of the given kind. */
     public static boolean holds(ByteBuffer bytes, Class<?> kind) {
-        if (!Release.PRESENT.knows(bytes.get(bytes.position()))) {
+        if (bytes.get(bytes.position()) > Release.PRESENT.newest()) {
             return false;
         }
         Frame.Reader frame = new Frame.Reader(bytes.duplicate());

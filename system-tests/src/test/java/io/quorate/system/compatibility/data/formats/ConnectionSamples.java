@@ -56,7 +56,8 @@ final class ConnectionSamples {
                     content,
                     ConnectionSamples::writeFrame,
                     ConnectionSamples::readFrame,
-                    Format.FRAME));
+                    Format.FRAME,
+                    Format.OLDEST_FRAME));
         }
         return samples;
     }

@@ -21,6 +21,8 @@ enum Format {
     SHAPE("io.quorate.internal.shape.Shape", "VERSION"),
     BACKUP_WITH_TYPES("io.quorate.internal.admin.BackupFile", "VERSION_WITH_TYPES"),
     FRAME("io.quorate.spi.Release", "PRESENT"),
+    /** The format that a frame has until the receiver is known to read a newer one. */
+    OLDEST_FRAME("io.quorate.spi.Release", "PRESENT"),
     HANDSHAKE("io.quorate.transport.tcp.Handshake", "FORMAT");
 
     private final String owner;
@@ -34,7 +36,10 @@ enum Format {
     /** Returns the name and the present version, such as {@code snapshot-head=6}. */
     String withVersion() {
         Object value = Internals.field(Internals.type(owner), constant);
-        Object version = value instanceof Release release ? release.newest() : value;
+        Object version = value;
+        if (value instanceof Release release) {
+            version = this == OLDEST_FRAME ? release.oldest() : release.newest();
+        }
         return name().toLowerCase(Locale.ROOT).replace('_', '-') + "=" + version;
     }
 }

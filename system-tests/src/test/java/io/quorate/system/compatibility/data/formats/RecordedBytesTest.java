@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  *
  * <p>The file {@value #FILE} has a line for each sample and version: a key and the bytes. The present build must write
  * the bytes of its versions, and read those of all versions. Recording other bytes for a key does not help, because
- * every line that was ever committed must stay.
+ * every line that was ever committed must stay. Only bytes that are never stored, and that the baseline no longer sends,
+ * may be retired.
  */
 class RecordedBytesTest {
     private static final String FILE = "recorded-bytes.txt";
@@ -41,6 +42,9 @@ class RecordedBytesTest {
 
     /** The messages that neither the baseline nor the present build sends. Their numbers stay reserved. */
     private static final Set<String> RETIRED = Set.of("client/request-3", "client/answer-3");
+
+    /** The keys of frames and messages from releases that the handshake refuses. */
+    private static final Pattern RETIRED_FORMATS = Pattern.compile("\\S+ \\[frame=[12](,\\S+)?]");
 
     /** A line of the file. The key has the name of the sample and the versions of its formats. */
     private record Recorded(String key, String name, String hex) {
@@ -162,6 +166,7 @@ class RecordedBytesTest {
         assertNone(
                 committed.values().stream()
                         .filter(line -> !present.contains(line) && !RETIRED.contains(line.name()))
+                        .filter(line -> !RETIRED_FORMATS.matcher(line.key()).matches())
                         .map(line -> line.key() + " " + line.hex())
                         .toList(),
                 "These committed lines of " + FILE

@@ -1,0 +1,93 @@
+package io.quorate.internal.peers;
+
+import io.quorate.api.NodeId;
+import io.quorate.internal.component.Component;
+import io.quorate.internal.component.Note;
+import io.quorate.internal.component.Routes;
+import io.quorate.spi.Release;
+import io.quorate.spi.logging.GuardedLogger;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Reports the members with which the transport cannot connect, because their releases have no format in common with this one.
+ * A member counts until it connects or leaves, even while it is stopped. Owned by the loop.
+ */
+public final class IncompatiblePeers implements Component {
+    private static final GuardedLogger LOG = new GuardedLogger(IncompatiblePeers.class);
+
+    private final NodeId self;
+    private final ConnectedNodes connected;
+    private final Predicate<NodeId> isMember;
+    private final Map<NodeId, Release> releases = new TreeMap<>();
+
+    public IncompatiblePeers(NodeId self, ConnectedNodes connected, Predicate<NodeId> isMember) {
+        this.self = self;
+        this.connected = connected;
+        this.isMember = isMember;
+    }
+
+    @Override
+    public void register(Routes routes) {
+        routes.frames.on(from -> releases.remove(from.node()));
+    }
+
+    /** Notes a refused handshake. */
+    public void refused(NodeId peer, Release release) {
+        if (counts(peer) && releases.put(peer, release) == null) {
+            LOG.warn("{}", text());
+        }
+    }
+
+    /** While the member itself is connected, the refused process is another one with its name. */
+    private boolean counts(NodeId peer) {
+        return isMember.test(peer) && connected.at(peer).isEmpty();
+    }
+
+    @Override
+    public void tick() {
+        if (!releases.isEmpty()) {
+            releases.keySet().removeIf(peer -> !counts(peer));
+        }
+    }
+
+    /** Returns the releases and the remedy; empty if no member is incompatible. */
+    public Optional<String> report() {
+        return releases.isEmpty() ? Optional.empty() : Optional.of(text());
+    }
+
+    @Override
+    public Optional<Note> healthNote() {
+        return report().flatMap(text -> Note.of("releases", text));
+    }
+
+    private String text() {
+        String own = Release.PRESENT.version();
+        String others = releases.entrySet().stream()
+                .map(one -> one.getKey() + " (Quorate " + version(one.getValue()) + ")")
+                .collect(Collectors.joining(", "));
+        return self + " (Quorate " + own + ") cannot share a cluster with " + others + ": " + remedy(own);
+    }
+
+    /** The releases that know only format 1 do not name themselves: their handshake may have the version of the application. */
+    private static String version(Release release) {
+        return release.newest() == 1 ? "0.2.0 or older" : release.version();
+    }
+
+    private String remedy(String own) {
+        List<NodeId> older = releases.keySet().stream()
+                .filter(peer -> releases.get(peer).newest() < Release.PRESENT.oldest())
+                .toList();
+        if (older.isEmpty()) {
+            return "upgrade " + self + ", as the notes of the newer release describe";
+        }
+        String between = PeerReleases.OLDEST_SUPPORTED;
+        return "upgrade " + older + " to " + between + ", and then to " + own
+                + ". If the cluster has no quorum without them, first run " + between + " on " + self
+                + ", too, or stop all nodes and start them with " + own;
+    }
+}
