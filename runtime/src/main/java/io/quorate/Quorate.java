@@ -112,7 +112,6 @@ public final class Quorate {
      * Returns a builder for replicas that use your own objects, components or plugins.
      *
      * @return an empty builder
-     * @since 0.2.0
      */
     public static QuorateBuilder builder() {
         return new QuorateBuilder(ReplicaBuilder.DEFAULT);

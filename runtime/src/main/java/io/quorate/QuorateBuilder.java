@@ -29,8 +29,6 @@ import java.util.function.UnaryOperator;
  * {@link io.quorate.spi.Transport}, {@link io.quorate.spi.ProtocolFactory}, {@link io.quorate.spi.ElectionFactory} and
  * {@link io.quorate.spi.ReconfigurationPolicy}. Components are also created to check a configuration, so creating one must not
  * open anything. No argument may be null.
- *
- * @since 0.2.0
  */
 public final class QuorateBuilder {
     private final ReplicaBuilder internal;

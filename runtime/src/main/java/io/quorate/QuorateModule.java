@@ -42,7 +42,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the chosen election, pass a builder with {@link QuorateBuilder#replace(Class, Class)} to {@link #using using} instead.
  *
  * @param <S> the state's type
- * @since 0.2.0
  */
 public final class QuorateModule<S> implements Module {
     private final Class<S> state;

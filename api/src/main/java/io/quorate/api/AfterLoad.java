@@ -15,8 +15,6 @@ import java.lang.annotation.Target;
  *
  * <p>If the state has a Kotlin delegate or a captured collection, the method may also run on a temporary copy, to check that it
  * rebuilds that data.
- *
- * @since 0.2.0
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.METHOD)

@@ -3,8 +3,6 @@ package io.quorate.api;
 /**
  * Signals that a command threw and had no effect on any replica; see {@link StateMachine#failingAlone}. The cluster keeps
  * running. Proposing the command again will probably fail too, and a retry within its session gets this same answer.
- *
- * @since 0.3.0
  */
 public final class CommandFailedException extends IllegalStateException {
     private static final long serialVersionUID = 1;

@@ -37,7 +37,6 @@ public interface Context {
      * twice. For a repeated recovery or restore, the voters' clocks must be later than the last lost command.
      *
      * @return at least 1 in a command
-     * @since 0.2.0
      */
     default long fencingNumber() {
         return index();

@@ -108,157 +108,89 @@ public enum Metric {
             "quorate_certificate_expiry_days",
             "Days until this node's certificate expires. Missing without a certificate"),
 
-    /**
-     * Failed snapshot writes and downloads.
-     *
-     * @since 0.2.0
-     */
+    /** Failed snapshot writes and downloads. */
     SNAPSHOT_FAILURES(
             Kind.COUNTER,
             "quorate_snapshot_failures_total",
             "operation",
             "Snapshots that this node could not take (write), and downloads that failed or did not let it catch up (fetch)"),
 
-    /**
-     * Seconds until certificate expiry.
-     *
-     * @since 0.2.0
-     */
+    /** Seconds until certificate expiry. */
     CERTIFICATE_REMAINING(
             Kind.GAUGE,
             "quorate_certificate_remaining_seconds",
             "Time until this node's certificate expires. Missing without a certificate"),
 
-    /**
-     * Connected remote clients.
-     *
-     * @since 0.2.0
-     */
+    /** Connected remote clients. */
     CLIENTS(Kind.GAUGE, "quorate_clients", "Clients in other processes that are connected to this node"),
-    /**
-     * Buffer memory for remote clients.
-     *
-     * @since 0.2.0
-     */
+    /** Buffer memory for remote clients. */
     CLIENT_BUFFERS(Kind.GAUGE, "quorate_client_buffer_bytes", "Memory for the requests and answers of these clients"),
-    /**
-     * The last evicted session's idle time.
-     *
-     * @since 0.2.0
-     */
+    /** The last evicted session's idle time. */
     EVICTED_SESSION_AGE(
             Kind.GAUGE,
             "quorate_evicted_session_age_seconds",
             "Time for which the last forgotten session with a command had been unused. Missing until there is one"),
-    /**
-     * The database's durable index.
-     *
-     * @since 0.2.0
-     */
+    /** The database's durable index. */
     STATE_COMMITTED(
             Kind.GAUGE,
             "quorate_state_committed_index",
             "Index up to which the database is durable. Missing if the state is in memory, like the next three"),
-    /**
-     * Database bytes exported so far.
-     *
-     * @since 0.2.0
-     */
+    /** Database bytes exported so far. */
     STATE_EXPORTED(
             Kind.GAUGE,
             "quorate_state_exported_bytes",
             "Bytes that this node has read from its database for the present snapshot or check; 0 without one"),
-    /**
-     * Snapshot bytes imported so far.
-     *
-     * @since 0.2.0
-     */
+    /** Snapshot bytes imported so far. */
     STATE_IMPORTED(
             Kind.GAUGE,
             "quorate_state_imported_bytes",
             "Bytes of a snapshot that this node has loaded into its database; 0 without an import"),
-    /**
-     * The current snapshot import's size.
-     *
-     * @since 0.2.0
-     */
+    /** The current snapshot import's size. */
     STATE_IMPORT_SIZE(
             Kind.GAUGE,
             "quorate_state_import_size_bytes",
             "Size of the snapshot that this node loads into its database; 0 without an import"),
 
-    /**
-     * Commands and migrations that failed alone.
-     *
-     * @since 0.3.0
-     */
+    /** Commands and migrations that failed alone. */
     COMMANDS_THROWN(
             Kind.COUNTER,
             "quorate_commands_thrown_total",
             "Commands and migrations of the whole cluster that have thrown and failed alone"),
 
-    /**
-     * Voter failures the quorum can survive.
-     *
-     * @since 0.3.0
-     */
+    /** Voter failures the quorum can survive. */
     FAILURE_TOLERANCE(
             Kind.GAUGE,
             "quorate_failure_tolerance",
             "Voters that may fail now without the loss of the quorum, as far as this node can use them"),
 
-    /**
-     * The application version in force.
-     *
-     * @since 0.4.0
-     */
+    /** The application version in force. */
     APPLICATION_VERSION(
             Kind.GAUGE,
             "quorate_application_version",
             "Version of the application that is in force, as far as this node has applied the log"),
-    /**
-     * Whether a migration failure is unresolved.
-     *
-     * @since 0.4.0
-     */
+    /** Whether a migration failure is unresolved. */
     MIGRATION_FAILED(
             Kind.GAUGE,
             "quorate_migration_failed",
             "1 if a migration has failed and no later version is in force, otherwise 0"),
-    /**
-     * Whether a timer command failed recently.
-     *
-     * @since 0.4.0
-     */
+    /** Whether a timer command failed recently. */
     TIMER_FAILED(
             Kind.GAUGE,
             "quorate_timer_failed",
             "1 if the command of a timer has failed within the last hour, otherwise 0"),
 
-    /**
-     * How long decided entries have waited.
-     *
-     * @since 0.4.0
-     */
+    /** How long decided entries have waited. */
     APPLY_BACKLOG(
             Kind.GAUGE,
             "quorate_apply_backlog_seconds",
             "Time for which decided entries have waited for the state machine"),
-    /**
-     * Local commands queued behind earlier ones.
-     *
-     * @since 0.4.0
-     */
+    /** Local commands queued behind earlier ones. */
     PROPOSALS_QUEUED(
             Kind.GAUGE,
             "quorate_proposals_queued",
             "Commands of this node's own callers that wait until earlier ones have ended"),
 
-    /**
-     * Whether divergence or database damage was found.
-     *
-     * @since 0.5.0
-     */
+    /** Whether divergence or database damage was found. */
     STATES_DIFFER(
             Kind.GAUGE,
             "quorate_states_differ",

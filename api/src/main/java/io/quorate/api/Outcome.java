@@ -78,7 +78,6 @@ public sealed interface Outcome<R> {
          * @param reason explains the cause to operators; the outcome appends a marker
          * @param <R> the result type
          * @return the outcome
-         * @since 0.3.0
          */
         public static <R> Dropped<R> retryable(String reason) {
             return new Dropped<>(reason.endsWith(RETRYABLE) ? reason : reason + RETRYABLE);
@@ -100,7 +99,6 @@ public sealed interface Outcome<R> {
      * It is also false if this replica is closed, removed or degraded, although another replica may succeed.
      *
      * @return true if the caller should retry after a pause
-     * @since 0.3.0
      */
     default boolean isRetryable() {
         return this instanceof Dropped<R> dropped

@@ -14,7 +14,6 @@ package io.quorate.api;
  *
  * @param <S> the state's type
  * @param <A> the answer's type
- * @since 0.2.0
  */
 @FunctionalInterface
 public interface Query<S, A> {

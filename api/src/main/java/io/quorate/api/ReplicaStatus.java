@@ -107,8 +107,6 @@ public record ReplicaStatus(
             /**
              * The replica's main thread has not run for about 3 seconds, so nothing else is known about it. Only
              * {@link Replica#status} and the metrics report this state; listeners are not called.
-             *
-             * @since 0.2.0
              */
             STALLED;
 

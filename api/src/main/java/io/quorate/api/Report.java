@@ -24,7 +24,6 @@ package io.quorate.api;
  *
  * @param <S> the state's type
  * @param <A> the answer's type
- * @since 0.4.0
  */
 @FunctionalInterface
 public interface Report<S, A> extends Query<S, A> {}

@@ -3,8 +3,6 @@ package io.quorate.api;
 /**
  * Receives the applied commands together with their results. See {@link Client#subscribeWithResults Client.subscribeWithResults}. It is called like a
  * {@link Subscriber}, on a dedicated thread.
- *
- * @since 0.2.0
  */
 public interface ResultSubscriber extends SubscriptionEnd {
     /**

@@ -8,8 +8,6 @@ import java.lang.annotation.Target;
 /**
  * Lists the fields that were removed from a state class. A replica skips their data when loading an older snapshot. Retire a
  * field only once no command's effect or result depends on it, and never reuse its name.
- *
- * @since 0.2.0
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -24,17 +24,9 @@ public final class StartException extends RuntimeException {
          * refuses a client.
          */
         REFUSED,
-        /**
-         * This application release would misread the stored commands or state, because a type has changed.
-         *
-         * @since 0.2.0
-         */
+        /** This application release would misread the stored commands or state, because a type has changed. */
         TYPES,
-        /**
-         * The state's database cannot be opened, or does not match the log.
-         *
-         * @since 0.2.0
-         */
+        /** The state's database cannot be opened, or does not match the log. */
         STATE
     }
 

@@ -35,7 +35,6 @@ import java.util.Optional;
  * }</pre>
  *
  * @param <S> the type through which commands and reads use the database
- * @since 0.2.0
  */
 public interface Store<S> extends AutoCloseable {
     /**
@@ -59,8 +58,6 @@ public interface Store<S> extends AutoCloseable {
     /**
      * Numbered pieces of a large position. Like the content, they belong to the open transaction, but no view contains them,
      * and {@link Store#clear} and {@link Store#load Store.load} keep them. After an exception, the replica only closes the store.
-     *
-     * @since 0.3.0
      */
     interface Pieces {
         /**
@@ -110,7 +107,6 @@ public interface Store<S> extends AutoCloseable {
      * </pre>
      *
      * @param <S> the state's type
-     * @since 0.4.0
      */
     interface View<S> extends AutoCloseable {
         /**
@@ -136,7 +132,6 @@ public interface Store<S> extends AutoCloseable {
      * @param name its name and version, such as {@code SQLite 3.50.3}
      * @param isNew whether a different version last wrote to this database
      * @param defect a sentence about known damage that this version causes, and what to do; empty if none is known
-     * @since 0.3.0
      */
     record Library(String name, boolean isNew, Optional<String> defect) {}
 
@@ -188,7 +183,6 @@ public interface Store<S> extends AutoCloseable {
      *
      * @return false if this store cannot roll back, which is the default
      * @throws IOException if the database fails
-     * @since 0.3.0
      */
     default boolean rollback() throws IOException {
         return false;
@@ -202,8 +196,6 @@ public interface Store<S> extends AutoCloseable {
      *
      * <p>Another thread calls this method, possibly several times, and possibly just after the command has finished. It must
      * neither block nor throw. By default it does nothing, and only restarting the node stops such a command.
-     *
-     * @since 0.4.0
      */
     default void interrupt() {}
 
@@ -214,7 +206,6 @@ public interface Store<S> extends AutoCloseable {
      *
      * @param work modifies the {@link #state}. By default, this method only runs it
      * @throws IOException if the database fails
-     * @since 0.3.0
      */
     default void migrate(Runnable work) throws IOException {
         work.run();
@@ -226,7 +217,6 @@ public interface Store<S> extends AutoCloseable {
      * transactions.
      *
      * @param isInForce true from that version on; false again if the replica returns to an earlier state
-     * @since 0.3.0
      */
     default void failingAlone(boolean isInForce) {}
 
@@ -234,7 +224,6 @@ public interface Store<S> extends AutoCloseable {
      * Returns the library whose version affects command results. Members compare it.
      *
      * @return always the same; empty by default
-     * @since 0.3.0
      */
     default Optional<Library> library() {
         return Optional.empty();
@@ -245,7 +234,6 @@ public interface Store<S> extends AutoCloseable {
      * Otherwise each commit writes all of them, from one array.
      *
      * @return always the same; empty by default
-     * @since 0.3.0
      */
     default Optional<Pieces> pieces() {
         return Optional.empty();
@@ -261,7 +249,6 @@ public interface Store<S> extends AutoCloseable {
      *
      * @return empty to refuse, which is the default
      * @throws IOException if no view is possible now. The store remains in use
-     * @since 0.4.0
      */
     default Optional<View<S>> view() throws IOException {
         return Optional.empty();
@@ -289,7 +276,6 @@ public interface Store<S> extends AutoCloseable {
      *
      * @return the view; by default, the result of {@link #freeze}
      * @throws IOException if no view is possible now. The store remains in use
-     * @since 0.3.0
      */
     default SnapshotFormat.Frozen inspect() throws IOException {
         return freeze();

@@ -5,11 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/**
- * Marks a renamed state field. Snapshots keep its original name, so all releases can read them.
- *
- * @since 0.2.0
- */
+/** Marks a renamed state field. Snapshots keep its original name, so all releases can read them. */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.FIELD)
 public @interface StoredAs {

@@ -1,10 +1,6 @@
 package io.quorate.api;
 
-/**
- * The last call of a {@link Subscriber} or a {@link ResultSubscriber}. One class may be both.
- *
- * @since 0.3.0
- */
+/** The last call of a {@link Subscriber} or a {@link ResultSubscriber}. One class may be both. */
 public interface SubscriptionEnd {
     /**
      * Called when the next command cannot be delivered; see {@link Subscriber#behind(long)}.

@@ -29,7 +29,6 @@ public final class BleFactory implements ElectionFactory {
      * this unless the user has set {@code heartbeat-timeout}.
      *
      * @return a factory that {@linkplain #hasAutomaticTimeouts has automatic timeouts}
-     * @since 0.6.0
      */
     public BleFactory withAutomaticTimeouts() {
         return new BleFactory(settings, true);

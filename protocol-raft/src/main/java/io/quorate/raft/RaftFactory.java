@@ -44,7 +44,6 @@ public final class RaftFactory implements ProtocolFactory {
      * this unless the user has set {@code election-timeout}.
      *
      * @return a factory that {@linkplain #hasAutomaticTimeouts has automatic timeouts}
-     * @since 0.6.0
      */
     public RaftFactory withAutomaticTimeouts() {
         return new RaftFactory(settings, true);

@@ -398,7 +398,6 @@ public final class EntryBlock {
          * @param begin the first bytes of the payload
          * @param rest the other bytes; the position moves to their end
          * @return this builder
-         * @since 0.3.0
          */
         public Builder addOfSession(Origin origin, long sequence, byte[] begin, ByteBuffer rest) {
             begin(EntryKind.COMMAND.code() | OF_SESSION, origin, sequence, begin.length + rest.remaining());

@@ -26,7 +26,6 @@ public interface LeaderElection {
      * input. See {@link Protocol#idleTicks}.
      *
      * @return 0 or more; too few only cost processor time
-     * @since 0.2.0
      */
     default int idleTicks() {
         return 0;

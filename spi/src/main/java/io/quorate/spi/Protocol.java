@@ -28,7 +28,6 @@ public interface Protocol {
      * up, the core gets them at once, before the input that woke it. The runtime may propose between them. Called after {@link #ready}; changes nothing.
      *
      * @return 0 or more; too few only cost processor time
-     * @since 0.2.0
      */
     default int idleTicks() {
         return 0;
@@ -104,7 +103,6 @@ public interface Protocol {
      * @param follower a member of the configuration in force, with the recorded incarnation
      * @param round the follower's {@link Status#round} at a moment after the read began
      * @return ACCEPTED if a {@link ReadPermit} will follow
-     * @since 0.5.0
      */
     default Admission readIndex(long request, NodeId follower, Ballot round) {
         return readIndex(request);
@@ -115,7 +113,6 @@ public interface Protocol {
      * the leader does. From then on, each read index must cover them. By default, nothing happens.
      *
      * @param follower another member
-     * @since 0.5.0
      */
     default void awaitedBy(NodeId follower) {}
 

@@ -75,7 +75,6 @@ public interface ProtocolFactory {
      * once a quorum has had no answer for about 0.4 s, as it does after a crash.
      *
      * @return false if the user has chosen the timeouts
-     * @since 0.6.0
      */
     default boolean hasAutomaticTimeouts() {
         return false;

@@ -39,7 +39,6 @@ public interface Reception {
      * methods, it may be called by any thread at any time.
      *
      * @param visitor the visitor
-     * @since 0.6.0
      */
     default void hasRoom(Visitor visitor) {}
 
@@ -75,7 +74,6 @@ public interface Reception {
          * administrator, and the reception limits the number of such visitors itself.
          *
          * @return false for an administrator, or if the transport cannot tell
-         * @since 0.2.0
          */
         default boolean isClient() {
             return false;
@@ -85,7 +83,6 @@ public interface Reception {
          * Returns the name in the certificate of a client.
          *
          * @return the name; empty for a visitor without such a certificate
-         * @since 0.2.0
          */
         default Optional<String> client() {
             return Optional.empty();

@@ -53,7 +53,6 @@ public interface ReplicaObserver {
      *
      * @param from the sender
      * @param cause the reason
-     * @since 0.3.0
      */
     default void unreadable(Hello from, MalformedException cause) {}
 }

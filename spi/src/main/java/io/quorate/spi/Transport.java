@@ -144,7 +144,6 @@ public interface Transport extends AutoCloseable {
      * a running cluster. Any thread may call it.
      *
      * @return their names, sorted; empty without a certificate
-     * @since 0.4.0
      */
     default List<NodeId> peersWithoutTls() {
         return List.of();
@@ -156,7 +155,6 @@ public interface Transport extends AutoCloseable {
      *
      * @return the dialer. If it is empty, the commands take a dialer from {@link java.util.ServiceLoader} that lies in
      *     or below the package of this transport's class
-     * @since 0.2.0
      */
     default Optional<Dialer> dialer() {
         return Optional.empty();

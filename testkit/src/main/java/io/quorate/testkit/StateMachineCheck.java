@@ -93,7 +93,6 @@ public final class StateMachineCheck<S> {
      * @param <S> the state's type
      * @throws AssertionError names the changed command and the exception
      * @throws IllegalArgumentException if a command is not a record
-     * @since 0.2.0
      */
     public static <S> void extremes(StateMachine<S> machine, List<? extends Command<S, ?>> commands) {
         new StateMachineCheck<>(machine)
@@ -113,7 +112,6 @@ public final class StateMachineCheck<S> {
      * @throws AssertionError names each wrong edit and how to correct it. Also thrown once after the check has created the file,
      *     or has added an edit to it that may be a mistake, such as a rename or an addition without a new version
      * @throws java.io.UncheckedIOException if the file cannot be read or written
-     * @since 0.2.0
      */
     public static void types(StateMachine<?> machine, Path file) {
         new StateMachineCheck<>(machine)

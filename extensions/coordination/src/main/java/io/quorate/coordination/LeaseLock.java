@@ -60,7 +60,6 @@ public final class LeaseLock {
      * @return the lease, which the caller closes; empty if the lock is taken
      * @throws InterruptedException if the thread is interrupted; it then does not keep the lock
      * @throws IllegalStateException as for {@link #acquire acquire}, or if the cluster does not answer for the duration of the lease
-     * @since 0.2.0
      */
     public Optional<Lease> tryAcquire(Duration lease) throws InterruptedException {
         return answer(coordination.compete(name, lease, false), TimeUnit.MILLISECONDS.convert(lease));
@@ -76,7 +75,6 @@ public final class LeaseLock {
      * @throws InterruptedException if the thread is interrupted; it then does not keep the lock
      * @throws IllegalStateException as for {@link #acquire acquire}; with a {@link TimeoutException} as its cause if the cluster has
      *     answered neither within 10 seconds of the call nor within 3 seconds after the wait
-     * @since 0.3.0
      */
     public Optional<Lease> tryAcquire(Duration lease, Duration wait) throws InterruptedException {
         long millis = Math.max(0, TimeUnit.MILLISECONDS.convert(wait));

@@ -21,8 +21,6 @@ import org.springframework.core.env.Environment;
  * Opens a remote client with the settings {@code quorate.client.*}, unless the application defines its own. The client
  * connects in the background. It is never lazy, so that wrong settings stop the start. A {@link Dialer} bean with the name
  * {@code quorateClientDialer} connects it to nodes with another transport than {@code tcp}.
- *
- * @since 0.2.0
  */
 @AutoConfiguration
 public final class ClientAutoConfiguration {

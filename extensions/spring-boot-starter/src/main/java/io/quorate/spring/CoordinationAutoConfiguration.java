@@ -14,11 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 
-/**
- * Offers a {@link Coordination} on the replica of the application, or else on its remote client.
- *
- * @since 0.2.0
- */
+/** Offers a {@link Coordination} on the replica of the application, or else on its remote client. */
 @AutoConfiguration(after = {ReplicaAutoConfiguration.class, ClientAutoConfiguration.class})
 @ConditionalOnClass(Coordination.class)
 public final class CoordinationAutoConfiguration {

@@ -16,8 +16,6 @@ import org.springframework.context.annotation.Lazy;
 /**
  * Starts a replica with the settings {@code quorate.*}, unless the application defines its own or is a remote client.
  * The replica is never lazy, because the other nodes need its vote.
- *
- * @since 0.2.0
  */
 @AutoConfiguration
 public final class ReplicaAutoConfiguration {

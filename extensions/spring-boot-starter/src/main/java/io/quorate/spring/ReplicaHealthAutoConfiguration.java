@@ -19,8 +19,6 @@ import org.springframework.context.annotation.PropertySource;
 /**
  * Adds the health indicator {@code quorate}. All replicas take part in the readiness and liveness probes, and remote clients
  * in the readiness probe. A remote client is only not alive if it finds nothing but another cluster.
- *
- * @since 0.2.0
  */
 @AutoConfiguration(
         after = {ReplicaAutoConfiguration.class, ClientAutoConfiguration.class},

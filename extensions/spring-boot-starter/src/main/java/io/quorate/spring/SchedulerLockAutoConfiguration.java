@@ -12,11 +12,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 
-/**
- * Lets ShedLock keep its locks in the cluster, unless the application has another provider.
- *
- * @since 0.2.0
- */
+/** Lets ShedLock keep its locks in the cluster, unless the application has another provider. */
 @AutoConfiguration(after = CoordinationAutoConfiguration.class)
 @ConditionalOnClass({Coordination.class, LockProvider.class})
 @ConditionalOnBean(Coordination.class)

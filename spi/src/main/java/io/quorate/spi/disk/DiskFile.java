@@ -39,7 +39,6 @@ public interface DiskFile extends AutoCloseable {
      * @param at the offset in the file
      * @return false if the caller must write all parts in another way; some of their bytes may be written already
      * @throws IOException if durability is not certain, or if the file is no longer in its directory
-     * @since 0.2.0
      */
     default boolean appendDirectly(List<ByteBuffer> parts, long at) throws IOException {
         return false;

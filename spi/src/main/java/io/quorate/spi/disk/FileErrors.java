@@ -15,11 +15,7 @@ import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
-/**
- * Explains failures of file operations to operators. The message of many exceptions of the JDK is only a path.
- *
- * @since 0.2.0
- */
+/** Explains failures of file operations to operators. The message of many exceptions of the JDK is only a path. */
 public final class FileErrors {
     /** The name that the JVM reports for a user without one, as in many containers. */
     private static final String NAMELESS = "?";

@@ -10,8 +10,6 @@ import java.util.stream.Stream;
 /**
  * Recognizes the files of logs. A storage that ignores the log of another one looks new, and its nodes form an empty
  * cluster. The methods change nothing, and may block.
- *
- * @since 0.5.0
  */
 public final class ForeignData {
     /** Tells an operator what to do about the log of another storage. */

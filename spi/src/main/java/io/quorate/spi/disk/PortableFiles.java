@@ -20,8 +20,6 @@ import java.util.concurrent.locks.LockSupport;
  *   <li>A program that has a file open, such as a virus scanner, can prevent its renaming and its removal. These are
  *       retried for about two seconds.
  * </ul>
- *
- * @since 0.2.0
  */
 public final class PortableFiles {
     private static final int RETRIES = 100;

@@ -42,7 +42,6 @@ public final class ForeignText {
      * @param foreign a path, an address or a name
      * @return one line of printable characters from which a POSIX shell reads exactly this text; the text itself if it
      *     needs no quotes. Unprintable characters take the form {@code $'\012'}, which bash and zsh understand
-     * @since 0.2.0
      */
     public static String shellWord(String foreign) {
         if (PLAIN_WORD.matcher(foreign).matches()) {

@@ -11,8 +11,6 @@ import org.slf4j.LoggerFactory;
  * ones are dropped and counted.
  *
  * <p>The formats are those of SLF4J: each {@code {}} stands for an argument, and an exception may follow as the last one.
- *
- * @since 0.2.0
  */
 public final class GuardedLogger {
     private static final LogThread THREAD = new LogThread();
@@ -32,7 +30,6 @@ public final class GuardedLogger {
      * Creates a logger whose name does not depend on a class.
      *
      * @param name the name of the logger; not null
-     * @since 0.5.0
      */
     public GuardedLogger(String name) {
         this.logger = LoggerFactory.getLogger(name);

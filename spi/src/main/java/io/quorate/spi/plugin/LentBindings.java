@@ -13,8 +13,6 @@ import java.util.logging.Logger;
 /**
  * Offers the explicit bindings of one injector in another one, for a plugin that creates the object of another plugin. Unlike a
  * child injector, the other one may override them. An object is created only when it is injected, by its own injector.
- *
- * @since 0.2.0
  */
 public final class LentBindings implements Module {
     /** Each injector binds these types itself. */

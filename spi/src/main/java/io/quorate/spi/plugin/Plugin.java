@@ -98,7 +98,6 @@ public abstract class Plugin {
      * @param spiVersion {@link #SPI_VERSION}
      * @param implementation a class of the role's type, or a {@link Provider} of it. Its constructor has {@code
      *     Inject}. Creating the object reads all settings, and does no I/O
-     * @since 0.2.0
      */
     protected Plugin(Role role, String name, int spiVersion, Class<?> implementation) {
         this(role, name, settings -> binder -> bindClass(binder, role.type, implementation), spiVersion);
@@ -157,7 +156,6 @@ public abstract class Plugin {
      * replica that remembers its identity without its votes could vote twice. Other roles ignore this method.
      *
      * @return false by default
-     * @since 0.5.0
      */
     public boolean forgetsAtRestart() {
         return false;

@@ -87,7 +87,6 @@ public record Settings(Config config) {
      *
      * @param key the key within the section
      * @return false if the user has set the key
-     * @since 0.6.0
      */
     public boolean isDefault(String key) {
         ConfigOrigin origin = config.getValue(key).origin();
@@ -113,7 +112,6 @@ public record Settings(Config config) {
      *
      * @param key the key within the section
      * @return the address; see {@link HostPort#ofNode}
-     * @since 0.4.0
      */
     public String nodeAddress(String key) {
         return checked(key, HostPort::ofNode);

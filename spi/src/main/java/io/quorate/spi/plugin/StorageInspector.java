@@ -39,11 +39,7 @@ public interface StorageInspector {
     record EntrySummary(
             long index, EntryKind kind, long round, Optional<ProposalId> proposal, int bytes, int checksum) {}
 
-    /**
-     * The answer to the question if a directory belongs to the storage of an inspector.
-     *
-     * @since 0.2.0
-     */
+    /** The answer to the question if a directory belongs to the storage of an inspector. */
     enum Ownership {
         /** This storage has made the directory, which may be damaged. */
         OWN,
@@ -60,7 +56,6 @@ public interface StorageInspector {
      * @param directory an existing directory
      * @return {@link Ownership#UNKNOWN} unless the method is overridden
      * @throws IOException if the directory cannot be read
-     * @since 0.2.0
      */
     default Ownership ownership(Path directory) throws IOException {
         return Ownership.UNKNOWN;
@@ -95,7 +90,6 @@ public interface StorageInspector {
      * @param directory the directory of one node
      * @return the view, which the caller recovers and closes; empty unless the method is overridden
      * @throws IOException if the directory does not exist
-     * @since 0.5.0
      */
     default Optional<LogStorage> openToRead(Path directory) throws IOException {
         return Optional.empty();

@@ -18,8 +18,6 @@ import java.util.zip.CRC32C;
 /**
  * Keeps snapshots on the heap, for storages without a disk. One thread at a time calls the methods, and none of them blocks.
  * The protected methods let a subclass simulate a disk.
- *
- * @since 0.5.0
  */
 public class HeapSnapshots implements SnapshotStore {
     /** The content stays in the parts in which it was written, by offset, so that a large state needs no large array. */

@@ -40,7 +40,6 @@ public record HostPort(String host, int port) {
      * @param address the address
      * @return its parts, without the {@linkplain #group number}
      * @throws IllegalArgumentException with a sentence for the operator
-     * @since 0.4.0
      */
     public static HostPort ofNode(String address) {
         Matcher parts = GROUP.matcher(address);
@@ -60,7 +59,6 @@ public record HostPort(String host, int port) {
      *
      * @param address the address of a node
      * @return 0 to 9999; empty if the node has a port to itself
-     * @since 0.4.0
      */
     public static OptionalInt group(String address) {
         Matcher parts = GROUP.matcher(address);

@@ -5,8 +5,6 @@ import io.quorate.spi.ReconfigurationPolicy;
 /**
  * A policy that needs only {@link #plan}. The other methods return the defaults of the section {@code reconfiguration-policy},
  * whatever a configuration file says there.
- *
- * @since 0.5.0
  */
 @FunctionalInterface
 public interface SimplePolicy extends ReconfigurationPolicy {

@@ -32,11 +32,7 @@ public record CertifiedName(String cluster, Role role, String name) {
         NODE,
         /** A person or program that administers the cluster. */
         ADMIN,
-        /**
-         * A program that uses the application, with the rights that the nodes grant to its name.
-         *
-         * @since 0.2.0
-         */
+        /** A program that uses the application, with the rights that the nodes grant to its name. */
         CLIENT
     }
 
@@ -73,7 +69,6 @@ public record CertifiedName(String cluster, Role role, String name) {
      * @param node the name of the node, with the full name of its cluster
      * @param address the address of the node
      * @return true if the certificate is for this node
-     * @since 0.4.0
      */
     public boolean holdsFor(CertifiedName node, String address) {
         OptionalInt group = HostPort.group(address);

@@ -240,7 +240,6 @@ public final class WireOutput {
      * Returns the number of bytes that can still be written.
      *
      * @return the maximum size minus {@link #size}
-     * @since 0.2.0
      */
     public int room() {
         return output.getMaxCapacity() - size();

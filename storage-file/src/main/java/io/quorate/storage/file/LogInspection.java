@@ -69,7 +69,6 @@ public final class LogInspection {
      * @param disk the directory; neither locked nor closed
      * @return true if an inspection can judge it
      * @throws IOException if this user may not read the directory or its log, which is not damage
-     * @since 0.2.0
      */
     public static boolean recognizes(Disk disk) throws IOException {
         List<String> names = disk.list();
@@ -87,7 +86,6 @@ public final class LogInspection {
      *
      * @param disk the directory; neither locked nor closed
      * @return the storage, not yet recovered
-     * @since 0.5.0
      */
     public static LogStorage view(Disk disk) {
         return new LogView(disk);

@@ -76,11 +76,7 @@ public abstract class ChangeScenarios extends ClusterScenarios {
         assertThat(reports).noneMatch(report -> report.canServe() && report.applied() < last);
     }
 
-    /**
-     * The result of the change is there before the new node hears of it, and a cut-off voter still denies it.
-     *
-     * @since 0.3.0
-     */
+    /** The result of the change is there before the new node hears of it, and a cut-off voter still denies it. */
     @SeededTest(3)
     public void aNewLearnerServesRequestsThatFollowTheChangeAtOnce(long seed) {
         form(seed);
@@ -110,11 +106,7 @@ public abstract class ChangeScenarios extends ClusterScenarios {
         assertThat(local.join()).isInstanceOf(Outcome.Decided.class);
     }
 
-    /**
-     * A node that waits to join drops requests once the voters confirm that it is no member.
-     *
-     * @since 0.3.0
-     */
+    /** A node that waits to join drops requests once the voters confirm that it is no member. */
     @SeededTest(2)
     public void aNodeThatWaitsDropsRequestsOnceTheVotersConfirmThatItIsNoMember(long seed) {
         form(seed);

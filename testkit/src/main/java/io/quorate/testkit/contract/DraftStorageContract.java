@@ -36,7 +36,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * keep a part of 64 MiB. Otherwise, a node with an unreliable link never gets a large snapshot.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void aFetchKeepsWhatWasDownloaded() throws Exception {
@@ -78,7 +77,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * an earlier process.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void aFetchNeverContinuesTheDraftOfAnotherSnapshot() throws Exception {
@@ -118,7 +116,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * mark, and a draft of an earlier process.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void noDraftSurvivesTheBeginningOfASnapshot() throws Exception {
@@ -149,7 +146,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * A discarded download is not continued, also not after a restart.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void aDiscardedDraftIsGone() throws Exception {
@@ -169,7 +165,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * kill does not publish it either. The runtime decides when a snapshot may replace the log.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void aCompleteDownloadIsInvisibleUntilItIsPublished() throws Exception {
@@ -199,7 +194,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * connection to a database without a lock, then a rollback of one removes a part of the other's write.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void snapshotsAndTheLogAreWrittenAtTheSameTime() throws Exception {
@@ -240,7 +234,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * Neither a download that is refused nor the removal of another snapshot affects what the store has.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void aDraftAndThePublishedSnapshotsLeaveEachOtherAlone() throws Exception {
@@ -265,7 +258,6 @@ abstract class DraftStorageContract extends ProcessStorageContract {
      * A snapshot of another round is another snapshot, although its index is the same.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void aReadNeedsTheRoundOfItsSnapshot() throws Exception {

@@ -65,7 +65,6 @@ abstract class FaultStoreContract<S> extends StoreCase<S> {
      * A process is killed at each step of a migration and its commit. The store then has all of it with the new position, or
      * none of it with the old one.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     @Tag("process")
@@ -168,7 +167,6 @@ abstract class FaultStoreContract<S> extends StoreCase<S> {
      * syncs its directory after it creates or renames a file that a commit needs. If it creates the directory, it syncs
      * the parent.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     @Tag("process")
@@ -192,7 +190,6 @@ abstract class FaultStoreContract<S> extends StoreCase<S> {
      * {@link IOException}, whose message should tell the operator what to do. It may refuse as late as the read that meets
      * the damage, through {@code check}. It need not notice overwritten bytes within a large value.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     @Tag("slow")
@@ -208,7 +205,6 @@ abstract class FaultStoreContract<S> extends StoreCase<S> {
     /**
      * The same holds for the files that a kill leaves, such as a write-ahead log.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     @Tag("process")

@@ -506,7 +506,6 @@ public abstract class LogStorageContract extends SnapshotStorageContract {
      * test is skipped if {@link LogStorage#writeTypes} returns false.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     public void theLastWrittenTypesAreDurableBesideTheLog() throws Exception {

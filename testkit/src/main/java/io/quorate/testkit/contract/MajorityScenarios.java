@@ -20,8 +20,6 @@ import java.util.function.UnaryOperator;
 /**
  * Tests that a healthy majority serves after changes of the members, while all other nodes stay away or run under the
  * same names. {@link LifeSearch} searches for further situations of this kind.
- *
- * @since 0.3.0
  */
 public abstract class MajorityScenarios extends ClusterScenarios {
     private static final int SECOND = 1_000;

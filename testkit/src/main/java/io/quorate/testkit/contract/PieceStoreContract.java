@@ -21,7 +21,6 @@ abstract class PieceStoreContract<S> extends FaultStoreContract<S> {
     /**
      * Pieces show their changes at once. A commit makes them durable, and {@code close} drops the later changes.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     public void piecesBelongToTheTransaction() throws Exception {
@@ -59,7 +58,6 @@ abstract class PieceStoreContract<S> extends FaultStoreContract<S> {
     /**
      * Neither commands nor views see the pieces. Commands, {@code clear} and {@code load} keep the committed ones.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     public void piecesAreApartFromTheContent() throws Exception {
@@ -85,7 +83,6 @@ abstract class PieceStoreContract<S> extends FaultStoreContract<S> {
     /**
      * The heap does not grow with the pieces, neither before nor after their commit.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     @Tag("process")

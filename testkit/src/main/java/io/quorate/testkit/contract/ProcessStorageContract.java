@@ -64,7 +64,6 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * replaces another one, then one of the two remains. The next process can publish again.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts 16 processes.
@@ -88,7 +87,6 @@ abstract class ProcessStorageContract extends ResourceStorageContract {
      * part of the other's write.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // Starts eight processes.

@@ -49,11 +49,7 @@ public abstract class ProtocolContract extends ReconfigurationContract {
         decide(cluster, "a");
     }
 
-    /**
-     * A cluster of one node grants reads, although no message from another node ever confirms its leadership.
-     *
-     * @since 0.2.0
-     */
+    /** A cluster of one node grants reads, although no message from another node ever confirms its leadership. */
     @Test
     public void aSingleNodeAnswersReads() {
         CoreCluster cluster = led(1, 1);
@@ -416,8 +412,6 @@ public abstract class ProtocolContract extends ReconfigurationContract {
     /**
      * After many changes of the members, a smallest quorum of whole replicas serves and accepts a new node; see
      * {@link LifeSearch}. Runs one seed for each ten of {@code -Dcontract.seeds}.
-     *
-     * @since 0.3.0
      */
     @Test
     public void aHealthyMajorityServes() {

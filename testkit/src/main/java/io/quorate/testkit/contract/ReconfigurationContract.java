@@ -167,8 +167,6 @@ abstract class ReconfigurationContract extends VoterContract {
      * A node with the name of a voter and another incarnation is another node, which has none of the voter's promises
      * and entries. A protocol that cannot change voters within an epoch refuses it. The others do not make it a voter while
      * it lacks the log.
-     *
-     * @since 0.2.0
      */
     @Test
     public void anotherIncarnationDoesNotReplaceAVoterInPlace() {

@@ -68,7 +68,6 @@ public abstract class ReconfigurationPolicyContract {
      * Tells if the policy is meant to let operators replace and add voters.
      *
      * @return true by default; false skips the clauses that try this
-     * @since 0.2.0
      */
     protected boolean allowsOtherVoters() {
         return true;

@@ -170,7 +170,6 @@ abstract class ResourceStorageContract extends StorageCase {
      * must free or reuse space before its files have grown by 768 MiB.
      *
      * @throws Exception fails the test
-     * @since 0.2.0
      */
     @Test
     @Tag("search")

@@ -18,7 +18,6 @@ abstract class RollbackStoreContract<S> extends PieceStoreContract<S> {
      * {@code rollback} drops the changes of the content and of the pieces, also before the first commit. The store then has
      * an open transaction again.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     public void aRollbackReturnsToTheLastCommit() throws Exception {
@@ -41,7 +40,6 @@ abstract class RollbackStoreContract<S> extends PieceStoreContract<S> {
     /**
      * A rollback changes no open view, and leaves no trace in later ones.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     public void aRollbackKeepsOpenViews() throws Exception {
@@ -63,7 +61,6 @@ abstract class RollbackStoreContract<S> extends PieceStoreContract<S> {
     /**
      * {@code migrate} passes the exception of its work on. A rollback then drops the changes, and the next migration works.
      * @throws Exception fails the test
-     * @since 0.3.0
      */
     @Test
     public void aMigrationThatThrowsIsRolledBack() throws Exception {
@@ -87,7 +84,6 @@ abstract class RollbackStoreContract<S> extends PieceStoreContract<S> {
      * the further changes, but its database has not failed. After a rollback, it works as before.
      *
      * @throws Exception fails the test
-     * @since 0.4.0
      */
     @Test
     public void aRollbackEndsAnInterrupt() throws Exception {

@@ -229,8 +229,6 @@ abstract class RoundContract extends LeadershipContract {
     /**
      * A leader that was paused does not know that another node has decided entries since. The followers of the new
      * leader confirm none of its reads.
-     *
-     * @since 0.2.0
      */
     @Test
     public void aReplacedLeaderGrantsNoStaleRead() {
@@ -282,8 +280,6 @@ abstract class RoundContract extends LeadershipContract {
     /**
      * A node begins a round of which no other node learns, and the leader of the earlier round returns. The node may
      * not follow that leader, so the cluster has to find a round for all of them.
-     *
-     * @since 0.2.0
      */
     @Test
     public void aNodeWithAHigherPromiseFollowsAgain() {
@@ -308,8 +304,6 @@ abstract class RoundContract extends LeadershipContract {
     /**
      * A node begins a round, gets the promise of one follower, and dies. The leader of the earlier round returns and has
      * a quorum without that follower. The follower must not stay out for ever, although it has begun no round itself.
-     *
-     * @since 0.2.0
      */
     @Test
     public void aNodeThatPromisedADeadNodeFollowsAgain() {

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
  * <p>If the store offers {@linkplain Store#pieces pieces}, each commit of that history also changes some of them.
  * The tests of rollbacks and migrations are skipped if {@link Store#rollback} returns false, those of reports without views.
  * @param <S> the type of the state
- * @since 0.2.0
  */
 public abstract class StoreContract<S> extends ViewStoreContract<S> {
     /** Creates the test. */

@@ -125,7 +125,6 @@ abstract class ViewStoreContract<S> extends RollbackStoreContract<S> {
      * A view for a report shows the last commit, also after a load, and neither the open transaction nor later commits.
      *
      * @throws Exception fails the test
-     * @since 0.4.0
      */
     @Test
     public void aReportSeesExactlyOneCommit() throws Exception {
@@ -136,7 +135,6 @@ abstract class ViewStoreContract<S> extends RollbackStoreContract<S> {
      * A view for a report keeps its content through rollbacks, interrupts and a migration.
      *
      * @throws Exception fails the test
-     * @since 0.4.0
      */
     @Test
     public void aReportOutlastsRollbacksAndMigrations() throws Exception {
@@ -148,7 +146,6 @@ abstract class ViewStoreContract<S> extends RollbackStoreContract<S> {
      * Another thread closes a view that is in use. Its reads then throw, and nothing done to a view harms the store.
      *
      * @throws Exception fails the test
-     * @since 0.4.0
      */
     @Test
     public void closingItsViewStopsAReport() throws Exception {

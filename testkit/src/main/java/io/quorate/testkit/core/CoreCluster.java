@@ -183,7 +183,6 @@ public final class CoreCluster {
      * @param leader the node to ask
      * @param request a number that was not used for the leader before
      * @return delivers the request, even over a cut link, and returns the core's answer; call it at most once
-     * @since 0.5.0
      */
     public Supplier<Admission> beginRead(String follower, String leader, long request) {
         return driver.beginRead(node(follower), node(leader).id, request);
@@ -192,8 +191,6 @@ public final class CoreCluster {
     /**
      * Takes one random step for the clients of followers. A leader may hear that its entries are {@linkplain Protocol#awaitedBy awaited},
      * a {@linkplain #beginRead read} may begin, and an earlier one may arrive. These reads have numbers above 2<sup>40</sup>.
-     *
-     * @since 0.5.0
      */
     public void randomFollowerRequests() {
         followerRequests.step();

@@ -132,7 +132,6 @@ public abstract class ModelledCore<S, V> implements Protocol {
      * @param model the state of the model when the request arrived
      * @param leader the state of the core at that time
      * @param index the granted index
-     * @since 0.5.0
      */
     protected void checkReadIndex(S model, V leader, long index) {}
 
@@ -143,7 +142,6 @@ public abstract class ModelledCore<S, V> implements Protocol {
      * @param leader the state of the core at that time
      * @param follower the node that asked
      * @param round the round in its request
-     * @since 0.5.0
      */
     protected void checkEarlyRead(S model, V leader, NodeId follower, Ballot round) {}
 

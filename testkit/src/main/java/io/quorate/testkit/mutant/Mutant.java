@@ -116,7 +116,6 @@ public record Mutant(String description, List<Patch> patches) {
      * @param sources the root directory of the mutated sources
      * @param mutated the name of the mutated package, which includes the packages below it
      * @throws IllegalStateException if a text does not occur exactly once
-     * @since 0.2.0
      */
     public void check(Path sources, String mutated) {
         patch(sources, mutated);

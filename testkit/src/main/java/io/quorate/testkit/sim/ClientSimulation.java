@@ -8,8 +8,6 @@ import java.util.TreeMap;
 /**
  * Lets remote clients use a cluster during faults of the nodes and of their own connections, changes of the members, and
  * upgrades. This is the preset {@code clients} of {@link LifeSearch}.
- *
- * @since 0.2.0
  */
 public final class ClientSimulation {
     private ClientSimulation() {}

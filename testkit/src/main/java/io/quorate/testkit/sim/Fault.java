@@ -72,15 +72,11 @@ public record Fault(long atMillis, Kind kind, long forMillis, List<String> targe
         /**
          * The process pauses in the middle of a task, as in a garbage collection, until the end of the fault. The strength
          * tells after how many reads of its clocks this happens.
-         *
-         * @since 0.2.0
          */
         PAUSE_AT_CLOCK,
         /**
          * The machine dies, and restarts at the end of the fault. Unlike after a {@link #CRASH}, its connections stay open and
          * silent, so the other nodes must wait for their timeouts.
-         *
-         * @since 0.4.0
          */
         DEAD_MACHINE;
 

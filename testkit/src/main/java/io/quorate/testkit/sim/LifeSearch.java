@@ -34,8 +34,6 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>Immutable. The same seed gives the same run.
- *
- * @since 0.3.0
  */
 public final class LifeSearch {
     private static final Set<Ingredient> OF_LEDGER = EnumSet.range(Ingredient.LARGE_STATE, Ingredient.PART);

@@ -20,8 +20,6 @@ import java.util.zip.CRC32C;
 /**
  * Lets a whole simulated cluster lose history, and continue at the same addresses. Its storages must be in memory. The oracles
  * of the nodes end with the first loss, so the test must judge what its clients see.
- *
- * @since 0.3.0
  */
 public final class SimDisasters {
     /** The position of the description in a backup, after its first line and its length. */

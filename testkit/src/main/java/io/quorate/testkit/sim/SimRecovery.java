@@ -24,7 +24,6 @@ public record SimRecovery(String node, long last, long decided, long kept, int l
      * @param cluster the cluster; its storages are in memory
      * @param survivors the names of the nodes whose directories still exist
      * @return the result
-     * @since 0.2.0
      */
     public static SimRecovery of(SimCluster cluster, List<String> survivors) {
         Randomness random = Randomness.of(cluster.world.setup.seed(), "recovery " + cluster.nowMillis());

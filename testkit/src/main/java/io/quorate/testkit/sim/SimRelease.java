@@ -24,8 +24,6 @@ public enum SimRelease {
     SECOND_VERSION_HELD,
     /**
      * Version 3 of the application, which has another new command. Its build uses the next format, like {@link #NEXT}.
-     *
-     * @since 0.3.0
      */
     THIRD_VERSION;
 

@@ -171,7 +171,6 @@ public record SimSetup(
      * @param bytes the maximum size of an encoded command
      * @return a new setup
      * @throws IllegalArgumentException if the size is not positive, or above {@code limits.pending-bytes}
-     * @since 0.6.0
      */
     public SimSetup withCommandBytes(int bytes) {
         if (bytes < 1 || bytes > limits.pendingBytes()) {

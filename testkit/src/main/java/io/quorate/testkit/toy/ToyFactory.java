@@ -12,8 +12,6 @@ import java.util.function.Function;
 /**
  * Creates cores of the protocol {@code toy}, whose first voter always leads. It serves examples and tests. The testkit does
  * not register it as a plugin, so no node offers it unasked.
- *
- * @since 0.2.0
  */
 public final class ToyFactory implements ProtocolFactory {
     private static final MessageCodec CODEC = MessageCodec.builder()

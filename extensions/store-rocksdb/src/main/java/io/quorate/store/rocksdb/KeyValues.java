@@ -10,8 +10,6 @@ import java.util.function.BiPredicate;
  * <p>If the database fails, each method throws an {@link java.io.UncheckedIOException}, and the replica applies no more commands,
  * even if the exception is caught. A failure in a report's view affects only that report. After the replica is closed, the
  * methods throw an {@link IllegalStateException}.
- *
- * @since 0.2.0
  */
 public interface KeyValues {
     /**

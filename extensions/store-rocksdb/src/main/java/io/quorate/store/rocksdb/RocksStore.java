@@ -20,8 +20,6 @@ import org.rocksdb.WriteBatchWithIndex;
  *
  * <p>Outside the heap, a store uses up to 128 MiB for its cache of data, indexes and Bloom filters, and 64 MiB for write buffers.
  * The changes since the last commit are in native memory, too. It keeps up to 512 files open.
- *
- * @since 0.2.0
  */
 public final class RocksStore implements Store<KeyValues> {
     private static final String INTERRUPTED =

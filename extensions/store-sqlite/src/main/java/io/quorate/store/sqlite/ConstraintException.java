@@ -9,8 +9,6 @@ package io.quorate.store.sqlite;
  * specifies {@code FAIL}, or puts a wrong type into a {@code STRICT} table.
  *
  * <p>This is the only exception from {@link Sql} that a command may catch.
- *
- * @since 0.2.0
  */
 public final class ConstraintException extends RuntimeException {
     private static final long serialVersionUID = 1;

@@ -28,8 +28,6 @@ import java.util.Optional;
  * <p>A command may catch only the first. A mistake fails the command even if it is caught: with {@code failingAlone}, the
  * command has no effect, and otherwise the replica applies no further commands. A database failure degrades the replica, unless
  * it occurs in a report's view. A mistake in a read fails only that read.
- *
- * @since 0.2.0
  */
 public final class Sql {
     private final Transaction transaction;

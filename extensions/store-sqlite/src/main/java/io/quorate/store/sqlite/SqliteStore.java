@@ -23,8 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * <p>Other programs may read the file while the replica runs, and see its last commit. They must never change it. The replica's
  * process must open it only through SQLite: closing it any other way releases SQLite's locks.
- *
- * @since 0.2.0
  */
 public final class SqliteStore implements Store<Sql> {
     private static final Duration READ_LIMIT = Duration.ofSeconds(5);
@@ -212,18 +210,13 @@ public final class SqliteStore implements Store<Sql> {
      * Runs migrations without foreign keys, so that they can rebuild a table that others refer to.
      *
      * @throws IllegalArgumentException if a row refers to a missing one at the end
-     * @since 0.3.0
      */
     @Override
     public void migrate(Runnable work) throws IOException {
         transaction.migrate(work);
     }
 
-    /**
-     * Lets commands catch the errors that values cause, and undoes each such statement as a whole.
-     *
-     * @since 0.3.0
-     */
+    /** Lets commands catch the errors that values cause, and undoes each such statement as a whole. */
     @Override
     public void failingAlone(boolean isInForce) {
         transaction.failingAlone(isInForce);
@@ -241,8 +234,6 @@ public final class SqliteStore implements Store<Sql> {
 
     /**
      * Opens a connection for a report. Returns empty if the write-ahead log has grown while views were open, and exceeds 64 MiB.
-     *
-     * @since 0.4.0
      */
     @Override
     public Optional<View<Sql>> view() throws IOException {

@@ -4,11 +4,7 @@ import io.quorate.spi.plugin.Plugin;
 import io.quorate.spi.plugin.Plugin.Role;
 import io.quorate.storage.memory.internal.MemoryLog;
 
-/**
- * The plugin for {@code storage = memory}: a log and snapshots that end with their replica. It has no settings.
- *
- * @since 0.5.0
- */
+/** The plugin for {@code storage = memory}: a log and snapshots that end with their replica. It has no settings. */
 public final class MemoryStoragePlugin extends Plugin {
     /** Creates the plugin. */
     public MemoryStoragePlugin() {

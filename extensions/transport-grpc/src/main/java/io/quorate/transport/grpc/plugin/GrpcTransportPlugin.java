@@ -13,11 +13,7 @@ import jakarta.inject.Provider;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/**
- * The plugin {@code transport = grpc}.
- *
- * @since 0.5.0
- */
+/** The plugin {@code transport = grpc}. */
 public final class GrpcTransportPlugin extends Plugin {
     /** Creates the plugin. */
     public GrpcTransportPlugin() {
