@@ -34,6 +34,7 @@ final class IncomingCall extends CallChannel {
     ServerCall.Listener<byte[]> start() {
         call.setOnReadyThreshold(MAX_UNSENT_BYTES);
         call.sendHeaders(new Metadata());
+        call.setMessageCompression(false); // A server that compresses its own responses must not slow down replication.
         call.request(MAX_UNREAD_MESSAGES);
         return new Events();
     }
