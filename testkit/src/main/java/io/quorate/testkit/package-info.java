@@ -17,8 +17,8 @@
  *   <tr><td>see that a test catches a deliberate mistake<td>{@link io.quorate.testkit.mutant.Mutant}
  * </table>
  *
- * <p>These types, and those in their signatures, are for users. All other public types serve Quorate's own tests. They are
- * kept, so that programs which use them go on working, but they are not extended.
+ * <p>These types, and those in their signatures, are for users. All other public types serve Quorate's own tests, and may
+ * change in any release.
  *
  * <p>The packages below {@code internal} are parts of the simulator, and may change in any release.
  * {@code internal.engine} has its virtual time and threads, and {@code internal.oracle} its checks of consensus and time.
