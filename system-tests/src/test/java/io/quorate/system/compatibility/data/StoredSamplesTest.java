@@ -70,6 +70,34 @@ class StoredSamplesTest {
     }
 
     @Test
+    void aCorrectedApplicationOpensALogWhoseCommandHasThrownWithoutAVerdict() throws IOException {
+        List<WrittenCluster> all = unpackUndecided();
+        try (HostProcess faulty = new HostProcess(Build.present(), directory.resolve("faulty.log"))) {
+            Parallel.forEach(all, written -> UndecidedFailure.assertDegrades(written.cluster(), faulty));
+        }
+        assertOpen(all);
+    }
+
+    @Test
+    void adminSkipOpensALogWhoseCommandHasThrownWithoutAVerdict() throws IOException {
+        List<WrittenCluster> all = unpackUndecided();
+        try (HostProcess faulty = new HostProcess(Build.present(), directory.resolve("faulty.log"))) {
+            Parallel.forEach(all, written -> {
+                Cluster cluster = written.cluster();
+                String index = UndecidedFailure.assertDegrades(cluster, faulty);
+                faulty.ask(cluster.node(2).admin("skip", index, "--yes"));
+                cluster.stop();
+                cluster.start(faulty);
+                ((UndecidedFailure) written.data()).assertIsIn(cluster, List.of());
+            });
+        }
+    }
+
+    private List<WrittenCluster> unpackUndecided() throws IOException {
+        return unpack("0.3.0", "undecided-failing-memory-omnipaxos", "undecided-failing-sqlite-raft");
+    }
+
+    @Test
     void theMarkerRefusalsGroupsCopiesAndTablesOpen() throws IOException {
         List<WrittenCluster> all = new ArrayList<>();
         all.addAll(unpack("0.4.0", "failing-rocksdb-omnipaxos", "refusals-omnipaxos", "group-omnipaxos"));
@@ -91,7 +119,7 @@ class StoredSamplesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("io.quorate.system.compatibility.data.StoredSamples#releases")
     void allSamplesOfAReleaseOpen(String release) throws IOException {
-        List<WrittenCluster> all = unpack(release, name -> !name.startsWith("undecided"));
+        List<WrittenCluster> all = unpack(release, name -> true);
         assertThat(all).isNotEmpty();
         assertOpen(all);
     }

@@ -18,6 +18,7 @@ import io.quorate.system.compatibility.data.program.Ledger;
 import io.quorate.system.compatibility.data.program.Operation;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
@@ -75,6 +76,9 @@ abstract class FailingService<S> implements Host.Service {
     @Override
     public final Map<String, Operation> start(Path settings) {
         cluster = settings.getParent().getFileName().toString();
+        if (Files.exists(settings.resolveSibling("has-bugs"))) {
+            Bugs.add(cluster, 0); // The replay begins before any operation could add them.
+        }
         StateMachine<S> machine = machine()
                 .value(2, Note.class)
                 .failingAlone()
