@@ -58,7 +58,7 @@ class ReplacedMembersTest {
                     n1,
                     cluster.startNewNode("n2", shared, List.of(n1)),
                     cluster.startNewNode("n3", shared, List.of(n1)));
-            cluster.changeVoters(n1, members);
+            ChangingCluster.changeVoters(n1, members);
             replaceAllAndBreak(cluster, protocol, shared, members);
         }
     }
@@ -72,7 +72,7 @@ class ReplacedMembersTest {
         for (String name : List.of("n4", "n5", "n6")) {
             members.add(cluster.startNewNode(name, cluster.launch(present), members));
             Node replaced = members.remove(0);
-            cluster.changeVoters(members.get(0), members);
+            ChangingCluster.changeVoters(members.get(0), members);
             cluster.assertServe(members);
             cluster.endLoad(replaced);
         }
@@ -92,7 +92,7 @@ class ReplacedMembersTest {
         Node added = cluster.startNewNode("n7", shared, members);
         members.add(added);
         running.add(added);
-        cluster.changeVoters(running.get(0), members);
+        ChangingCluster.changeVoters(running.get(0), members);
         cluster.assertServe(running);
         cluster.assertNoWriteIsLost(running);
     }
