@@ -2,7 +2,11 @@ package io.quorate.internal.verdict;
 
 import io.quorate.internal.apply.AppliedChunk;
 import io.quorate.internal.apply.Feeder;
+import io.quorate.internal.epoch.EpochRun;
 import io.quorate.internal.state.ApplyFailure;
+import io.quorate.internal.wire.RuntimeMessage.Standing;
+import java.util.Comparator;
+import java.util.Optional;
 
 /**
  * Keeps this replica from applying an entry before the marker that other replicas have skipped, and degrades it if that has happened
@@ -17,6 +21,12 @@ final class UnmarkedEntries {
     private long passed;
 
     private long skipped;
+
+    /** A report that this log must reach. A newer one does not replace it, or a log that always lags would never get there. */
+    private Optional<Standing> goal = Optional.empty();
+
+    /** The last entry that was applied according to a report that this log has reached. */
+    private long cleared;
 
     UnmarkedEntries(Surroundings replica, LoggedVerdicts log) {
         this.replica = replica;
@@ -37,10 +47,28 @@ final class UnmarkedEntries {
         boolean judgesCommands =
                 replica.application().failsAlone(replica.versions().inForce());
         long next = judgesCommands ? log.firstCommandAfter(applied) : log.firstSwitchAfter(applied);
+        if (next > last) {
+            return last;
+        }
         // All verdicts of 0.3.0 precede the marker. An application without failingAlone() may never get a marker.
-        boolean mayLackVerdict =
-                next <= last && ((judgesCommands && !isMarkerDecided) || !replica.holdsAllThatOthersHold());
-        return mayLackVerdict ? next - 1 : last;
+        if (judgesCommands && !isMarkerDecided) {
+            return next - 1;
+        }
+        return !replica.holdsAllThatOthersHold() ? Math.min(last, Math.max(next - 1, cleared())) : last;
+    }
+
+    /** A member holds the verdicts on the entries that it has applied. So does this replica, once its log is as long. */
+    private long cleared() {
+        EpochRun epoch = replica.epoch().get();
+        if (goal.filter(report -> report.held() <= epoch.held()).isPresent()) {
+            cleared = Math.max(cleared, goal.get().applied());
+            goal = Optional.empty();
+        }
+        goal = goal.or(() -> epoch.configuration().members().stream()
+                .flatMap(member -> replica.peers().standing(member).stream())
+                .filter(report -> report.applied() > cleared)
+                .max(Comparator.comparingLong(Standing::held)));
+        return cleared;
     }
 
     /** The applier would notice a contradiction only at the verdict, and answer the commands before it from a wrong state. */

@@ -186,6 +186,31 @@ class BeforeMarkerTest {
         assertThat(cluster.view(third)).hasSize(62).doesNotContain("migrated");
     }
 
+    /** The load exceeds what the disk of this node can write, so the others always report a longer log. */
+    @ParameterizedTest
+    @EnumSource(names = {"COMMAND", "MIGRATION_WITHOUT_FAILING_ALONE"})
+    void aNodeThatAlwaysLagsPassesTheEntriesBeforeTheMarker(Kind which) {
+        kind = which;
+        start(Release.FIXED);
+        cluster.sim.crash(third);
+        long index = appendEntryThatThrows();
+        cluster.sim.runFor(500);
+        logs.withholdsMarker = false;
+        cluster.sim.others(third).forEach(node -> cluster.upgrade(node, machine(Release.FIXED)));
+        cluster.untilServing(leader);
+        keepWriting();
+        cluster.sim.runFor(1_000);
+        node(cluster.sim, third).limitDisk(70_000);
+        cluster.sim.restart(third, machine(Release.FIXED));
+        cluster.sim.runFor(8_000);
+        assertThat(cluster.replica(third).status().applied()).isGreaterThan(index);
+    }
+
+    private void keepWriting() {
+        propose(leader, "x".repeat(10_000));
+        cluster.sim.at(cluster.sim.nowMillis() + 100, this::keepWriting);
+    }
+
     @Test
     void aNodeThatHasAppliedAFailedEntryIsDegradedAndGivesNoVerdict(@TempDir Path directory) throws IOException {
         start(Release.FIXED);
