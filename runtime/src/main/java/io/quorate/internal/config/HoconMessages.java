@@ -1,7 +1,6 @@
 package io.quorate.internal.config;
 
 import com.typesafe.config.ConfigException;
-import com.typesafe.config.ConfigOrigin;
 import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
@@ -22,8 +21,7 @@ final class HoconMessages {
     /** The library continues this message with both values, which may be whole sections with their secrets. */
     private static final String CONCATENATION = "Cannot concatenate object or list with a non-object-or-list";
 
-    /** A line that names a secret, unless the whole line is a comment. */
-    private static final Pattern NAMES_SECRET = Pattern.compile("(?is)^(?!\\s*+(?:#|//)).*" + Problems.SECRET_WORD);
+    private static final Pattern NAMES_SECRET = Pattern.compile("(?i)" + Problems.SECRET_WORD);
 
     private HoconMessages() {}
 
@@ -40,12 +38,10 @@ final class HoconMessages {
             return "a section or list is joined with a text here; look for a missing comma, line break or quote";
         }
         Matcher unresolved = UNRESOLVED.matcher(text);
-        if (unresolved.find()) {
-            return unresolved.group(1) + " has no value: set " + unresolved.group(2)
-                    + " in this file, or as an environment variable";
-        }
-        int advice = text.indexOf(" (if you intended");
-        return advice < 0 ? text : text.substring(0, advice) + "; put text with special characters in double quotes";
+        return unresolved.find()
+                ? unresolved.group(1) + " has no value: set " + unresolved.group(2)
+                        + " in this file, or as an environment variable"
+                : text;
     }
 
     /** Describes why a configuration cannot be parsed or resolved, without quoting a secret. */
@@ -61,31 +57,19 @@ final class HoconMessages {
                     ? "a reference in this line has no value; it is not shown, because the line looks like a secret"
                     : of(e);
         }
-        String reason = e.origin() == null || mayHoldSecret(e.origin())
-                ? "look for a missing '=', quote or bracket, here or above. The text is not shown, because it may contain a"
-                        + " secret"
-                : of(e);
-        return Optional.ofNullable(e.origin())
-                        .flatMap(ConfigurationText::fileOf)
-                        .map(HoconMessages::invalid)
-                        .orElse("")
-                + reason;
-    }
-
-    private static String invalid(String file) {
-        if (file.endsWith(".conf")) {
-            return "this is not valid HOCON: ";
+        // The parser's own message quotes the file, and no rule can tell which text is a password.
+        String file = Optional.ofNullable(e.origin())
+                .flatMap(ConfigurationText::fileOf)
+                .orElse("application.conf");
+        if (FileParser.syntax(file) == ConfigSyntax.JSON) {
+            return "this is not valid JSON: look for a missing or extra colon, comma, quote or bracket in this line or above";
         }
-        return FileParser.syntax(file) == ConfigSyntax.JSON
-                ? "this is not valid JSON: "
-                : "this is not valid HOCON (only the suffixes .json and .properties, in lower case, select another syntax): ";
-    }
-
-    /** True if any line of the file names a secret. The parser may quote lines before and after the one that it reports. */
-    private static boolean mayHoldSecret(ConfigOrigin origin) {
-        return ConfigurationText.of(origin)
-                .map(text -> text.linesWith(NAMES_SECRET).findAny().isPresent())
-                .orElse(true);
+        return "this is not valid HOCON"
+                + (file.endsWith(".conf")
+                        ? ""
+                        : " (only the suffixes .json and .properties, in lower case, select another syntax)")
+                + ": look for a missing or extra '=', comma, quote or bracket in this line or above. An address, and other"
+                + " text with special characters, needs double quotes";
     }
 
     /**

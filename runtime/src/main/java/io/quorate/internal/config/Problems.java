@@ -94,7 +94,10 @@ final class Problems {
         for (String secret : secrets) {
             shown = shown.replace(secret, "(not shown)");
         }
-        return new Problem(key, shown, origin(key).map(ConfigOrigin::description));
+        // In a properties file, a line that lacks its separator is a key with an empty value.
+        boolean isEmpty = given.hasPath(key) && given.getAnyRef(key).equals("");
+        String shownKey = isEmpty ? key.replaceAll("(?is)(password|secret).+", "$1(not shown)") : key;
+        return new Problem(shownKey, shown, origin(key).map(ConfigOrigin::description));
     }
 
     /**

@@ -37,13 +37,17 @@ class ConfigurationFilesTest extends ConfCase {
     void aFileThatCannotBeUnderstoodSaysWhere() {
         assertProblems(
                 "quorate {\n members { n1 = 10.0.0.1:7400 }\n}",
-                "this is not valid HOCON: Expecting close brace } or a comma, got ':'; put text with special characters in double quotes\n"
+                "this is not valid HOCON: look for a missing or extra '=', comma, quote or bracket in this line or above. An"
+                        + " address, and other text with special characters, needs double quotes\n"
                         + "    at n1.conf: 2");
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             n1.conf       | a {~  password hunter2~}
+            n1.conf       | db { pasword "hunter2" }
+            n1.conf       | db.url "postgres://app:hunter2@db/x"
+            n1.json       | {"db": {"pwd": hunter2}}
             n1.conf       | a {~  password hunter2~~  # a comment~}
             n1.conf       | a { user = u, password = x$hunter2 }
             n1.conf       | password = x,hunter2~b = 1
@@ -72,8 +76,7 @@ class ConfigurationFilesTest extends ConfCase {
     }
 
     @Test
-    void aCommentOrAnotherLineHidesNoHarmlessDetails() {
-        assertThat(problems("# the key\na = b:1").get(0)).contains("got ':'");
+    void aPasswordInAnotherLineDoesNotHideTheNameOfAReference() {
         assertThat(problems("password = x\na = ${NOBODY_SET_THIS}").get(0)).contains("set NOBODY_SET_THIS");
     }
 

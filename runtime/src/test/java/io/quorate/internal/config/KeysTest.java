@@ -108,10 +108,13 @@ class KeysTest extends ConfCase {
                 "quorate.cluster: a list is not a text\n    at n1.conf: 9",
                 "quorate.node: '(not shown)' is not among the members: n1; a node that joins later needs its own address, for instance address = \"10.0.0.4:7400\"\n    at n1.conf: 10");
         assertThat(failure(withLines("storage-memory.password = hun$ter2")).getMessage())
-                .contains("may contain a secret")
+                .contains("not valid HOCON", "n1.conf: 8")
                 .doesNotContain("ter2");
         assertThat(failure(withLines("node = \"n1db.password=hunter2\"")).getMessage())
                 .contains("password=(not shown)")
+                .doesNotContain("hunter2");
+        assertThat(failure(withLines("storage-memory.password-hunter2 = \"\"")).getMessage())
+                .contains("quorate.storage-memory.password(not shown): unknown setting", "n1.conf: 8")
                 .doesNotContain("hunter2");
         assertThat(Problems.isSecret("quorate.x.trust-store-password")).isTrue();
         assertThat(Problems.isSecret("quorate.x.keep-alive")).isFalse();

@@ -82,7 +82,7 @@ class SavedFormsTest extends ConfCase {
         Path twice = save("n1.conf", withLines("members.n1 = \"b:2\""), "UTF-16");
         assertThat(plain(builder().check(Quorate.read(twice)))).contains("n1 is listed twice", "at n1.conf: 8");
         assertRefused(save("n1.conf", "a = 1\nb = c:1", "UTF-16"), "double quotes", "n1.conf: 2");
-        assertRefused(save("n1.conf", "a = 1\npassword = hun$ter2", "UTF-16"), "may contain a secret");
+        assertRefused(save("n1.conf", "a = 1\npassword = hun$ter2", "UTF-16"), "not valid HOCON", "n1.conf: 2");
     }
 
     @Test

@@ -60,7 +60,8 @@ final class Units {
     }
 
     private static SettingException notWhole(String key) {
-        return new SettingException(key, "this is not a whole number; write it without a point or other separators");
+        return new SettingException(
+                key, "this is not a whole number; write only its digits, because a point may also separate thousands");
     }
 
     /** Reads a duration; throws a {@link ConfigException} if the value is none. */
