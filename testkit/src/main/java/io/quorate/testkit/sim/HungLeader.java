@@ -49,6 +49,11 @@ public final class HungLeader {
         untilDecidedAt(cluster.names().get(0));
         String leader = cluster.leader().orElseThrow();
         List<String> others = cluster.others(leader);
+        // The followers may have decided the command while the leader's own write is still in flight.
+        cluster.await(
+                () -> leader + " has written its log",
+                () -> durable(leader) == cluster.status(leader).orElseThrow().last(),
+                PATIENCE_MILLIS);
         long durable = durable(leader);
         cluster.begin(new Fault(cluster.nowMillis(), Fault.Kind.HANG_DISK, HANG_MILLIS, List.of(leader), 0));
         List<Operation> byOthers = new ArrayList<>();
