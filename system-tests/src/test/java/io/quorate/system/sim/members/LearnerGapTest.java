@@ -10,9 +10,12 @@ import io.quorate.api.Replica;
 import io.quorate.system.sim.Protocols;
 import io.quorate.testkit.sim.SimCluster;
 import io.quorate.testkit.sim.SimSetup;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Measures how long a learner stands still while a stop-sign removes one of its donors. */
 @Tag("slow")
@@ -22,9 +25,14 @@ class LearnerGapTest {
 
     private SimCluster cluster;
 
+    static Stream<Arguments> votersAndSeeds() {
+        return Stream.of("n1", "n2", "n3")
+                .flatMap(voter -> LongStream.rangeClosed(1, 5).mapToObj(seed -> Arguments.of(voter, seed)));
+    }
+
     @ParameterizedTest
-    @CsvSource({"n1, 1", "n1, 2", "n2, 1", "n2, 2", "n3, 1", "n3, 2"})
-    void aLearnerWaitsOnlyBrieflyForARemovedVoter(String removed, long seed) {
+    @MethodSource("votersAndSeeds")
+    void aLearnerDoesNotWaitForARemovedVoter(String removed, long seed) {
         cluster = new SimCluster(SimSetup.of(Protocols.OMNIPAXOS.factory(), seed));
         cluster.join(LEARNER);
         cluster.runFor(3_000);
