@@ -168,7 +168,9 @@ class RollingUpgradeTest {
             List<Node> others = new ArrayList<>(cluster.nodes());
             others.remove(cluster.node(number));
             load.awaitWrites(others);
-            others.forEach(other -> other.cutLogAfter(lastIndexes.get(cluster)));
+            if (!cluster.application().isStored()) { // A database keeps the log for a member that is down.
+                others.forEach(other -> other.cutLogAfter(lastIndexes.get(cluster)));
+            }
         });
     }
 

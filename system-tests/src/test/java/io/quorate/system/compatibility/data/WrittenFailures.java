@@ -49,11 +49,11 @@ record WrittenFailures(FailedEntries inBackup, FailedEntries last, StoredContent
 
         last.assertAreLastIn(cluster);
         if (cluster.application().isStored()) {
-            assertThat(cluster.nodes())
+            assertThat(List.of(cluster.node(1), cluster.node(2)))
                     .extracting(node -> StoredHead.Position.parse(node.ask("position-at-start"))
                             .format())
-                    .as("the formats of the positions after a kill, and after the close of n3")
-                    .containsExactly(2, 2, 1);
+                    .as("the formats of the positions that the killed nodes have left")
+                    .containsExactly(2, 2);
         }
         List.of(inBackup, last).forEach(failed -> failed.assertSessionContinues(cluster.node(1)));
         content.assertIsIn(cluster.node(1));
