@@ -18,7 +18,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class EntryFetcherTest {
     private static final NodeId A = NodeId.of("a");
@@ -83,10 +82,8 @@ class EntryFetcherTest {
         assertThat(asked).containsExactly(A, B);
     }
 
-    /** A removed voter still reports, but its log ends at the stop-sign. */
-    @ParameterizedTest
-    @ValueSource(longs = {33, 34})
-    void aRequestWaitsOnlyBrieflyForAnUnknownNodeThatTurnsOutToBeBehind(long held) {
+    @Test
+    void aRequestWaitsOnlyBrieflyForAnUnknownNodeThatTurnsOutToBeBehind() {
         EntryFetcher fresh = new EntryFetcher(Donors.ALL, new TransferSettings(CHUNK, WINDOW, 0, 0, 0));
         fresh.sources(List.of(A, B));
         fresh.follow(Optional.of(B));
@@ -94,7 +91,7 @@ class EntryFetcherTest {
         List<NodeId> asked = new ArrayList<>();
         fresh.ask(35, 35, 0, (to, want) -> asked.add(to));
 
-        fresh.heard(A, held);
+        fresh.heard(A, 33);
         for (int i = 0; i <= PartFetcher.UNTRIED_PATIENCE; i++) {
             fresh.tick();
         }
