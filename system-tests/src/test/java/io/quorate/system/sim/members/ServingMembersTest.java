@@ -136,6 +136,23 @@ class ServingMembersTest {
         assertIsDone(voters(NEW));
     }
 
+    /** A new learner lacks a quorum until the voters' first reports arrive. */
+    @ParameterizedTest
+    @EnumSource
+    void aDryRunAcceptsALearnerThatHasJustJoined(Protocols protocol) throws IOException {
+        for (long seed = 1; seed <= 10; seed++) {
+            start(SimSetup.of(protocol.factory(), seed).withNodes(3).withLater(1));
+            replica().addLearner(NodeId.of("n4"), false);
+            assertThat(cluster.runUntil(() -> configuration().members().size() == 4, 5_000))
+                    .isTrue();
+            for (long end = cluster.nowMillis() + 1_000; cluster.nowMillis() < end; cluster.runFor(2)) {
+                assertThat(dryRun(voters(leader, followers.get(0), "n4")).steps())
+                        .as("seed %d", seed)
+                        .noneMatch(step -> step.contains("makes no progress"));
+            }
+        }
+    }
+
     @ParameterizedTest
     @EnumSource
     void aLearnerThatIsAwaitedMustServe(Protocols protocol) {
