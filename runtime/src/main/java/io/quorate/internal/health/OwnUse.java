@@ -1,7 +1,6 @@
 package io.quorate.internal.health;
 
 import io.quorate.api.ReplicaStatus.Health.State;
-import io.quorate.internal.peers.Usability;
 import io.quorate.internal.peers.Usability.Use;
 import io.quorate.spi.support.Ticks;
 
@@ -10,7 +9,6 @@ final class OwnUse {
     /** The longest pause in the progress of a replica that catches up. */
     private static final int PATIENCE_TICKS = Ticks.ofMillis(10_000);
 
-    private long now;
     private long lastProgress;
     private long stillTicks;
     private boolean hasServed;
@@ -25,7 +23,6 @@ final class OwnUse {
      * @param hasLongTask true during work that shows no progress and may take any time, such as a migration or the load of a snapshot
      */
     Use tick(State state, long progress, boolean hasLongTask) {
-        now++;
         boolean isBusy = state == State.STATE_MACHINE_BUSY;
         beforeBusy = isBusy ? beforeBusy : state;
         hasServed |= state == State.SERVING;
@@ -43,8 +40,6 @@ final class OwnUse {
         if (state == State.SERVING || state == State.NO_LEADER) {
             return hasServed ? Use.USABLE : Use.RECOVERING;
         }
-        // A replica that has just started or joined lacks a quorum until the voters' first reports are due.
-        boolean awaitsReports = state == State.NO_QUORUM && !hasServed && now <= Usability.REPORT_TICKS;
-        return isInLongTask || awaitsReports ? Use.RECOVERING : Use.STUCK;
+        return isInLongTask ? Use.RECOVERING : Use.STUCK;
     }
 }

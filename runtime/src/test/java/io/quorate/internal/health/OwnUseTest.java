@@ -26,12 +26,6 @@ class OwnUseTest {
     }
 
     @Test
-    void aMissingQuorumIsExcusedOnlyUntilTheFirstReportsAreDue() {
-        assertThat(own.tick(State.NO_QUORUM, 0, false)).isEqualTo(Use.RECOVERING);
-        assertThat(afterAMinute(State.NO_QUORUM, false)).isEqualTo(Use.STUCK);
-    }
-
-    @Test
     void aCatchUpIsStuckOnlyWithoutProgressAndWithoutALongTask() {
         assertThat(afterAMinute(State.CATCHING_UP, true)).isEqualTo(Use.RECOVERING);
         assertThat(afterAMinute(State.STATE_MACHINE_BUSY, true)).isEqualTo(Use.RECOVERING);
