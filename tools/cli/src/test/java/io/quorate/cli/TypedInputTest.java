@@ -90,6 +90,8 @@ class TypedInputTest {
             strings = {
                 "--client worker, audit",
                 "--client=worker ,audit",
+                "--client worker audit",
+                "--json --client worker audit",
                 "n1 n2 --client worker audit",
                 "--client worker audit --days 3 n1"
             })
@@ -102,22 +104,23 @@ class TypedInputTest {
 
         assertThat(directory).isEmptyDirectory();
         assertThat(run(0, "certs", certs, "n1", "--client", "worker,audit", "--cluster", "c"))
-                .contains("quorate://c/client/audit, for a client", "quorate://c/node/n1, for a node")
-                .doesNotContain("note:");
+                .contains("quorate://c/client/audit, for a client", "quorate://c/node/n1, for a node");
     }
 
     @Test
-    void nodesMayFollowAnAdministratorAndTheOutputPointsThemOut() {
+    void onlyExistingNamesMayFollowAnAdministrator() {
         Path certs = directory.resolve("certs");
-        assertThat(run(0, "certs", certs, "--cluster", "c", "--admin", "anna", "n1", "n2"))
-                .contains("anna, for an administrator", "n1, for a node", "n2, for a node")
-                .contains("note: [n1, n2] got the certificate of a node", "again with --admin anna,n1,n2");
-        assertThat(run(0, "certs", certs, "--admin", "anna", "n1")).doesNotContain("note:");
-        assertThat(run(0, "certs", "--admin", "ben,", certs, "n3")).doesNotContain("note:");
+        assertThat(run(2, "certs", certs, "--cluster", "c", "--admin", "anna", "n1", "n2"))
+                .contains("[n1, n2] would get the certificate of a node", "name all nodes directly after DIR");
+        run(0, "certs", certs, "n1", "n2", "--cluster", "c", "--admin", "anna");
+
+        assertThat(run(0, "certs", certs, "--admin", "anna", "n1")).contains("n1, for a node");
+        assertThat(run(0, "certs", "--admin", "ben,", certs, "n3")).contains("n3, for a node");
         assertThat(run(0, "certs", certs, "--admin", "anna", "ben", "--days", "2"))
-                .doesNotContain("note:");
+                .contains("ben, for an administrator");
         assertThat(run(2, "certs", certs, "--admin", "anna", "ben", "carol")).contains("--admin anna,ben,carol");
-        assertThat(run(0, "certs", certs, "--json", "--admin", "anna", "n4")).contains("got the certificate of a node");
+        assertThat(run(2, "certs", certs, "--admin", "anna", "bob")).contains("--admin anna,bob");
+        assertThat(certs.resolve("bob")).doesNotExist();
     }
 
     @Test
