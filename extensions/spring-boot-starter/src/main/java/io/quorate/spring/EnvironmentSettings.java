@@ -1,5 +1,7 @@
 package io.quorate.spring;
 
+import static java.util.stream.Collectors.toCollection;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
@@ -9,7 +11,7 @@ import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.quorate.api.ConfigurationException;
 import io.quorate.api.Problem;
-import io.quorate.internal.config.KubernetesVariables;
+import io.quorate.internal.config.ForeignNames;
 import io.quorate.internal.config.ReferenceSettings;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,15 +19,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.StringUtils;
 
@@ -39,13 +43,8 @@ final class EnvironmentSettings {
     private static final ConfigurationPropertyName PREFIX = ConfigurationPropertyName.of(ROOT);
     private static final ConfigObject EMPTY = ConfigValueFactory.fromMap(Map.of());
 
-    /** The variables that the transport, the commands for operators and the launchers read themselves. */
-    private static final Set<List<String>> OTHER_VARIABLES = Set.of(
-            List.of(ROOT, "tls", "password"),
-            List.of(ROOT, "tls"),
-            List.of(ROOT, "classpath"),
-            List.of(ROOT, "peers"),
-            List.of(ROOT, "fencing", "number"));
+    /** The settings of members and clients. Loaded once, because each condition reads the properties again. */
+    private static volatile ConfigObject ofBothRoles;
 
     private final Environment environment;
     private final ConfigObject known;
@@ -99,40 +98,65 @@ final class EnvironmentSettings {
 
     /** Merges the sources. As in Spring Boot, sections are merged, and a list replaces another one as a whole. */
     private ConfigObject merged() {
-        List<IterableConfigurationPropertySource> sources = new ArrayList<>();
-        for (var source : ConfigurationPropertySources.get(environment)) {
-            if (source instanceof IterableConfigurationPropertySource iterable) {
-                sources.add(iterable);
-            }
-        }
+        List<ConfigurationPropertySource> sources = new ArrayList<>();
+        ConfigurationPropertySources.get(environment).forEach(sources::add);
         Collections.reverse(sources);
         ConfigObject merged = EMPTY;
-        for (IterableConfigurationPropertySource source : sources) {
+        for (ConfigurationPropertySource source : sources) {
             merged = (ConfigObject) withLists(settings(source, merged), known).withFallback(merged);
         }
         return merged;
     }
 
-    private ConfigObject settings(IterableConfigurationPropertySource source, ConfigObject earlier) {
+    private ConfigObject settings(ConfigurationPropertySource source, ConfigObject earlier) {
         boolean variables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
         // A variable cannot spell a member such as node-1, so it also matches the names of the earlier sources.
         ConfigObject names = variables ? known.withFallback(earlier) : known;
         ConfigObject settings = EMPTY;
-        for (ConfigurationPropertyName name : source.filter(PREFIX::isAncestorOf)) {
-            ConfigurationProperty property = source.getConfigurationProperty(name);
-            List<String> words = IntStream.range(0, name.getNumberOfElements())
-                    .mapToObj(index -> name.getElement(index, Form.ORIGINAL))
-                    .toList();
-            if (property != null && !(variables && isNoSetting(words, value(property)))) {
-                List<String> path = SettingNames.path(words.subList(1, words.size()), names, variables ? "-" : ".");
-                settings = settings.withFallback(value(property).atPath(ConfigUtil.joinPath(path)));
-            }
+        for (ConfigurationProperty property : properties(source, earlier)) {
+            List<String> words = words(property);
+            List<String> path = SettingNames.path(words.subList(1, words.size()), names, variables ? "-" : ".");
+            settings = settings.withFallback(value(property).atPath(ConfigUtil.joinPath(path)));
         }
         return settings;
     }
 
-    private static boolean isNoSetting(List<String> words, ConfigValue value) {
-        return OTHER_VARIABLES.contains(words) || KubernetesVariables.are(words, value);
+    /** Returns the properties of a source that are meant as settings, for either role. */
+    private List<ConfigurationProperty> properties(ConfigurationPropertySource source, ConfigObject earlier) {
+        ConfigObject all = known.withFallback(ofBothRoles());
+        if (!(source instanceof IterableConfigurationPropertySource listed)) {
+            return UnlistedSource.properties(source, ROOT, all.withFallback(earlier));
+        }
+        List<ConfigurationProperty> properties = listed.stream()
+                .filter(PREFIX::isAncestorOf)
+                .map(source::getConfigurationProperty)
+                .filter(Objects::nonNull)
+                .collect(toCollection(ArrayList::new));
+        if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource) {
+            ForeignNames foreign = new ForeignNames(all);
+            properties.removeIf(property -> foreign.includeVariable(words(property), value(property)));
+        } else if (source.getUnderlyingSource() instanceof PropertySource<?> named
+                && named.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
+            ForeignNames foreign = new ForeignNames(all);
+            properties.removeIf(property -> foreign.include(words(property)));
+        }
+        return properties;
+    }
+
+    private static ConfigObject ofBothRoles() {
+        if (ofBothRoles == null) {
+            ofBothRoles = ReferenceSettings.load(List.of(EnvironmentSettings.class.getClassLoader()))
+                    .root()
+                    .withFallback(ClientSettings.DEFAULTS);
+        }
+        return ofBothRoles;
+    }
+
+    private static List<String> words(ConfigurationProperty property) {
+        ConfigurationPropertyName name = property.getName();
+        return IntStream.range(0, name.getNumberOfElements())
+                .mapToObj(index -> name.getElement(index, Form.ORIGINAL))
+                .toList();
     }
 
     private static ConfigValue value(ConfigurationProperty property) {

@@ -6,15 +6,19 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Adds the health indicator {@code quorate}. All replicas take part in the readiness and liveness probes, and remote clients
@@ -25,7 +29,7 @@ import org.springframework.context.annotation.PropertySource;
         before = ApplicationAvailabilityAutoConfiguration.class,
         beforeName = "org.springframework.boot.actuate.autoconfigure.availability.AvailabilityProbesAutoConfiguration")
 @ConditionalOnBean(Client.class)
-@ConditionalOnExpression("${management.health.quorate.enabled:${management.health.defaults.enabled:true}}")
+@Conditional(ReplicaHealthAutoConfiguration.IsEnabled.class)
 @PropertySource("classpath:io/quorate/spring/probes.properties")
 public final class ReplicaHealthAutoConfiguration {
     private static final String INDICATOR = "quorateHealthIndicator";
@@ -33,6 +37,18 @@ public final class ReplicaHealthAutoConfiguration {
     private static final String BOOT_4 = "org.springframework.boot.health.contributor.HealthIndicator";
 
     ReplicaHealthAutoConfiguration() {}
+
+    /** Spring Boot's annotation for this purpose has another package in each major version. */
+    static final class IsEnabled implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            Environment environment = context.getEnvironment();
+            Boolean own = environment.getProperty("management.health.quorate.enabled", Boolean.class);
+            return own != null
+                    ? own
+                    : environment.getProperty("management.health.defaults.enabled", Boolean.class, true);
+        }
+    }
 
     @Bean
     @ConditionalOnMissingBean(ApplicationAvailability.class)

@@ -40,6 +40,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
+import org.springframework.core.env.PropertySource;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 @Tag("slow")
@@ -224,6 +225,27 @@ class ClientAutoConfigurationTest extends StarterCase {
         member().withInitializer(context ->
                         context.getEnvironment().getPropertySources().addFirst(variables(service("QUORATE_CLIENT"))))
                 .run(context -> assertThat(context).hasSingleBean(Replica.class));
+    }
+
+    @Test
+    void aClientIgnoresStrayVariablesButNotThoseOfAMember() {
+        with(client(), variables("QUORATE_VERSION=1", "QUORATE_SECRET=hunter2"))
+                .run(context -> assertThat(context).hasSingleBean(Client.class));
+        with(client(), variables("QUORATE_TRANSPORT_TCP_TLS_DIRECTORY=/etc/tls"))
+                .run(context -> assertThat(report(context.getStartupFailure())).contains("the settings of a member"));
+    }
+
+    @Test
+    void aSourceThatCannotListItsNamesDecidesTheRole() {
+        with(withoutSettings(), unlisted("quorate.client.addresses[0]=" + address))
+                .run(context -> assertThat(context).hasSingleBean(Client.class).doesNotHaveBean(Replica.class));
+        with(client(), unlisted("quorate.transport-tcp.tls.directory=/etc/tls"))
+                .run(context -> assertThat(report(context.getStartupFailure())).contains("the settings of a member"));
+    }
+
+    private static ApplicationContextRunner with(ApplicationContextRunner application, PropertySource<?> source) {
+        return application.withInitializer(
+                context -> context.getEnvironment().getPropertySources().addFirst(source));
     }
 
     @Test

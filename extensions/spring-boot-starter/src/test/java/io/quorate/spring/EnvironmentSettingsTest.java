@@ -21,6 +21,8 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.AbstractEnvironment;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
 class EnvironmentSettingsTest {
@@ -39,8 +41,12 @@ class EnvironmentSettingsTest {
                     .root());
 
     private static Config read(String yaml, String... variables) throws IOException {
+        return read(yaml, StarterCase.variables(variables));
+    }
+
+    private static Config read(String yaml, PropertySource<?> overrides) throws IOException {
         ConfigurableEnvironment environment = new AbstractEnvironment() {};
-        environment.getPropertySources().addLast(StarterCase.variables(variables));
+        environment.getPropertySources().addLast(overrides);
         new YamlPropertySourceLoader()
                 .load("yaml", new ByteArrayResource(yaml.getBytes(UTF_8), "application.yaml"))
                 .forEach(environment.getPropertySources()::addLast);
@@ -135,7 +141,7 @@ class EnvironmentSettingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"TLS_PASSWORD", "TLS", "CLASSPATH", "PEERS", "FENCING_NUMBER"})
+    @ValueSource(strings = {"SECRET", "TLS_PASSWORD", "TLS", "CLASSPATH", "PEERS", "FENCING_NUMBER"})
     void theVariablesOfTheTransportAndTheLaunchersAreNoSettings(String name) throws IOException {
         assertThat(read(VALID, "QUORATE_" + name + "=x")).isEqualTo(read(VALID));
     }
@@ -165,6 +171,86 @@ class EnvironmentSettingsTest {
                 .asString()
                 .contains("unknown setting", '"' + variable + '"')
                 .doesNotContain("application.yaml");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "VERSION",
+        "HOME",
+        "OPTS",
+        "JAVA_OPTS",
+        "IMAGE_TAG",
+        "LOG_LEVEL",
+        "MAX_HEAP",
+        "DATA_DIR",
+        "HOST",
+        "SHA256",
+        "BIN"
+    })
+    void aVariableThatResemblesNoSettingIsLeftToTheApplication(String name) throws IOException {
+        assertThat(read(VALID, "QUORATE_" + name + "=${UNSET}")).isEqualTo(read(VALID));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "TRANSPORT_TCP_TLS_DIRECTROY",
+        "TRANSPROT_TCP_BIND",
+        "TRANSPORTQUIC_STREAMS",
+        "TCP_TLS_DIR",
+        "TLS_DIRECTORY",
+        "TSL",
+        "TLS_PASWORD",
+        "SECRTE",
+        "SECRET_FILE",
+        "SHARED_SECRET",
+        "DEADLINE",
+        "PENDING_BYTES",
+        "LIMTS_X",
+        "NOED"
+    })
+    void aNearMissOfASettingIsRefusedWithoutItsValue(String name) throws IOException {
+        assertThat(Quorate.check(read(VALID, "QUORATE_" + name + "=hunter2")))
+                .singleElement()
+                .asString()
+                .contains("QUORATE_" + name)
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aSystemPropertyOfTheBuildIsIgnoredButNotTheSameNameInAFile() throws IOException {
+        Map<String, Object> ofBuild = Map.of("quorate.version", "1", "quorate.seed", "7");
+
+        assertThat(read(VALID, new MapPropertySource("systemProperties", ofBuild)))
+                .isEqualTo(read(VALID));
+        assertThat(Quorate.check(read(VALID + "  version: 1"))).hasSize(1);
+    }
+
+    @Test
+    void theSecretAsAPropertyIsRefusedWithoutItsValue() throws IOException {
+        assertThat(Quorate.check(
+                        read(VALID, new MapPropertySource("systemProperties", Map.of("quorate.secret", "hunter2")))))
+                .singleElement()
+                .asString()
+                .contains("quorate.secret: unknown setting")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void aSourceThatCannotListItsNamesIsAskedForSettingsListsAndKnownMembers() throws IOException {
+        Config config = read(
+                VALID + "  clients.allow.audit: [Sum, subscribe]",
+                StarterCase.unlisted(
+                        "quorate.transport-tcp.tls.directory=/etc/${quorate.node}",
+                        "quorate.members.node-1=10.0.0.1:7400",
+                        "quorate.clients.allow.audit[0]=Add",
+                        "quorate.storage-tape.drives[0]=a",
+                        "quorate.storage-tape.drives[1]=b"));
+
+        assertThat(config.getString("quorate.transport-tcp.tls.directory")).isEqualTo("/etc/node-1");
+        assertThat(config.getString("quorate.members.node-1")).isEqualTo("10.0.0.1:7400");
+        assertThat(config.getStringList("quorate.clients.allow.audit")).containsExactly("Add");
+        assertThat(config.getStringList("quorate.storage-tape.drives")).containsExactly("a", "b");
+        assertThat(config.getString("quorate.cluster")).isEqualTo("counter");
     }
 
     @Test

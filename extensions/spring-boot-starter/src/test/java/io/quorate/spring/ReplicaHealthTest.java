@@ -7,6 +7,8 @@ import io.quorate.coordination.Coordination;
 import io.quorate.testkit.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -87,6 +89,16 @@ class ReplicaHealthTest extends StarterCase {
                                         .health())
                         .asString()
                         .startsWith("UP {counter={node=n1, state=serving"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"off,,false", "no,,false", "0,,false", "off,on,true", "yes,off,false", "on,,true", "off,'',false"})
+    void theSwitchesTakeEverySpellingOfSpring(String defaults, String own, boolean enabled) {
+        application()
+                .withPropertyValues("management.health.defaults.enabled=" + defaults)
+                .withPropertyValues(own == null ? "other=1" : "management.health.quorate.enabled=" + own)
+                .run(context -> assertThat(context.getBeansOfType(HealthIndicator.class))
+                        .hasSize(enabled ? 1 : 0));
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
 
@@ -86,6 +87,17 @@ abstract class StarterCase {
             variables.put(parts[0], parts[1]);
         }
         return new SystemEnvironmentPropertySource("test-systemEnvironment", variables);
+    }
+
+    /** Returns properties whose names cannot be listed, like those of a secret store. */
+    static PropertySource<Object> unlisted(String... assignments) {
+        Map<String, Object> values = variables(assignments).getSource();
+        return new PropertySource<>("secret store") {
+            @Override
+            public Object getProperty(String name) {
+                return values.get(name);
+            }
+        };
     }
 
     /** Returns the variables that Kubernetes sets for a Service, by the beginning of their names. */

@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /**
  * Compares the user's settings with the known ones. Finds unknown keys, and values with another type than their
- * default. Also checks the sections of modules that are not chosen. Drops {@link KubernetesVariables} silently.
- * In a section with free names, such as {@code members}, null removes an entry or all of them.
+ * default. Also checks the sections of modules that are not chosen. Drops {@link KubernetesVariables} and {@link
+ * ForeignNames} silently. In a section with free names, such as {@code members}, null removes an entry or all of them.
  */
 final class KeyCheck {
     private static final String MEMBERS = ReferenceSettings.ROOT + ".members";
@@ -116,7 +116,7 @@ final class KeyCheck {
             ConfigValue standard = settings.get(name);
             if (standard != null) {
                 value(inner, given.get(name), standard);
-            } else if (isRemoved(given.get(name), settings) || KubernetesVariables.are(inner, given.get(name))) {
+            } else if (isRemoved(given.get(name), settings) || isForeign(inner, given.get(name))) {
                 ignored.add(ConfigUtil.joinPath(inner));
             } else if (!settings.isEmpty()) {
                 refuse(ConfigUtil.joinPath(inner), unknown(path, name, settings));
@@ -125,6 +125,11 @@ final class KeyCheck {
                 }
             }
         }
+    }
+
+    private boolean isForeign(List<String> path, ConfigValue given) {
+        return KubernetesVariables.are(path, given)
+                || (path.size() == 2 && new ForeignNames(known).includeCopy(path, given, System::getenv));
     }
 
     private static boolean isRemoved(ConfigValue given, ConfigValue section) {
