@@ -30,6 +30,11 @@ record Settings(InetSocketAddress address, long quota, Announce announcement) {
         String host = etcd.getString("host");
         InetSocketAddress address = new InetSocketAddress(host, port);
         require(!address.isUnresolved(), etcd, "host", "this name cannot be looked up");
+        require(
+                address.getAddress().isLoopbackAddress(),
+                etcd,
+                "host",
+                "the port has no authentication, so it must be a loopback address such as 127.0.0.1");
         String url = "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
         return new Settings(
                 address,

@@ -30,9 +30,9 @@ public final class KvNode implements AutoCloseable {
     private final RedisServer server;
     private Optional<MonitoringServer> monitoring = Optional.empty();
 
-    private KvNode(Replica<KvStore> replica) {
+    private KvNode(Replica<KvStore> replica, Optional<String> password) {
         this.replica = replica;
-        this.server = new RedisServer(replica, RedisServer.Limits.DEFAULT);
+        this.server = new RedisServer(replica, RedisServer.Limits.DEFAULT, password);
     }
 
     /**
@@ -80,10 +80,11 @@ public final class KvNode implements AutoCloseable {
         Optional<InetSocketAddress> redis = ServerAddress.of(config, REDIS, problems);
         Optional<InetSocketAddress> monitoring =
                 config.hasPath(MONITORING) ? ServerAddress.of(config, MONITORING, problems) : Optional.empty();
+        Optional<String> password = ServerPassword.of(config, redis, problems);
         if (!problems.isEmpty()) {
             throw new ConfigurationException(problems);
         }
-        KvNode node = new KvNode(Quorate.start(config, machine));
+        KvNode node = new KvNode(Quorate.start(config, machine), password);
         Runtime.getRuntime().addShutdownHook(new Thread(node::close, "ending"));
         try {
             if (monitoring.isPresent()) {

@@ -17,6 +17,9 @@ import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import redis.clients.jedis.Jedis;
 
 class KvNodeTest {
     @TempDir
@@ -64,6 +67,43 @@ class KvNodeTest {
                 assertThat(new String(page.readAllBytes(), StandardCharsets.UTF_8))
                         .contains("quorate_is_leader 1.0");
             }
+        }
+    }
+
+    private Path fileWith(String settings) throws IOException {
+        return Files.writeString(file(FreePorts.next(), FreePorts.next()), settings, StandardOpenOption.APPEND);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            0.0.0.0   |                         | is missing, so every program that reaches kv.redis
+            0.0.0.0   | kv.password = null      | is missing
+            127.0.0.1 | kv.password = ""        | must be a text of 1 to 1024 bytes
+            0.0.0.0   | kv.password = [hunter2] | must be a text
+            0.0.0.0   | kv.password = LONG      | must be a text
+            """)
+    void anUnusablePasswordIsRefusedWithoutItsValue(String host, String line, String reason) throws IOException {
+        Path file = fileWith("kv.redis = \"" + host + ":" + FreePorts.next() + "\"\n"
+                + (line == null ? "" : line.replace("LONG", "hunter2".repeat(200))));
+
+        assertThatThrownBy(() -> KvNode.start(file, System.out, KvStore.MACHINE).close())
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("kv.password: " + reason)
+                .hasMessageNotContaining("hunter2");
+        assertThat(directory.resolve("log")).as("the replica must not start").doesNotExist();
+    }
+
+    @Test
+    void aNodeWithAPasswordServesTheNetwork() throws IOException {
+        int port = FreePorts.next();
+        Path file = fileWith("kv { redis = \"0.0.0.0:" + port + "\", password = 007 }");
+        try (KvNode node = KvNode.start(file, System.out, KvStore.MACHINE);
+                Jedis client = new Jedis("127.0.0.1", port)) {
+            node.replica().read(store -> 1).join().orThrow();
+
+            assertThatThrownBy(() -> client.set("k", "v")).hasMessageStartingWith("NOAUTH");
+            client.auth("007");
+            assertThat(client.get("k")).isNull();
         }
     }
 

@@ -36,6 +36,7 @@ final class KvCluster implements AutoCloseable {
     static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final int CLIENT_MILLIS = 10_000;
     private static final int KEYS_AT_ONCE = 1_000;
+    private static final String PASSWORD = "for-tests";
 
     private final Path directory;
     private final String protocol;
@@ -111,14 +112,15 @@ final class KvCluster implements AutoCloseable {
               %s
             }
             kv.redis = "%s:%d"
-            """,
+            %s""",
                 node,
                 protocol,
                 members,
                 host.disk().resolve(node),
                 laterNodes.contains(node) ? "address = \"" + host.address() + "\"\n" + settings : settings,
                 host.ip(),
-                host.redis());
+                host.redis(),
+                host.isLoopback() ? "" : "kv.password = " + PASSWORD + "\n");
     }
 
     /** Starts an additional process with its own configuration, on the host of n1. */
@@ -195,12 +197,24 @@ final class KvCluster implements AutoCloseable {
     }
 
     Jedis client(String node, int timeoutMillis) {
-        return new Jedis(
+        Jedis client = new Jedis(
                 new HostAndPort(host(node).ip(), host(node).redis()),
                 DefaultJedisClientConfig.builder()
                         .autoNegotiateProtocol(false)
                         .timeoutMillis(timeoutMillis)
                         .build());
+        try {
+            if (!host(node).isLoopback()) {
+                client.auth(PASSWORD);
+            }
+        } catch (JedisException e) {
+            // A node of 0.9.0 has no password, and serves the client anyway.
+            if (!String.valueOf(e.getMessage()).startsWith("ERR unknown command")) {
+                client.close();
+                throw e;
+            }
+        }
+        return client;
     }
 
     /** Returns the fields that a node reports in INFO. */

@@ -20,6 +20,10 @@ record KvHost(Path disk, String ip, int transport, int redis, List<String> launc
         environment = Map.copyOf(environment);
     }
 
+    boolean isLoopback() {
+        return ip.startsWith("127.");
+    }
+
     /** Returns the address for other nodes. */
     String address() {
         return ip + ":" + transport;

@@ -6,14 +6,23 @@ import java.util.List;
 /** Keeps the state that a client gives its connection, and answers CLIENT and HELLO. */
 final class ClientInfo {
     private static final Reply NO_PROTOCOL = new Reply.Failure("NOPROTO unsupported protocol version");
+    private static final Reply NO_LOGIN = new Reply.Failure(
+            "NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO AUTH <user> <pass>"
+                    + " option can be used to authenticate the client and select the RESP protocol version at the same time");
 
     private final long id;
+    private final Login login;
     private final Transaction transaction = new Transaction();
     private Reply name = Reply.NULL;
     private int protocol = 2;
 
-    ClientInfo(long id) {
+    ClientInfo(long id, Login login) {
         this.id = id;
+        this.login = login;
+    }
+
+    Login login() {
+        return login;
     }
 
     Transaction transaction() {
@@ -40,17 +49,29 @@ final class ClientInfo {
         return Reply.OK;
     }
 
-    /** Answers {@code HELLO [version [SETNAME name]]}. After an error, the version of the protocol stays. */
+    /** Answers {@code HELLO [version [AUTH user password] [SETNAME name]]}. After an error, nothing has changed. */
     Call hello(Request request) {
         String version = request.size() > 1 ? request.text(1) : Integer.toString(protocol);
         if (!version.equals("2") && !version.equals("3")) {
             return new Call.Local(NO_PROTOCOL);
         }
-        for (int i = 2; i < request.size(); i += 2) {
-            if (!request.upper(i).equals("SETNAME") || i + 1 == request.size()) {
+        int auth = 0;
+        int newName = 0;
+        for (int i = 2; i < request.size(); i += i == auth ? 3 : 2) {
+            if (request.upper(i).equals("AUTH") && i + 2 < request.size()) {
+                auth = i;
+            } else if (request.upper(i).equals("SETNAME") && i + 1 < request.size()) {
+                newName = i + 1;
+            } else {
                 return new Call.Local(Reply.error("Syntax error in HELLO option '" + request.text(i) + "'"));
             }
-            named(request.bytes(i + 1));
+        }
+        if (auth > 0 && login.check(request.text(auth + 1), request.bytes(auth + 2)) instanceof Reply.Failure wrong) {
+            return new Call.Local(wrong);
+        } else if (!login.isDone()) {
+            return new Call.Local(NO_LOGIN);
+        } else if (newName > 0) {
+            named(request.bytes(newName));
         }
         protocol = Integer.parseInt(version);
         return new Call.Pairs(List.of(

@@ -27,6 +27,8 @@ final class CommandTable {
     /** A web page can make a browser send an HTTP request to this port. Its body must not run as commands. */
     private static final Set<String> HTTP = Set.of("post", "host:");
 
+    private static final Set<String> BEFORE_LOGIN = Set.of("auth", "hello", "quit");
+
     /** The treatment of a command between MULTI and EXEC. */
     enum InMulti {
         QUEUED,
@@ -72,6 +74,7 @@ final class CommandTable {
         local("command", -1, QUEUED, (request, client) -> command(request));
         add("config", -2, REFUSED, (request, client) -> ServerConfig.answer(request));
         local("client", -2, REFUSED, (request, client) -> client.client(request));
+        local("auth", -2, REFUSED, (request, client) -> client.login().auth(request));
         add("hello", -1, REFUSED, (request, client) -> client.hello(request));
         add("quit", -1, IMMEDIATE, (request, client) -> new Call.Local(Reply.OK, true));
     }
@@ -95,8 +98,12 @@ final class CommandTable {
         String name = request.name().toLowerCase(Locale.ROOT);
         Entry entry = entries.get(name);
         Transaction transaction = client.transaction();
-        if (entry == null) {
-            return HTTP.contains(name) ? new Call.Close() : new Call.Local(transaction.refuse(unknown(request)));
+        if (entry == null && HTTP.contains(name)) {
+            return new Call.Close();
+        } else if (!client.login().isDone() && !BEFORE_LOGIN.contains(name)) {
+            return new Call.Local(Login.REQUIRED);
+        } else if (entry == null) {
+            return new Call.Local(transaction.refuse(unknown(request)));
         } else if (!entry.takes(request.size())) {
             return new Call.Local(transaction.refuse(wrongArity(name)));
         } else if (!transaction.isOpen() || entry.inMulti() == IMMEDIATE) {

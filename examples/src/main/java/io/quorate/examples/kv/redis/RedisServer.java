@@ -21,6 +21,7 @@ import io.quorate.examples.kv.KvStore;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -36,6 +37,7 @@ public final class RedisServer implements AutoCloseable {
 
     private final Replica<KvStore> replica;
     private final Limits limits;
+    private final Optional<String> password;
     private final CommandTable table;
     private final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(THREADS, NioIoHandler.newFactory());
     private final ChannelGroup clients = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE);
@@ -70,12 +72,24 @@ public final class RedisServer implements AutoCloseable {
     }
 
     /**
-     * Creates a server that does not listen yet.
+     * Creates a server without a password, which does not listen yet.
      *
      * @param replica executes the commands
      * @param limits the limits
      */
     public RedisServer(Replica<KvStore> replica, Limits limits) {
+        this(replica, limits, Optional.empty());
+    }
+
+    /**
+     * Creates a server that does not listen yet.
+     *
+     * @param replica executes the commands
+     * @param limits the limits
+     * @param password the password that clients must send first; empty to serve every client
+     */
+    public RedisServer(Replica<KvStore> replica, Limits limits, Optional<String> password) {
+        this.password = password;
         this.replica = replica;
         this.limits = limits;
         this.memory = new RequestMemory(limits.allRequestBytes());
@@ -114,13 +128,15 @@ public final class RedisServer implements AutoCloseable {
                 return;
             }
             clients.add(channel);
+            Login login = new Login(password);
+            login.closeIfLate(channel);
             channel.pipeline()
                     .addLast(new RedisEncoder())
-                    .addLast(new RequestDecoder(memory))
+                    .addLast(new RequestDecoder(memory, login))
                     .addLast(new RedisConnection(
                             replica,
                             table,
-                            new ClientInfo(connections.incrementAndGet()),
+                            new ClientInfo(connections.incrementAndGet(), login),
                             new RedisConnection.Bounds(limits.requests(), limits.requestBytes(), memory)));
         }
     }

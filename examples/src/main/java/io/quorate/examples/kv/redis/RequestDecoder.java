@@ -22,9 +22,12 @@ final class RequestDecoder extends ByteToMessageDecoder {
     private static final int MAX_LINE = 64 << 10;
     private static final int MAX_DIGITS = 9;
     private static final int LINE_BREAK = 2;
+    /** The memory for answering a line, which counts before authentication. Tiny requests would otherwise be free. */
+    private static final int LINE_OVERHEAD = 64;
 
     private final RequestMemory memory;
     private final RequestMemory.Share share;
+    private final Login login;
     /** The number of missing words; 0 between requests. */
     private int missing;
     /** The length of the current word; -1 before it is known. */
@@ -36,7 +39,8 @@ final class RequestDecoder extends ByteToMessageDecoder {
     /** True after a protocol error. The connection then discards its input until it is closed. */
     private boolean failed;
 
-    RequestDecoder(RequestMemory memory) {
+    RequestDecoder(RequestMemory memory, Login login) {
+        this.login = login;
         this.memory = memory;
         this.share = memory.new Share();
     }
@@ -74,14 +78,18 @@ final class RequestDecoder extends ByteToMessageDecoder {
     private void decodeNext(ByteBuf in, List<Object> out) {
         int line = wordLength < 0 ? in.bytesBefore((byte) '\n') : -1;
         if (line >= 0) {
+            login.spend(line + LINE_OVERHEAD);
             take(
                     in.readCharSequence(line + 1, StandardCharsets.ISO_8859_1)
                             .toString()
                             .strip(),
                     out);
-        } else if (wordLength < 0 && in.readableBytes() > MAX_LINE) {
-            throw new ProtocolException("too big inline request");
-        } else if (wordLength >= 0 && in.readableBytes() >= wordLength + LINE_BREAK) {
+        } else if (wordLength < 0) {
+            login.permit(in.readableBytes());
+            if (in.readableBytes() > MAX_LINE) {
+                throw new ProtocolException("too big inline request");
+            }
+        } else if (in.readableBytes() >= wordLength + LINE_BREAK) {
             byte[] word = new byte[wordLength];
             in.readBytes(word).skipBytes(LINE_BREAK);
             words.add(word);
@@ -105,6 +113,7 @@ final class RequestDecoder extends ByteToMessageDecoder {
                         "expected '$', got '" + line.substring(0, Math.min(1, line.length())) + "'");
             }
             wordLength = number(line, 0, KvStore.MAX_VALUE, "invalid bulk length");
+            login.spend(wordLength);
             if (weight + wordLength + WORD_OVERHEAD > MAX_REQUEST) {
                 throw new ProtocolException("too big request, at most " + MAX_REQUEST + " bytes are taken");
             }

@@ -45,6 +45,8 @@ class KvDocumentTest {
                         number("| a pattern | %,d bytes", Glob.MAX_PATTERN),
                         number("| connections | %,d |", RedisServer.Limits.DEFAULT.clients()),
                         number("of a connection | %,d,", RedisServer.Limits.DEFAULT.requests()),
+                        number("before `AUTH` | %,d bytes", Login.MAX_INPUT),
+                        number("and %,d seconds", Login.MAX_SECONDS),
                         Transaction.OTHERS_APPLIED);
     }
 

@@ -54,7 +54,7 @@ enum RealClient {
         };
     }
 
-    private static String cli(int port, String input, String... args) throws IOException {
+    static String cli(int port, String input, String... args) throws IOException {
         List<String> command = new ArrayList<>(
                 List.of(Programs.find("redis-cli", "redis-tools"), "-h", HOST, "-p", Integer.toString(port)));
         command.addAll(List.of(args));

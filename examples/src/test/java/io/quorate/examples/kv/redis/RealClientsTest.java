@@ -5,9 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorate.api.Outcome;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,6 +47,25 @@ class RealClientsTest {
         });
         String result = increment(client);
         assertThat(replica.seen()).as(result).hasSize(applied);
+    }
+
+    /** The clients that speak RESP3 send the password with HELLO, and the others with AUTH. */
+    @Test
+    void clientsLogIn() throws IOException {
+        try (RedisServer server = new RedisServer(replica, RedisServer.Limits.DEFAULT, Optional.of("hunter2"))) {
+            int port = server.listen(new InetSocketAddress("127.0.0.1", 0)).getPort();
+            String url = "redis://default:hunter2@127.0.0.1:" + port;
+            try (var jedis = redis.clients.jedis.RedisClient.create(URI.create(url));
+                    var lettuce = io.lettuce.core.RedisClient.create(url)) {
+                assertThat(jedis.incr("n")).isOne();
+                assertThat(lettuce.connect().sync().incr("n")).isEqualTo(2);
+            }
+            assertThat(RealClient.cli(port, "", "get", "n")).startsWith("NOAUTH");
+            assertThat(RealClient.cli(port, "", "--no-auth-warning", "-a", "hunter2", "get", "n"))
+                    .isEqualTo("2");
+            assertThat(RealClient.cli(port, "", "--no-auth-warning", "-3", "-u", url, "get", "n"))
+                    .isEqualTo("2");
+        }
     }
 
     private String increment(RealClient client) throws IOException, InterruptedException {

@@ -116,7 +116,7 @@ class RedisServerTest {
                 "EXEC => -ERR EXEC without MULTI",
                 "DISCARD => -ERR DISCARD without MULTI",
                 "CLIENT ID => :1",
-                "COMMAND COUNT => :29",
+                "COMMAND COUNT => :30",
                 "echo 'a b' => $3",
                 "echo \"\\x41\\n\" => $2",
                 "quit => +OK"
@@ -271,21 +271,21 @@ class RedisServerTest {
         ByteBuf half = Unpooled.copiedBuffer(
                 "*2\r\n$4\r\nECHO\r\n$524288\r\n" + "x".repeat(524_287), StandardCharsets.US_ASCII);
         RequestMemory memory = new RequestMemory(800_000);
-        EmbeddedChannel first = new EmbeddedChannel(new RequestDecoder(memory));
-        EmbeddedChannel second = new EmbeddedChannel(new RequestDecoder(memory));
+        EmbeddedChannel first = new EmbeddedChannel(new RequestDecoder(memory, new Login(Optional.empty())));
+        EmbeddedChannel second = new EmbeddedChannel(new RequestDecoder(memory, new Login(Optional.empty())));
         first.writeInbound(half.copy());
         assertThatThrownBy(() -> second.writeInbound(half.copy())).hasMessageContaining("too many requests are open");
         second.close();
         first.writeInbound(Unpooled.copiedBuffer("x\r\n", StandardCharsets.US_ASCII));
         assertThat(first.<Request>readInbound().size()).isEqualTo(2);
-        EmbeddedChannel third = new EmbeddedChannel(new RequestDecoder(memory));
+        EmbeddedChannel third = new EmbeddedChannel(new RequestDecoder(memory, new Login(Optional.empty())));
         third.writeInbound(half);
         assertThat(memory.isExhausted()).isFalse();
     }
 
     @Test
     void anAnnouncedLengthTakesNoMemory() {
-        RequestDecoder requests = new RequestDecoder(new RequestMemory(1 << 20));
+        RequestDecoder requests = new RequestDecoder(new RequestMemory(1 << 20), new Login(Optional.empty()));
         EmbeddedChannel channel = new EmbeddedChannel(requests);
         channel.writeInbound(Unpooled.copiedBuffer("*2\r\n$4\r\nECHO\r\n$524288\r\nxyz", StandardCharsets.US_ASCII));
         assertThat(requests.heldBytes()).isLessThan(1_000);
@@ -299,7 +299,8 @@ class RedisServerTest {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         ByteBuf requests = Unpooled.copiedBuffer(
                 "*3\r\n$3\r\nSET\r\n$1\r\nk\r\n$1\r\nv\r\n".repeat(1_000), StandardCharsets.US_ASCII);
-        EmbeddedChannel channel = new EmbeddedChannel(new RequestDecoder(new RequestMemory(1 << 20)));
+        EmbeddedChannel channel =
+                new EmbeddedChannel(new RequestDecoder(new RequestMemory(1 << 20), new Login(Optional.empty())));
         channel.writeInbound(requests.copy()); // Loads the classes.
         long before = threads.getCurrentThreadAllocatedBytes();
         channel.writeInbound(requests);

@@ -12,6 +12,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -169,7 +170,7 @@ class TransactionTest {
     @ValueSource(ints = {0, 200, 20_000})
     void theLargestTransactionFitsIntoALogEntry(int keyLength) {
         CommandTable table = new CommandTable(replica::status);
-        ClientInfo client = new ClientInfo(1);
+        ClientInfo client = new ClientInfo(1, new Login(Optional.empty()));
         Request request = new Request(List.of("DECR".getBytes(StandardCharsets.US_ASCII), new byte[keyLength]));
         client.transaction().begin();
         for (long left = Transaction.MAX_BYTES; left >= request.weight(); left -= request.weight()) {
