@@ -16,7 +16,8 @@ import java.util.Locale;
  *   <li>{@code /health/ready}: status 200 if the replica can serve clients, otherwise 503
  * </ul>
  *
- * <p>Health responses contain the reason as text. The server has no authentication, and changes nothing.
+ * <p>The server has no authentication, and changes nothing. A health response contains only the state, such as {@code degraded},
+ * because the reason can quote application data.
  */
 public final class MonitoringServer implements AutoCloseable {
     private static final int OK = 200;
@@ -53,8 +54,7 @@ public final class MonitoringServer implements AutoCloseable {
 
     private static Page health(boolean good, ReplicaStatus status) {
         String state = status.health().state().name().toLowerCase(Locale.ROOT).replace('_', '-');
-        String detail = status.health().detail();
-        return Page.plain(good ? OK : UNAVAILABLE, state + (detail.isEmpty() ? "" : ": " + detail));
+        return Page.plain(good ? OK : UNAVAILABLE, state);
     }
 
     /**

@@ -129,8 +129,9 @@ class MonitoringServerTest extends ConfCase {
             assertThat(get("/health/live")).isEqualTo("200 serving\n");
             replica.propose(new Add(13)).join();
             await(replica, "DEGRADED");
-            assertThat(get("/health/ready")).startsWith("503 degraded: ").contains("unlucky");
-            assertThat(get("/health/live")).startsWith("200 degraded: ");
+            assertThat(get("/health/ready")).isEqualTo("503 degraded\n");
+            assertThat(get("/health/live")).isEqualTo("200 degraded\n");
+            assertThat(replica.status().health().detail()).contains("unlucky");
         }
     }
 
@@ -144,8 +145,9 @@ class MonitoringServerTest extends ConfCase {
             storage.broken = true;
             replica.propose(new Add(1)).join();
             await(replica, "HALTED");
-            assertThat(get("/health/ready")).startsWith("503 halted: ");
-            assertThat(get("/health/live")).startsWith("503 halted: ").contains("the disk is broken");
+            assertThat(get("/health/ready")).isEqualTo("503 halted\n");
+            assertThat(get("/health/live")).isEqualTo("503 halted\n");
+            assertThat(replica.status().health().detail()).contains("the disk is broken");
             assertThat(get("/")).startsWith("404 ");
         }
     }

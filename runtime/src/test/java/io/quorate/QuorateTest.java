@@ -83,7 +83,9 @@ class QuorateTest extends ConfCase {
             assertThat(right.orThrow()).isEqualTo(1L);
             Outcome<Long> wrong = replica.propose(new Add(13)).get(10, TimeUnit.SECONDS);
             assertThat(wrong).isInstanceOf(Outcome.Unknown.class);
-            assertThat(wrong.toString()).containsPattern("at index \\d+: .*unlucky");
+            assertThat(wrong.toString())
+                    .containsPattern("at index \\d+: java.lang.IllegalStateException; ")
+                    .doesNotContain("unlucky");
             assertThat(replica.propose(new Add(2)).get(10, TimeUnit.SECONDS)).isInstanceOf(Outcome.Dropped.class);
             assertThat(replica.read(Sum::sum, Consistency.LOCAL)
                             .toCompletableFuture()

@@ -59,7 +59,8 @@ public record ReplicaStatus(
      * A replica's health.
      *
      * @param state the state
-     * @param detail describes the problem, or what the replica waits for; empty when there is no problem
+     * @param detail describes the problem, or what the replica waits for; empty when there is no problem. It can quote
+     *     an exception of the application, so show it only to operators
      */
     public record Health(State state, String detail) {
         /** The replica serves clients and has no problem. */

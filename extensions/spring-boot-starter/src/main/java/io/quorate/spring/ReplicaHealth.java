@@ -60,15 +60,17 @@ record ReplicaHealth(Map<String, ReplicaStatus> statuses, Map<String, Health> re
         return details;
     }
 
+    /** Leaves out the reason, which can quote application data, because the endpoint may need no authentication. */
     private static Map<String, Object> details(ReplicaStatus status) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("node", status.node().text());
-        details.putAll(details(status.health()));
+        details.put("state", word(status.health().state()));
         details.put("role", word(status.role()));
         status.leader().ifPresent(leader -> details.put("leader", leader.text()));
         return details;
     }
 
+    /** Keeps a remote client's reason, because nodes tell their clients nothing that quotes application data. */
     private static Map<String, Object> details(Health health) {
         Map<String, Object> details = new LinkedHashMap<>();
         details.put("state", word(health.state()));

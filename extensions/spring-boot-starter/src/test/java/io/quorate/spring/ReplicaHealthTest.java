@@ -60,7 +60,8 @@ class ReplicaHealthTest extends StarterCase {
             loseQuorum();
             assertThat(health(context))
                     .startsWith("CORRECT REFUSING_TRAFFIC OUT_OF_SERVICE")
-                    .contains("state=no-quorum, reason=");
+                    .contains("state=no-quorum, role=")
+                    .doesNotContain("reason");
 
             cluster.heal();
             assertThat(health(context)).startsWith("CORRECT ACCEPTING_TRAFFIC UP");

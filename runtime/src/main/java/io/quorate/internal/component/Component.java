@@ -20,7 +20,7 @@ public interface Component {
         return Optional.empty();
     }
 
-    /** Answers all who wait for the state machine, which has failed. The log and the protocol continue. */
+    /** Answers all who wait for the state machine, which has failed. The log and the protocol continue. Any client may see the reason. */
     default void degraded(String reason) {}
 
     /** Answers all who wait, because the replica has closed or halted. */

@@ -19,6 +19,11 @@ public record Note(String source, String text) {
         return text.isEmpty() ? Optional.empty() : Optional.of(new Note(source, text));
     }
 
+    /** True if the text can quote an exception of the application, so that it is not for remote clients. */
+    public boolean mayQuoteValues() {
+        return source.equals("failures") || source.equals("snapshots");
+    }
+
     private int rank() {
         return GRAVE.contains(source) ? GRAVE.indexOf(source) : GRAVE.size();
     }

@@ -9,6 +9,7 @@ import io.quorate.internal.component.Note;
 import io.quorate.internal.data.ReplicaLimits;
 import io.quorate.internal.lanes.Guard;
 import io.quorate.internal.lanes.Lanes;
+import io.quorate.internal.state.ApplyFailure;
 import io.quorate.internal.state.Committer;
 import io.quorate.internal.state.ReplicatedState;
 import io.quorate.spi.support.Ticks;
@@ -112,7 +113,7 @@ final class Reports implements ReportQueue {
 
     /** Returns false if the report must go on waiting. */
     private boolean start(ReportRun<?> run) {
-        Optional<String> refusal = ended.or(() -> state.failure().map(Throwable::getMessage));
+        Optional<String> refusal = ended.or(() -> state.failure().map(ApplyFailure::forCallers));
         if (refusal.isPresent()) {
             run.drop(refusal.get(), false);
         } else if (state.applied() == 0) { // There is no commit before the first entry, and nothing to read.

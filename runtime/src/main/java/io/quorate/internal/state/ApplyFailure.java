@@ -20,23 +20,27 @@ public final class ApplyFailure extends RuntimeException {
     private final boolean isOfEntry;
 
     private final String values;
+    private final String forCallers;
     private long needed;
     private transient Optional<Verdict> verdictIfSkipped = Optional.empty();
 
-    private ApplyFailure(long index, String message, Throwable cause) {
-        this(index, message, cause, false, "");
+    /** Creates a failure whose message is {@code what}, the text of the cause, and the advice. */
+    private ApplyFailure(long index, String what, String quoted, String advice, Throwable cause) {
+        this(index, what + quoted + advice, what + cause.getClass().getName() + advice, cause, false, "");
     }
 
-    private ApplyFailure(long index, String message, Throwable cause, boolean isOfEntry, String values) {
+    private ApplyFailure(
+            long index, String message, String forCallers, Throwable cause, boolean isOfEntry, String values) {
         super(message, cause);
         this.index = index;
         this.needed = index;
+        this.forCallers = forCallers;
         this.isOfEntry = isOfEntry;
         this.values = values;
     }
 
     private ApplyFailure ofEntry(String described) {
-        return new ApplyFailure(index, getMessage(), getCause(), true, described);
+        return new ApplyFailure(index, getMessage(), forCallers, getCause(), true, described);
     }
 
     /** Creates the failure of a command or a migration that has thrown. */
@@ -67,13 +71,15 @@ public final class ApplyFailure extends RuntimeException {
     static ApplyFailure ofFirstMigration(Throwable cause) {
         return new ApplyFailure(
                 0,
-                "the migration of version 1 has thrown " + described(cause) + "; correct it, and start this node again",
+                "the migration of version 1 has thrown ",
+                described(cause),
+                "; correct it, and start this node again",
                 cause);
     }
 
     /** Creates the failure of an application that gives no empty state. */
     static ApplyFailure ofEmptyState(Throwable cause) {
-        return new ApplyFailure(0, "the state cannot return to its beginning: " + Guard.reason(cause), cause);
+        return new ApplyFailure(0, "the state cannot return to its beginning: ", Guard.reason(cause), "", cause);
     }
 
     /** Creates the failure of a replica that has applied an entry which the others have skipped. */
@@ -81,7 +87,7 @@ public final class ApplyFailure extends RuntimeException {
         String message = "this replica has applied an entry up to index " + verdict.index() + " that has failed on the"
                 + " others, perhaps because it has a corrected release. Start it again. If that does not help, replace it"
                 + " by a node with empty directories";
-        ApplyFailure failure = new ApplyFailure(index, message, new IllegalStateException(message)).ofEntry("");
+        ApplyFailure failure = new ApplyFailure(index, message, message, new IllegalStateException(message), true, "");
         failure.needed = verdict.index();
         return failure;
     }
@@ -95,10 +101,10 @@ public final class ApplyFailure extends RuntimeException {
 
     private static ApplyFailure thrown(long index, Throwable cause, String advice) {
         return new ApplyFailure(
-                index, "the state machine failed at index " + index + ": " + described(cause) + "; " + advice, cause);
+                index, "the state machine failed at index " + index + ": ", described(cause), "; " + advice, cause);
     }
 
-    /** The health and each refusal repeat this text, so its length has a limit. */
+    /** The health repeats this text, so its length has a limit. */
     private static String described(Throwable cause) {
         String text = Guard.describe(cause);
         return text.length() > MOST_CHARACTERS ? text.substring(0, MOST_CHARACTERS) + "..." : text;
@@ -112,8 +118,9 @@ public final class ApplyFailure extends RuntimeException {
                         + ". If that is the same one, start a release that still has this command";
         return new ApplyFailure(
                         index,
-                        "the command at index " + index + ", proposed by " + proposer + ", cannot be read: "
-                                + Guard.reason(cause) + "; " + advice,
+                        "the command at index " + index + ", proposed by " + proposer + ", cannot be read: ",
+                        Guard.reason(cause),
+                        "; " + advice,
                         cause)
                 .ofEntry("");
     }
@@ -122,8 +129,9 @@ public final class ApplyFailure extends RuntimeException {
     static ApplyFailure ofTimer(long index, long timer, Throwable cause) {
         return new ApplyFailure(
                         index,
-                        "the command of timer " + timer + ", which fired at index " + index + ", cannot be read: "
-                                + Guard.reason(cause) + "; start a release that knows this command",
+                        "the command of timer " + timer + ", which fired at index " + index + ", cannot be read: ",
+                        Guard.reason(cause),
+                        "; start a release that knows this command",
                         cause)
                 .ofEntry("");
     }
@@ -132,8 +140,9 @@ public final class ApplyFailure extends RuntimeException {
     static ApplyFailure ofSnapshot(long index, Throwable cause) {
         return new ApplyFailure(
                 index,
-                "the snapshot at index " + index + " cannot be read: " + Guard.reason(cause)
-                        + "; upgrade this node to the release that runs on the other nodes. If it has the newest release,"
+                "the snapshot at index " + index + " cannot be read: ",
+                Guard.reason(cause),
+                "; upgrade this node to the release that runs on the other nodes. If it has the newest release,"
                         + " correct that release",
                 cause);
     }
@@ -145,8 +154,9 @@ public final class ApplyFailure extends RuntimeException {
                 : "check the disk and the free space of quorate.state.directory";
         return new ApplyFailure(
                 index,
-                "the database failed at index " + index + ": " + Guard.reason(cause) + "; " + advice
-                        + ", and start this node again. It continues from its last commit",
+                "the database failed at index " + index + ": ",
+                Guard.reason(cause),
+                "; " + advice + ", and start this node again. It continues from its last commit",
                 cause);
     }
 
@@ -158,8 +168,9 @@ public final class ApplyFailure extends RuntimeException {
                         + " nodes. Then start it again";
         return new ApplyFailure(
                 index,
-                "the snapshot at index " + index + " cannot be loaded into the database: " + Guard.reason(cause) + "; "
-                        + advice,
+                "the snapshot at index " + index + " cannot be loaded into the database: ",
+                Guard.reason(cause),
+                "; " + advice,
                 cause);
     }
 
@@ -167,8 +178,9 @@ public final class ApplyFailure extends RuntimeException {
     static ApplyFailure outdated(long index, Throwable cause) {
         return new ApplyFailure(
                         index,
-                        "the switch at index " + index + " cannot be read: " + Guard.reason(cause)
-                                + "; upgrade this node to the release that runs on the other nodes. If it has that one, start it again",
+                        "the switch at index " + index + " cannot be read: ",
+                        Guard.reason(cause),
+                        "; upgrade this node to the release that runs on the other nodes. If it has that one, start it again",
                         cause)
                 .ofEntry("");
     }
@@ -180,6 +192,14 @@ public final class ApplyFailure extends RuntimeException {
      */
     public long index() {
         return index;
+    }
+
+    /**
+     * Returns the message with only the class of the cause. The cause's own message may quote a command or the state, and every
+     * caller of a degraded replica gets this text, whatever its rights.
+     */
+    public String forCallers() {
+        return forCallers;
     }
 
     /** Returns the entry that a better leader has passed. */
@@ -197,7 +217,7 @@ public final class ApplyFailure extends RuntimeException {
         return isOfEntry;
     }
 
-    /** Returns the command that has thrown, with its values, or an empty text. They may be private, so only operators see them. */
+    /** Returns the command that has thrown, with its values, or an empty text. They may be private, so only administrators see them. */
     public String values() {
         return values;
     }

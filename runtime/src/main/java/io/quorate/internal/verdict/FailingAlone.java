@@ -62,6 +62,11 @@ public interface FailingAlone extends Component {
     /** Undoes a trial in which an entry has thrown. */
     default void threw(Thrown thrown) {}
 
+    /** Returns notes with the last commands of timers that have thrown here, including their values. */
+    default List<String> failedTimers() {
+        return List.of();
+    }
+
     /**
      * Ranks the successors of a leader, the lowest first. If the oldest process leads, a rolling upgrade reaches the leader
      * last, and so no command works there that still throws on its followers.

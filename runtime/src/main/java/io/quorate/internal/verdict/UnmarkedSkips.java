@@ -67,7 +67,8 @@ final class UnmarkedSkips {
     }
 
     void skip(long asked, CompletableFuture<Long> result) {
-        LOG.warn("an operator has decided to {}", String.join(", and to ", plan(asked)));
+        plan(asked); // Refuses a wrong order. Its text has the entry's values, which must not reach the log output.
+        LOG.warn("an operator has decided to let the entry at log index {} fail", index);
         orders.add(result);
         ticksLeft = ORDER_TICKS;
     }

@@ -13,14 +13,15 @@ public final class VerdictMessages {
 
     private VerdictMessages() {}
 
-    /** Logs the stack trace of an entry that has thrown. */
+    /** Logs the stack trace of an entry that has thrown. Its values may be private, so they appear only at the debug level. */
     static void log(Surroundings replica, Thrown thrown) {
         LOG.warn(
                 "{}: {} has thrown at index {}, and is undone",
                 replica.me().node(),
-                thrown.values(),
+                thrown.failure().subject(),
                 thrown.index(),
                 thrown.getCause());
+        LOG.debug("{}: the entry at index {} is {}", replica.me().node(), thrown.index(), thrown.values());
     }
 
     /** Logs the undo of a trial that has worked, but whose verdict is different or has not come. */

@@ -1,5 +1,6 @@
 package io.quorate.spi.disk;
 
+import io.quorate.spi.logging.ForeignText;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -12,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Changes the names in a directory, on POSIX systems and on Windows. Any thread may call these methods, and all but
+ * Changes the names in a directory and the access to it, on POSIX systems and on Windows. Any thread may call these methods, and all but
  * {@link #isPosix} block for the disk. Windows differs in two ways:
  *
  * <ul>
@@ -22,6 +23,9 @@ import java.util.concurrent.locks.LockSupport;
  * </ul>
  */
 public final class PortableFiles {
+    private static final String MODE = "unix:mode";
+    private static final int OTHERS = 0b111;
+    private static final int STICKY = 1 << 9;
     private static final int RETRIES = 100;
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
@@ -75,6 +79,38 @@ public final class PortableFiles {
     public static void syncDirectory(Path directory) throws IOException {
         if (isPosix(directory)) {
             force(directory, StandardOpenOption.READ);
+        }
+    }
+
+    /**
+     * Takes all access to a directory away from users other than its owner and its group. The group keeps its access, so an
+     * operator can share the directory on purpose. Does nothing on Windows, where a directory inherits its access control list.
+     *
+     * @param directory the directory; nothing happens if it does not exist
+     * @throws IOException if it stays open, because it belongs to another user, or is meant for all users as {@code /tmp} is
+     */
+    public static void closeToOthers(Path directory) throws IOException {
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("unix")
+                || !Files.isDirectory(directory)) {
+            return;
+        }
+        // Unlike the POSIX view, the mode has the set-group-ID bit, with which new files inherit the directory's group.
+        int mode = (Integer) Files.getAttribute(directory, MODE);
+        if ((mode & OTHERS) == 0) {
+            return;
+        }
+        String open = directory + " is open to other users, who could read the data";
+        String subdirectory = "name a new directory within it, and move any files of this node there";
+        if ((mode & STICKY) != 0) {
+            throw new IOException(open + "; " + subdirectory);
+        }
+        try {
+            Files.setAttribute(directory, MODE, mode & ~OTHERS);
+        } catch (FileSystemException e) {
+            throw new IOException(
+                    open + ", and this user cannot change that; " + subdirectory
+                            + ", or let its owner run: chmod o-rwx " + ForeignText.shellWord(directory.toString()),
+                    e);
         }
     }
 

@@ -8,6 +8,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.quorate.spi.LogWrite;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.disk.FileErrors;
+import io.quorate.spi.disk.PortableFiles;
 import io.quorate.storage.file.plugin.FileStorageInspector;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.BufferedReader;
@@ -36,7 +37,9 @@ final class OtherProcess implements AutoCloseable {
         /** Prepares an inspection. */
         RECOGNIZE,
         /** Reads the file {@code LOCK}. */
-        READ_LOCK
+        READ_LOCK,
+        /** Prepares the directory of a database. */
+        CLOSE_TO_OTHERS
     }
 
     private final Child child;
@@ -95,6 +98,10 @@ final class OtherProcess implements AutoCloseable {
             }
             case RECOGNIZE -> {
                 new FileStorageInspector().ownership(directory);
+                yield () -> {};
+            }
+            case CLOSE_TO_OTHERS -> {
+                PortableFiles.closeToOthers(directory);
                 yield () -> {};
             }
             case READ_LOCK -> {

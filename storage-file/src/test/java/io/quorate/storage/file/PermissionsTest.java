@@ -58,6 +58,16 @@ final class PermissionsTest {
     }
 
     @Test
+    void aVolumeForADatabaseFollowsTheSameRules() throws IOException {
+        giveAway(directory, "rwxrwx---");
+        assertThat(service.ask(OtherProcess.Action.CLOSE_TO_OTHERS, directory)).isEqualTo(OtherProcess.DONE);
+
+        giveAway(directory, "rwxrwxr-x");
+        assertThat(service.ask(OtherProcess.Action.CLOSE_TO_OTHERS, directory))
+                .contains("is open to other users", "a new directory within it", "chmod o-rwx " + directory);
+    }
+
+    @Test
     void aDirectoryOfAnotherUserIsRefusedWithItsOwner() throws IOException {
         giveAway(directory, "rwx------");
         assertThat(service.ask(START, directory))

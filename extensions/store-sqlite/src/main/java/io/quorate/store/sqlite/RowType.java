@@ -132,12 +132,13 @@ final class RowType<T> {
         }
     }
 
+    /** Names only the kind of a value, because the exception can reach the log output. */
     private static String describe(Object value) {
         if (value == null) {
             return "NULL";
         }
         if (value instanceof Number) {
-            return "the number " + value;
+            return value instanceof Double ? "a floating-point number" : "a 64-bit integer";
         }
         return value instanceof String ? "text" : "a blob";
     }

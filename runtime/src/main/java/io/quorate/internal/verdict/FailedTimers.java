@@ -1,0 +1,31 @@
+package io.quorate.internal.verdict;
+
+import io.quorate.internal.state.Thrown;
+import java.util.List;
+import java.util.TreeMap;
+
+/**
+ * Keeps the last commands of timers that have thrown on this node, for {@code admin status}. An operator needs their values to
+ * redo the work, but the log has only a timer's number, and the log output has no values. Owned by the loop.
+ */
+final class FailedTimers {
+    private static final int MOST = 20;
+
+    private final TreeMap<Long, String> commands = new TreeMap<>();
+
+    /** Ignores an entry that is not a timer's. */
+    void add(Thrown thrown) {
+        if (thrown.failure().timerDate().isPresent()) {
+            commands.put(thrown.index(), thrown.values());
+            if (commands.size() > MOST) {
+                commands.pollFirstEntry();
+            }
+        }
+    }
+
+    List<String> notes() {
+        return commands.entrySet().stream()
+                .map(one -> "the timer that threw at index " + one.getKey() + " had the command " + one.getValue())
+                .toList();
+    }
+}
