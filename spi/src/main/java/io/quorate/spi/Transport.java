@@ -104,6 +104,7 @@ public interface Transport extends AutoCloseable {
      *     If the machine answers that nothing listens, one of them should be a {@link java.net.ConnectException}: only then does
      *     a cluster replace a crashed leader before its timeouts. If a node answers that the number of a group is missing or
      *     needless, one of them should be a {@link java.net.MalformedURLException} with that advice: a new node then forms no cluster.
+     *     The same holds for a {@link java.security.cert.CertificateException}, if one end does not trust the other.
      *     Never completes if the transport is closed meanwhile. A thread of the transport completes it, possibly before
      *     this method returns
      */
@@ -133,17 +134,17 @@ public interface Transport extends AutoCloseable {
      * Returns the end of the certificate with which this node introduces itself. After it, the other nodes refuse new
      * connections. Changes when the certificate is renewed. Any thread may call it.
      *
-     * @return the end; empty without a certificate
+     * @return the end; empty with a secret, and without TLS
      */
     default Optional<Instant> certifiedUntil() {
         return Optional.empty();
     }
 
     /**
-     * Returns the peers to which this node is connected without TLS although it has a certificate, as during the switch of
-     * a running cluster. Any thread may call it.
+     * Returns the peers to which this node is connected without TLS although it has a secret or a certificate, as during the
+     * switch of a running cluster. Any thread may call it.
      *
-     * @return their names, sorted; empty without a certificate
+     * @return their names, sorted; empty if this node has neither
      */
     default List<NodeId> peersWithoutTls() {
         return List.of();
@@ -151,7 +152,7 @@ public interface Transport extends AutoCloseable {
 
     /**
      * Returns a dialer that reaches nodes with this transport and these settings. The commands for operators call it on
-     * a transport that they never start. Does no I/O.
+     * a transport that they never start. Opens no connection.
      *
      * @return the dialer. If it is empty, the commands take a dialer from {@link java.util.ServiceLoader} that lies in
      *     or below the package of this transport's class
@@ -232,5 +233,14 @@ public interface Transport extends AutoCloseable {
          * @param release the release of the peer
          */
         default void incompatible(NodeId peer, Release release) {}
+
+        /**
+         * Called when a handshake with a peer fails because one end does not trust the other, for instance with different secrets.
+         * Repeated with each attempt. By default, nothing happens.
+         *
+         * @param peer the peer
+         * @param reason the peer, the cause and the remedy, as a text that can follow the name of this node: "cannot connect to n2 at ..."
+         */
+        default void untrusted(NodeId peer, String reason) {}
     }
 }

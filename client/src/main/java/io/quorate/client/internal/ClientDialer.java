@@ -2,9 +2,10 @@ package io.quorate.client.internal;
 
 import io.quorate.spi.Release;
 import io.quorate.spi.logging.ForeignText;
-import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.support.HostPort;
+import io.quorate.spi.tls.CertifiedName.Role;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Credentials;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -22,26 +23,23 @@ public final class ClientDialer implements Dialer {
     static final String OLD_RELEASE = "it runs a release of Quorate before 0.6.0, but this client runs release "
             + Release.PRESENT.version() + ": upgrade that node";
 
-    private static final GuardedLogger LOG = new GuardedLogger(ClientDialer.class);
-
     /** The attempts for each name. They begin at random, and choose among its addresses in turn. */
     private final Map<String, Integer> attempts = new ConcurrentHashMap<>();
 
-    private volatile Optional<Credentials> credentials;
-    private String lastProblem = "";
+    private final CredentialSource source;
 
-    /** Creates a dialer without TLS. */
+    /** Creates a dialer with the secret in {@code QUORATE_SECRET}, or on loopback the one in the home directory. */
     public ClientDialer() {
-        this(Optional.empty());
+        this(CredentialSource.of(Optional.empty()));
     }
 
-    private ClientDialer(Optional<Credentials> credentials) {
-        this.credentials = credentials;
+    public ClientDialer(CredentialSource source) {
+        this.source = source;
     }
 
     @Override
     public Dialer certified(Path directory) throws IOException {
-        return new ClientDialer(Optional.of(Credentials.read(directory)));
+        return new ClientDialer(CredentialSource.readNow(directory, Role.CLIENT));
     }
 
     @Override
@@ -54,23 +52,9 @@ public final class ClientDialer implements Dialer {
             throw new IOException("the name '" + ForeignText.cut(place.host()) + "' cannot be looked up", e);
         }
         int attempt = attempts.merge(address, ThreadLocalRandom.current().nextInt(), (last, first) -> last + 1);
-        renew();
         InetAddress chosen = all[Math.floorMod(attempt, all.length)];
+        Optional<Credentials> credentials = source.ofVisitor(Role.CLIENT, chosen.isLoopbackAddress());
         return ClientSocket.open(
                 new InetSocketAddress(chosen, place.port()), HostPort.group(address), patience, credentials);
-    }
-
-    /** Keeps the present certificate if the files are unusable, because somebody may be writing them. */
-    private synchronized void renew() {
-        try {
-            if (credentials.isPresent()) {
-                credentials = Optional.of(credentials.get().renewed().orElse(credentials.get()));
-            }
-        } catch (IOException e) {
-            if (!lastProblem.equals(e.getMessage())) {
-                LOG.warn("the client keeps its certificate: {}", e.getMessage());
-            }
-            lastProblem = String.valueOf(e.getMessage());
-        }
     }
 }

@@ -19,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
-import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
@@ -93,19 +92,15 @@ final class ClientSocket implements Dialer.Conversation {
             return opened;
         } catch (IOException | MalformedException e) {
             plain.close();
-            throw explained(e);
+            throw explained(e, credentials);
         }
     }
 
     /** A connection that only ends during the handshake is no refusal: a node with a crowd of clients closes some. */
-    private static IOException explained(Exception failure) {
+    private static IOException explained(Exception failure, Optional<Credentials> own) {
         if (failure instanceof SSLException) {
-            boolean isVerdict = String.valueOf(failure.getMessage()).contains("fatal alert");
-            for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-                isVerdict |= cause instanceof CertificateException;
-            }
-            String text = "TLS has failed: " + Credentials.reason(failure);
-            return isVerdict ? new RefusedException(text) : new IOException(text, failure);
+            String text = "TLS has failed: " + own.orElseThrow().explain(failure);
+            return Credentials.isDistrust(failure) ? new RefusedException(text) : new IOException(text, failure);
         } else if (failure instanceof EOFException) {
             return new IOException("it has closed the connection during the handshake", failure);
         }

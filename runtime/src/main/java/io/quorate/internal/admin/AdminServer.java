@@ -51,7 +51,7 @@ public final class AdminServer implements Reception {
                 ? Optional.empty()
                 : Optional.of(
                         "this node refuses administration from other machines, because there is no authentication:"
-                                + " run the command on the node's own machine, or give the nodes certificates"
+                                + " run the command on the node's own machine, or use a secret or certificates"
                                 + " (docs/tls.md). If every machine in the network may change the cluster, set"
                                 + " quorate.admin.insecure = true in the node's file and restart the node");
     }

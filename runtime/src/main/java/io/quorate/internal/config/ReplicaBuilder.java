@@ -175,7 +175,7 @@ public final class ReplicaBuilder {
 
     /**
      * Checks the settings and starts nothing. A program can then report these problems together with those of its own
-     * settings.
+     * settings. May block to look up the node's host name.
      *
      * @param config as for {@link #start}
      * @return all problems; empty if there are none

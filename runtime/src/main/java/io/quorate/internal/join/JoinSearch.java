@@ -9,6 +9,7 @@ import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
 import io.quorate.spi.support.Ticks;
 import java.net.MalformedURLException;
+import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,11 +69,13 @@ public final class JoinSearch {
             if (failure == null && !there.isSameDirectory(me)) {
                 found(there);
             }
-            Optional<String> advice = adviceOnAddress(failure);
+            Optional<String> advice = cause(failure, MalformedURLException.class)
+                    .map(text -> text + ". Correct join, and restart this node")
+                    .or(() -> cause(failure, CertificateException.class));
             if (advice.isPresent()) {
                 String reason = "is refused at " + address + " of join: " + advice.get();
                 warnings.warn(address, () -> me.node() + " " + reason);
-                formation.misaddressed(address, reason);
+                formation.refused(address, reason);
             } else if (FailedLookups.isCauseOf(failure)) {
                 formation.unresolved(address);
             } else {
@@ -81,10 +84,10 @@ public final class JoinSearch {
         });
     }
 
-    /** Returns the answer of a node that wants its address in another form. Empty for all other failures, and for null. */
-    private static Optional<String> adviceOnAddress(Throwable failure) {
+    /** Returns the message of the first cause of this kind. The failure may be null. */
+    private static Optional<String> cause(Throwable failure, Class<? extends Exception> kind) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .filter(MalformedURLException.class::isInstance)
+                .filter(kind::isInstance)
                 .findFirst()
                 .map(cause -> ForeignText.line(String.valueOf(cause.getMessage())));
     }

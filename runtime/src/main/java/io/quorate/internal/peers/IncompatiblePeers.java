@@ -12,10 +12,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Reports the members with which the transport cannot connect, because their releases have no format in common with this one.
- * A member counts until it connects or leaves, even while it is stopped. Owned by the loop.
+ * Reports the members with which the transport cannot connect, because their releases have no format in common with this one,
+ * or because they have other credentials. A member counts until it connects or leaves, even while it is stopped. Owned by the loop.
  */
 public final class IncompatiblePeers implements Component {
     private static final GuardedLogger LOG = new GuardedLogger(IncompatiblePeers.class);
@@ -24,6 +25,7 @@ public final class IncompatiblePeers implements Component {
     private final ConnectedNodes connected;
     private final Predicate<NodeId> isMember;
     private final Map<NodeId, Release> releases = new TreeMap<>();
+    private final Map<NodeId, String> distrust = new TreeMap<>();
 
     public IncompatiblePeers(NodeId self, ConnectedNodes connected, Predicate<NodeId> isMember) {
         this.self = self;
@@ -33,13 +35,23 @@ public final class IncompatiblePeers implements Component {
 
     @Override
     public void register(Routes routes) {
-        routes.frames.on(from -> releases.remove(from.node()));
+        routes.frames.on(from -> {
+            releases.remove(from.node());
+            distrust.remove(from.node());
+        });
     }
 
     /** Notes a refused handshake. */
     public void refused(NodeId peer, Release release) {
         if (counts(peer) && releases.put(peer, release) == null) {
             LOG.warn("{}", text());
+        }
+    }
+
+    /** Notes a handshake that has failed for the credentials. The transport logs it. */
+    public void untrusted(NodeId peer, String reason) {
+        if (counts(peer)) {
+            distrust.put(peer, reason);
         }
     }
 
@@ -53,11 +65,19 @@ public final class IncompatiblePeers implements Component {
         if (!releases.isEmpty()) {
             releases.keySet().removeIf(peer -> !counts(peer));
         }
+        if (!distrust.isEmpty()) {
+            distrust.keySet().removeIf(peer -> !counts(peer));
+        }
     }
 
-    /** Returns the releases and the remedy; empty if no member is incompatible. */
+    /** Returns the causes and the remedy; empty if no member is incompatible. */
     public Optional<String> report() {
-        return releases.isEmpty() ? Optional.empty() : Optional.of(text());
+        if (releases.isEmpty() && distrust.isEmpty()) {
+            return Optional.empty();
+        }
+        Stream<String> first = releases.isEmpty() ? Stream.empty() : Stream.of(text());
+        return Optional.of(Stream.concat(first, distrust.values().stream().map(reason -> self + " " + reason))
+                .collect(Collectors.joining("; ")));
     }
 
     @Override

@@ -4,7 +4,7 @@
  * <p>{@code AddressBook} decides which process each name stands for, and where it listens. {@code PeerConnections} dials
  * those, and {@code ConnectedNodes} knows which of them have answered.
  * {@code PeerReports} keeps their reports. {@code PeerReleases} knows which release of Quorate they run, and
- * {@code IncompatiblePeers} reports the members that the handshake refuses for their release.
+ * {@code IncompatiblePeers} reports the members that the handshake refuses for their release or their credentials.
  *
  * <p>An address does not identify a node. Before a change gives a member a new address, the runtime dials it
  * ({@code Transport.probe}). The change is refused unless the same node with the same incarnation answers.

@@ -1,14 +1,19 @@
 package io.quorate.internal.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.quorate.api.ConfigurationException;
 import io.quorate.api.NodeId;
+import io.quorate.api.Problem;
 import io.quorate.api.Quorums;
 import io.quorate.internal.data.InitialCluster;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
+import io.quorate.spi.tls.CredentialSource;
+import io.quorate.spi.tls.Secret;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ProductionRisksTest {
+    private static final String NO_DIRECTORY = "transport-tcp.tls.directory = \"\"\n";
     private static final String SOUND = """
             node = n1
             storage = file
@@ -30,11 +36,17 @@ class ProductionRisksTest {
             admin.insecure = false
             clients.insecure = false
             transport-tcp.tls { directory = %s, plain = refused }
+            transport-tcp.bind = ""
             leader-election-ble.heartbeat-timeout = 500ms
             """;
 
     @TempDir
     private Path certificates;
+
+    @TempDir
+    private Path home;
+
+    private String variable = "";
 
     /** Returns the risks without the type of this machine's file system. */
     private List<String> risks(String settings, int accept, String... addresses) {
@@ -46,11 +58,15 @@ class ProductionRisksTest {
         Config all = given.getConfig(ReferenceSettings.ROOT)
                 .withFallback(ConfigFactory.parseString(String.format(Locale.ROOT, SOUND, certificates)));
         Quorums quorums = new Quorums(addresses.length + 1 - accept, accept);
-        return new ProductionRisks(all, new Problems(given))
-                .of(new InitialCluster("orders", "omnipaxos", members, quorums)).stream()
-                        .map(risk -> risk.key() + ": " + risk.text())
-                        .filter(risk -> !risk.contains("the file system here"))
-                        .toList();
+        Problems errors = new Problems(given);
+        List<Problem> risks = new ProductionRisks(
+                        all, errors, directory -> new CredentialSource(directory, variable, home))
+                .of(new InitialCluster("orders", "omnipaxos", members, quorums));
+        errors.throwIfAny(List.of());
+        return risks.stream()
+                .map(risk -> risk.key() + ": " + risk.text())
+                .filter(risk -> !risk.contains("the file system here"))
+                .toList();
     }
 
     @BeforeEach
@@ -67,10 +83,41 @@ class ProductionRisksTest {
     }
 
     @Test
-    void theAutopilotIsARiskOnlyWithoutTls() {
+    void theAutopilotIsNoRisk() {
         assertThat(risks("autopilot.voters = 3", 2, "a:1", "b:1", "c:1")).isEmpty();
-        assertThat(risks("autopilot.voters = 3, transport-tcp.tls.directory = \"\"", 2, "a:1", "b:1", "c:1"))
-                .anyMatch(risk -> risk.startsWith("quorate.autopilot.voters: without TLS, every node"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.1:1, '', ''",
+        "127.0.0.1:1, 0.0.0.0:1, ''",
+        "10.0.0.1:1, 127.0.0.1:1, ''",
+        "127.0.0.1:1, '', none"
+    })
+    void aNodeThatWouldFindNoCredentialsIsAnError(String address, String bind, String secret) {
+        variable = secret;
+        assertThatThrownBy(
+                        () -> risks(NO_DIRECTORY + "transport-tcp.bind = \"" + bind + "\"", 2, address, "b:1", "c:1"))
+                .isInstanceOf(ConfigurationException.class)
+                .hasMessageContaining("quorate.transport-tcp.tls.directory")
+                .hasMessageContaining("n1 has no secret and no certificate");
+    }
+
+    @Test
+    void aSecretOrAcceptedPlaintextIsNoError() throws IOException {
+        assertThat(risks(NO_DIRECTORY + "transport-tcp.tls.plain = Accepted", 2, "10.0.0.1:1", "b:1", "c:1"))
+                .isEmpty();
+        Secret.create(home);
+        assertThat(risks("transport-tcp.tls.directory = \"" + home + "\"", 2, "10.0.0.1:1", "b:1", "c:1"))
+                .isEmpty();
+        variable = Secret.generate();
+        assertThat(risks(NO_DIRECTORY, 2, "10.0.0.1:1", "b:1", "c:1")).isEmpty();
+    }
+
+    @Test
+    void aCheckOnLoopbackCreatesNoSecret() {
+        assertThat(risks(NO_DIRECTORY, 1, "127.0.0.1:1")).noneMatch(risk -> risk.contains("tls"));
+        assertThat(home).isEmptyDirectory();
     }
 
     @ParameterizedTest
@@ -83,11 +130,8 @@ class ProductionRisksTest {
     @ParameterizedTest
     @CsvSource({
         "admin.insecure = true, every program that reaches the port can change the cluster",
-        "transport-tcp.tls.directory = \"\", every program that reaches the node can read and change all data",
         "clients.insecure = true, every program that reaches the port has the rights of anonymous",
         "transport-tcp.tls.directory = /none, there is no such directory",
-        "transport-tcp.tls.plain = accepted, nodes without a certificate are accepted",
-        "transport-tcp.tls.plain = Accepted, nodes without a certificate are accepted",
         "storage-file.directory = data, this path depends on the folder in which the node is started",
         "state.directory = state, another folder has another database",
         "leader-election-ble.heartbeat-timeout = 50ms, a short pause of a process is taken for a failure",

@@ -5,6 +5,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Release;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
@@ -86,12 +87,15 @@ final class PeerStream {
         try {
             there = transport.connect(address, Greeting.of(transport.self(), node));
         } catch (IOException e) {
-            transport.warn("connect " + node, "cannot connect to " + node + " at " + address + ": " + e.getMessage());
+            String reason = "cannot connect to " + node + " at " + address + ": " + e.getMessage();
+            transport.warn("connect " + node, reason);
             if (e instanceof RefusedGreetingException) {
                 // Every release compares the clusters before the formats, so a stranger gives another reason.
                 Release.ofMismatch(node, e.getMessage())
                         .ifPresent(theirs ->
                                 transport.call(() -> transport.receiver().incompatible(node, theirs)));
+            } else if (e.getCause() instanceof CertificateException) {
+                transport.call(() -> transport.receiver().untrusted(node, reason));
             }
             return false;
         }

@@ -23,13 +23,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/**
- * Signs the certificates of one cluster. It is meant for tests, and for clusters without a certificate manager. All keys
- * are elliptic curves (P-256).
- */
+/** Signs the certificates of one cluster. All keys are elliptic curves (P-256). */
 public final class CertificateAuthority {
     private static final Duration LIFETIME = Duration.ofDays(7_300);
     private static final int SERIAL_BITS = 120;
@@ -72,13 +71,22 @@ public final class CertificateAuthority {
      * @return the authority, valid for 20 years
      */
     public static CertificateAuthority create(Instant now) {
-        KeyPair pair = newKey();
         String number = new BigInteger(SERIAL_BITS, new SecureRandom()).toString(Character.MAX_RADIX);
-        X500Principal subject = new X500Principal("CN=Quorate authority " + number);
+        return selfSigned("Quorate authority " + number, newKey(), now, now.plus(LIFETIME));
+    }
+
+    static CertificateAuthority selfSigned(String name, KeyPair pair, Instant from, Instant until) {
+        X500Principal subject = new X500Principal("CN=" + name);
         byte[] extension = encode(SEQUENCE, encode(OBJECT_ID, CONSTRAINTS), encode(OCTET_STRING, IS_AUTHORITY));
-        byte[] body = body(subject, subject, validity(now, now.plus(LIFETIME)), pair.getPublic(), extension);
+        byte[] body = body(subject, subject, validity(from, until), pair.getPublic(), extension);
         return new CertificateAuthority(
                 subject, pair.getPrivate(), PemFiles.text("CERTIFICATE", signed(body, pair.getPrivate())));
+    }
+
+    /** Returns the same authority, whose certificates come with all these authorities to trust. */
+    CertificateAuthority trusting(List<CertificateAuthority> all) {
+        return new CertificateAuthority(
+                subject, key, all.stream().map(one -> one.text).collect(Collectors.joining()));
     }
 
     /**

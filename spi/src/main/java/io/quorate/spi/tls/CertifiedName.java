@@ -36,6 +36,12 @@ public record CertifiedName(String cluster, Role role, String name) {
         CLIENT
     }
 
+    /** The cluster in all certificates from a {@link Secret}. The secret identifies the cluster, so a visitor need not know its name. */
+    public static final String ANY_CLUSTER = "*";
+
+    /** The name that all administrators share who hold a {@link Secret}. */
+    public static final CertifiedName SECRET_ADMINISTRATOR = new CertifiedName(ANY_CLUSTER, Role.ADMIN, "secret");
+
     private static final Pattern URI = Pattern.compile("quorate://([^/]+)/(node|admin|client)/([^/]+)");
     /** The type of a URI among the alternative names. */
     private static final int URI_TYPE = 6;
@@ -73,6 +79,7 @@ public record CertifiedName(String cluster, Role role, String name) {
     public boolean holdsFor(CertifiedName node, String address) {
         OptionalInt group = HostPort.group(address);
         return equals(node)
+                || equals(new CertifiedName(ANY_CLUSTER, node.role, node.name))
                 || (group.isPresent() && node.equals(new CertifiedName(cluster + "/" + group.getAsInt(), role, name)));
     }
 

@@ -34,8 +34,12 @@ record CredentialDirectory(Path directory, Optional<String> chosen) {
             trusted = store(true);
         }
         Optional<String> own = certificateName();
-        if (own.isEmpty()) {
-            throw missing(trusted.isEmpty() ? PemFiles.AUTHORITIES : PemFiles.CERTIFICATE);
+        if (own.isEmpty() && trusted.isEmpty()) {
+            throw new IOException(
+                    directory + " contains no secret and no certificate: there is no file named secret, no ca.crt and"
+                            + " no truststore.p12, and " + directory.resolve(PemFiles.AUTHORITIES) + " is missing");
+        } else if (own.isEmpty()) {
+            throw missing(PemFiles.CERTIFICATE);
         }
         TlsFile certificate = file(own.get());
         if (Pkcs12.isStore(certificate)) {
@@ -63,6 +67,15 @@ record CredentialDirectory(Path directory, Optional<String> chosen) {
                 && (!isPreferred || first(previous).isEmpty())) {
             throw new IOException(directory.resolve(previous)
                     + " is missing; put it back, or restart to trust the CAs in " + now.authorities());
+        }
+    }
+
+    /** Also true if that is unknown, so that {@link #read} reports the reason. */
+    boolean hasCertificate() {
+        try {
+            return certificateName().isPresent();
+        } catch (IOException e) {
+            return true;
         }
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.AclEntry;
 import java.nio.file.attribute.AclEntryPermission;
 import java.nio.file.attribute.AclEntryType;
@@ -27,7 +28,7 @@ public record PemFiles(String authorities, String certificate, String key) {
     static final String AUTHORITIES = "ca.pem";
     static final String CERTIFICATE = "cert.pem";
     static final String KEY = "key.pem";
-    private static final String SECRET = "rw-------";
+    static final String OWNER_ONLY = "rw-------";
 
     /**
      * Reads {@code ca.pem}, {@code cert.pem} and {@code key.pem} of a directory. Does not check their content.
@@ -53,23 +54,23 @@ public record PemFiles(String authorities, String certificate, String key) {
      */
     public void write(Path directory) throws IOException {
         Files.createDirectories(directory);
-        write(directory.resolve(KEY), key, SECRET);
+        write(directory.resolve(KEY), key, OWNER_ONLY);
         write(directory.resolve(CERTIFICATE), certificate, "rw-r--r--");
         write(directory.resolve(AUTHORITIES), authorities, "rw-r--r--");
     }
 
-    private static void write(Path file, String text, String permissions) throws IOException {
+    static void write(Path file, String text, String permissions) throws IOException {
         Path fresh = file.resolveSibling(file.getFileName() + ".new");
         PortableFiles.delete(fresh);
         if (PortableFiles.isPosix(file)) {
             Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions)));
         } else {
             Files.createFile(fresh);
-            if (permissions.equals(SECRET)) {
+            if (permissions.equals(OWNER_ONLY)) {
                 allowOnlyOwner(fresh);
             }
         }
-        Files.writeString(fresh, text, StandardCharsets.ISO_8859_1);
+        Files.writeString(fresh, text, StandardCharsets.ISO_8859_1, StandardOpenOption.SYNC);
         PortableFiles.replace(fresh, file);
     }
 

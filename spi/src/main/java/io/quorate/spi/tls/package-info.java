@@ -1,2 +1,5 @@
-/** Reads and makes the certificates that name the nodes, administrators and clients of a cluster, for transports with TLS. */
+/**
+ * Finds, reads and issues the certificates that name the nodes, administrators and clients of a cluster, for transports with TLS. Start at
+ * {@code CredentialSource}.
+ */
 package io.quorate.spi.tls;

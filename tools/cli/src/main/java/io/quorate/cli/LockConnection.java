@@ -34,7 +34,8 @@ final class LockConnection {
             names = "--tls",
             paramLabel = "DIR",
             defaultValue = "${env:QUORATE_TLS}",
-            description = "The directory with the certificate of a client. Default: the variable QUORATE_TLS.")
+            description =
+                    "The directory with a client certificate or the cluster's secret. Default: the variable QUORATE_TLS.")
     private Path certificate;
 
     @Option(

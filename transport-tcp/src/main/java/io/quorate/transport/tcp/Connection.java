@@ -337,7 +337,8 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         Throwable reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (reason instanceof SSLException) {
-            tlsFailed("TLS has failed: " + ForeignText.line(Credentials.reason(reason)));
+            Credentials own = transport.tls().orElseThrow().credentials();
+            tlsFailed("TLS has failed: " + ForeignText.line(own.explain(reason)), Credentials.isDistrust(reason));
             return;
         } else if (!(reason instanceof IOException)) {
             LOG.error("closing the connection with {} because of a bug", other(), cause);
@@ -345,8 +346,12 @@ abstract class Connection extends ChannelInboundHandlerAdapter {
         close(SocketError.reason(reason));
     }
 
-    /** Called when TLS has failed, for instance because one end refuses the certificate of the other. */
-    void tlsFailed(String why) {
+    /**
+     * Called when TLS has failed.
+     *
+     * @param isDistrust true if one end refuses the certificate of the other
+     */
+    void tlsFailed(String why, boolean isDistrust) {
         close(why);
     }
 }

@@ -43,6 +43,11 @@ final class GuardedReceiver implements Transport.Receiver {
         pass(() -> receiver.incompatible(peer, release));
     }
 
+    @Override
+    public void untrusted(NodeId peer, String reason) {
+        pass(() -> receiver.untrusted(peer, reason));
+    }
+
     private void pass(Runnable call) {
         if (muted) {
             return;

@@ -55,7 +55,7 @@ final class HandshakeReader {
     private int bodyLength() {
         if (head.get(0) == TLS_HANDSHAKE) {
             throw new MalformedException(
-                    "it uses TLS, but this node has no certificate: set quorate.transport-tcp.tls.directory");
+                    "it uses TLS, but this node has no secret and no certificate: set quorate.transport-tcp.tls.directory");
         } else if (head.getInt(0) != Handshake.MAGIC) {
             throw new MalformedException("this is not the protocol of Quorate");
         }

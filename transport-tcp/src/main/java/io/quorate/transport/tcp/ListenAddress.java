@@ -39,16 +39,6 @@ final class ListenAddress {
                 + ", decides the number of its group; remove the number from transport-tcp.bind");
     }
 
-    /** Returns a warning if other machines may connect without TLS. */
-    static Optional<String> risk(InetSocketAddress place) {
-        return place.getAddress().isLoopbackAddress()
-                ? Optional.empty()
-                : Optional.of("connections without TLS are accepted: every program that reaches "
-                        + place.getAddress().getHostAddress() + ":" + place.getPort()
-                        + " can act as a member, and read and change all data. Set quorate.transport-tcp.tls.directory,"
-                        + " and do not set tls.plain = accepted; docs/tls.md explains how");
-    }
-
     static IOException failure(InetSocketAddress place, Throwable cause) {
         return unusable(
                 "cannot listen at " + place.getAddress().getHostAddress() + ":" + place.getPort() + ": "

@@ -63,13 +63,16 @@ final class OutgoingConnection extends Connection {
      */
     boolean canBePlain() {
         boolean peerSpeaksTls = hasTlsFailed || certified().isPresent();
-        return transport().acceptsPlain() && isEncrypted() && hasOpened && !peerSpeaksTls;
+        return transport().settings().acceptsPlain() && isEncrypted() && hasOpened && !peerSpeaksTls;
     }
 
     @Override
-    void tlsFailed(String why) {
+    void tlsFailed(String why, boolean isDistrust) {
         hasTlsFailed = true;
-        super.tlsFailed(why);
+        if (isDistrust) {
+            link.untrusted(why);
+        }
+        close(why);
     }
 
     void open() {
@@ -108,7 +111,11 @@ final class OutgoingConnection extends Connection {
         Handshake.Answer answer = Handshake.answer(body);
         if (answer instanceof Handshake.Refused refused) {
             Release.ofMismatch(peer, refused.sentence()).ifPresent(link::refusedBy);
-            close("it refuses (" + name(refused.code()) + "): " + ForeignText.cut(refused.sentence()));
+            String why = "it refuses (" + name(refused.code()) + "): " + ForeignText.cut(refused.sentence());
+            if (refused.code() == RefusalReason.NOT_CERTIFIED.code()) {
+                link.untrusted(why);
+            }
+            close(why);
         } else if (answer instanceof Handshake.Welcome welcome) {
             welcomed(welcome.hello());
         }

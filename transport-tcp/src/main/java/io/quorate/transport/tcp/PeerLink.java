@@ -20,6 +20,10 @@ import java.util.stream.Stream;
  * {@link #send}; all other methods run in the event loop.
  */
 final class PeerLink {
+    static final String PLAINTEXT =
+            "it runs without TLS. To upgrade a running cluster, first set transport-tcp.tls.plain = accepted"
+                    + " on this node (docs/tls.md)";
+
     private static final GuardedLogger LOG = new GuardedLogger(TcpTransport.class);
     /** Without this limit, a peer could cause handshakes and log lines as fast as it can connect. */
     private static final int MAX_SKIPPED_PAUSES = 8;
@@ -189,6 +193,13 @@ final class PeerLink {
                 transport.receiver().incompatible(peer, release);
             }
         });
+    }
+
+    /** Reports that this node and the one at the peer's address do not trust each other. */
+    void untrusted(String why) {
+        transport
+                .receiver()
+                .untrusted(peer, "cannot connect to " + peer + " at " + ForeignText.cut(address) + ": " + why);
     }
 
     private void disconnect() {

@@ -4,6 +4,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.spi.support.HostPort;
+import io.quorate.spi.tls.Credentials;
 import io.quorate.transport.tcp.Handshake.Knock;
 import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.net.MalformedURLException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -66,13 +68,14 @@ record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, Comple
         transport.loop().execute(() -> answer.completeExceptionally(failure));
     }
 
-    /** Advice on the form of the address comes first. The port counts as closed only if all addresses with a route refuse. */
+    /** Advice on the address or on trust comes first. The port counts as closed only if all addresses with a route refuse. */
     private static IOException summary(List<IOException> failures) {
         IOException first = Collections.min(
                 failures,
                 Comparator.<IOException, Boolean>comparing(NoRouteToHostException.class::isInstance)
                         .thenComparing(ConnectException.class::isInstance)
-                        .thenComparing(failure -> !(failure.getCause() instanceof MalformedURLException)));
+                        .thenComparing(failure -> !(failure.getCause() instanceof MalformedURLException))
+                        .thenComparing(failure -> !(failure.getCause() instanceof CertificateException)));
         String why = first instanceof RefusedException
                 ? "it refuses: " + ForeignText.cut(first.getMessage())
                 : SocketError.reason(first);
@@ -97,15 +100,35 @@ record Probe(TransportContext transport, Supplier<VisitorSocket> sockets, Comple
             return TcpConversation.open(
                     socket, address, knock, patience, transport.tls().map(TransportTls::credentials));
         } catch (TlsFailedException e) {
-            if (transport.acceptsPlain()) {
-                return TcpConversation.open(sockets.get(), address, knock, patience, Optional.empty());
+            if (Credentials.isDistrust(e) && !transport.settings().acceptsPlain()) {
+                throw untrusted(e.getMessage());
             }
-            throw e;
+            return openPlain(address, knock, e);
         } catch (SocketException e) {
             // The JDK has no exception of its own for an unreachable network, or for a machine without IPv6.
             throw socket.isConnected() || e instanceof ConnectException
                     ? e
                     : new NoRouteToHostException(e.getMessage());
         }
+    }
+
+    /** Even if plaintext is refused, the answer tells a running cluster from a proxy without a node, so that no second one forms. */
+    private TcpConversation openPlain(InetSocketAddress address, Knock knock, TlsFailedException failure)
+            throws IOException {
+        Duration patience = transport.settings().handshakeTimeout();
+        if (transport.settings().acceptsPlain()) {
+            return TcpConversation.open(sockets.get(), address, knock, patience, Optional.empty());
+        }
+        try {
+            TcpConversation.open(sockets.get(), address, knock, patience, Optional.empty())
+                    .close();
+        } catch (IOException e) {
+            throw failure;
+        }
+        throw untrusted(PeerLink.PLAINTEXT);
+    }
+
+    private static IOException untrusted(String why) {
+        return new IOException(why, new CertificateException(why));
     }
 }

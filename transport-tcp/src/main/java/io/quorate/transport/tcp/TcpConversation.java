@@ -18,6 +18,7 @@ import java.net.MalformedURLException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
+import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -77,7 +78,9 @@ final class TcpConversation implements Conversation {
         } catch (SSLException e) {
             socket.close();
             // Some JDKs wrap a timeout during the handshake of TLS. It is no refusal.
-            throw e.getCause() instanceof SocketTimeoutException ? silence() : new TlsFailedException(e);
+            throw e.getCause() instanceof SocketTimeoutException
+                    ? silence()
+                    : new TlsFailedException(e, credentials.orElseThrow());
         } catch (IOException e) {
             socket.close();
             throw e;
@@ -88,8 +91,8 @@ final class TcpConversation implements Conversation {
     static final class TlsFailedException extends IOException {
         private static final long serialVersionUID = 1;
 
-        TlsFailedException(SSLException cause) {
-            super("TLS has failed: " + Credentials.reason(cause), cause);
+        TlsFailedException(SSLException cause, Credentials own) {
+            super("TLS has failed: " + own.explain(cause), cause);
         }
     }
 
@@ -133,6 +136,8 @@ final class TcpConversation implements Conversation {
                 code == RefusalReason.NO_GROUP.code() ? new ConnectException(sentence) : new RefusedException(sentence);
         if (code == RefusalReason.WRONG_ADDRESS.code()) {
             failure.initCause(new MalformedURLException(sentence));
+        } else if (code == RefusalReason.NOT_CERTIFIED.code()) {
+            failure.initCause(new CertificateException(sentence));
         }
         return failure;
     }

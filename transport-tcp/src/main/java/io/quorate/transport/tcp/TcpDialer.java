@@ -3,6 +3,8 @@ package io.quorate.transport.tcp;
 import io.quorate.spi.logging.ForeignText;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.support.HostPort;
+import io.quorate.spi.tls.CertifiedName.Role;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.transport.tcp.TcpConversation.TlsFailedException;
 import java.io.IOException;
@@ -14,20 +16,25 @@ import java.util.Optional;
 
 /** Connects visitors to nodes with the {@code tcp} transport. Thread-safe. */
 public final class TcpDialer implements Dialer {
-    private final Optional<Credentials> credentials;
+    private final CredentialSource source;
 
-    /** For the service loader. Connects without TLS. */
+    /** For the service loader. Uses the secret in {@code QUORATE_SECRET}, or on loopback the one in the home directory. */
     public TcpDialer() {
-        this(Optional.empty());
+        this(CredentialSource.of(Optional.empty()));
     }
 
-    private TcpDialer(Optional<Credentials> credentials) {
-        this.credentials = credentials;
+    /**
+     * Creates a dialer.
+     *
+     * @param source finds the administrator's credentials
+     */
+    public TcpDialer(CredentialSource source) {
+        this.source = source;
     }
 
     @Override
     public Dialer certified(Path directory) throws IOException {
-        return new TcpDialer(Optional.of(Credentials.read(directory)));
+        return new TcpDialer(CredentialSource.readNow(directory, Role.ADMIN));
     }
 
     @Override
@@ -42,6 +49,8 @@ public final class TcpDialer implements Dialer {
         if (there.isUnresolved()) {
             throw new UnknownHostException("the name '" + ForeignText.cut(place.host()) + "' cannot be looked up");
         }
+        Optional<Credentials> credentials =
+                source.ofVisitor(Role.ADMIN, there.getAddress().isLoopbackAddress());
         try {
             VisitorSocket socket = new VisitorSocket(HostPort.group(address));
             return TcpConversation.open(socket, there, Handshake.Knock.VISIT, patience, credentials);

@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param maxHandshakes the maximum number of accepted connections without a finished handshake; a new one replaces the
  *     oldest
  * @param maxConnections the maximum number of accepted connections from nodes that this node does not dial
- * @param tls the settings for encrypted connections; if empty, every program that reaches the port can act as a member
+ * @param tls the settings for encrypted connections; empty for a transport that uses only plaintext, whatever the environment says
  */
 public record TcpSettings(
         Optional<String> bind,
@@ -37,10 +37,11 @@ public record TcpSettings(
     /**
      * The settings for encrypted connections.
      *
-     * @param directory the place of the certificate, as for {@link io.quorate.spi.tls.Credentials#read}
+     * @param directory the place of the secret or the certificate; if empty, the other places of a {@link
+     *     io.quorate.spi.tls.CredentialSource} apply
      * @param acceptsPlain true while a running cluster is switched over: other nodes may be without TLS
      */
-    public record Tls(Path directory, boolean acceptsPlain) {}
+    public record Tls(Optional<Path> directory, boolean acceptsPlain) {}
 
     /** Rejects invalid values. */
     public TcpSettings {
@@ -59,7 +60,7 @@ public record TcpSettings(
     /**
      * Returns the default settings, the same as in {@code reference.conf}.
      *
-     * @return settings for a private network
+     * @return the settings
      */
     public static TcpSettings defaults() {
         return new TcpSettings(
@@ -73,7 +74,7 @@ public record TcpSettings(
                 Duration.ofSeconds(1),
                 64,
                 256,
-                Optional.empty());
+                Optional.of(new Tls(Optional.empty(), false)));
     }
 
     /**
@@ -95,6 +96,11 @@ public record TcpSettings(
                 maxHandshakes,
                 maxConnections,
                 Optional.of(certificate));
+    }
+
+    /** True if connections without TLS are allowed. */
+    boolean acceptsPlain() {
+        return tls.map(Tls::acceptsPlain).orElse(true);
     }
 
     private static boolean isPositive(Duration duration) {

@@ -9,7 +9,10 @@ import io.quorate.spi.Reception;
 import io.quorate.spi.Transport;
 import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.logging.WarningLimiter;
+import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.support.Invariant;
+import io.quorate.spi.tls.CredentialSource;
+import io.quorate.spi.tls.Credentials;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -84,10 +87,10 @@ public final class TcpTransport implements Transport {
         Handshake.check(self);
         OptionalInt group = ListenAddress.group(self.address(), settings.bind());
         InetSocketAddress place = ListenAddress.place(settings.bind().orElse(self.address()));
-        Optional<TransportTls> tls = Optional.empty();
-        if (settings.tls().isPresent()) {
-            tls = Optional.of(new TransportTls(settings.tls().get(), self, warnings));
-        }
+        boolean isLoopback = place.getAddress().isLoopbackAddress() && CredentialSource.isLoopback(self.address());
+        Optional<Credentials> own = source().ofNode(self.node(), isLoopback, settings.acceptsPlain());
+        Optional<TransportTls> tls =
+                own.isPresent() ? Optional.of(new TransportTls(own.get(), self, warnings)) : Optional.empty();
         String threads = "quorate-tcp-" + self.node();
         TransportContext transport = new TransportContext(
                 settings,
@@ -105,11 +108,17 @@ public final class TcpTransport implements Transport {
         } else {
             listen(transport, acceptor, place);
         }
-        LOG.info("{} listens at {}{}", self.node(), place, group.isPresent() ? "/" + group.getAsInt() : "");
+        LOG.info(
+                "{} listens at {}{}{}",
+                self.node(),
+                place,
+                group.isPresent() ? "/" + group.getAsInt() : "",
+                own.map(present -> " with " + present).orElse(" without TLS"));
         tls.ifPresent(present -> transport.loop().execute(() -> watch(running, present)));
-        if (transport.acceptsPlain()) {
-            ListenAddress.risk(place).ifPresent(LOG::warn);
-        }
+    }
+
+    private CredentialSource source() {
+        return settings.tls().map(tls -> CredentialSource.of(tls.directory())).orElseGet(CredentialSource::none);
     }
 
     private void listen(TransportContext transport, ConnectionAcceptor acceptor, InetSocketAddress place)
@@ -237,21 +246,29 @@ public final class TcpTransport implements Transport {
     }
 
     @Override
+    public Optional<Dialer> dialer() {
+        // A command shares the node's secret. The node's certificate would not allow it to administer.
+        CredentialSource source = source();
+        return Optional.of(source.hasCertificate() ? new TcpDialer() : new TcpDialer(source));
+    }
+
+    @Override
     public int maxFrameBytes() {
         return settings.maxFrameBytes();
     }
 
     @Override
     public Optional<Instant> certifiedUntil() {
-        Running now = running;
-        return now == null
-                ? Optional.empty()
-                : now.transport().tls().map(tls -> tls.credentials().until());
+        return tls().flatMap(tls -> tls.credentials().expiry());
+    }
+
+    private Optional<TransportTls> tls() {
+        return Optional.ofNullable(running).flatMap(now -> now.transport().tls());
     }
 
     @Override
     public List<NodeId> peersWithoutTls() {
-        return settings.tls().isEmpty()
+        return tls().isEmpty()
                 ? List.of()
                 : links.values().stream()
                         .filter(PeerLink::isOpenWithoutTls)

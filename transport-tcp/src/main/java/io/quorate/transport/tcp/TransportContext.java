@@ -41,11 +41,6 @@ record TransportContext(
         return tls.map(own -> own.credentials().name().cluster()).orElse(self.cluster());
     }
 
-    /** True if connections without TLS are allowed: this node has no certificate, or the cluster is being switched. */
-    boolean acceptsPlain() {
-        return settings.tls().map(TcpSettings.Tls::acceptsPlain).orElse(true);
-    }
-
     /** Logs a warning, at most one line a minute for each kind. */
     void warn(String kind, Supplier<String> line) {
         warnings.warn(kind, line);

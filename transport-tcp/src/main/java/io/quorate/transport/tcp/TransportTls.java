@@ -21,7 +21,6 @@ final class TransportTls implements AutoCloseable {
 
     private static final int DAYS_TO_RENEW = 30;
 
-    private final TcpSettings.Tls settings;
     private final CertifiedName self;
     private final WarningLimiter warnings;
     private final TlsWorker worker;
@@ -35,10 +34,7 @@ final class TransportTls implements AutoCloseable {
 
     private long daysLeft = Long.MAX_VALUE;
 
-    /** Reads the certificate. Blocks. */
-    TransportTls(TcpSettings.Tls settings, Hello hello, WarningLimiter warnings) throws IOException {
-        this.settings = settings;
-        Credentials found = Credentials.read(settings.directory());
+    TransportTls(Credentials found, Hello hello, WarningLimiter warnings) throws IOException {
         CertifiedName node = CertifiedName.node(hello.cluster(), hello.node());
         this.self = found.name().holdsFor(node, hello.address()) ? found.name() : node;
         this.warnings = warnings;
@@ -92,7 +88,7 @@ final class TransportTls implements AutoCloseable {
             Optional<Credentials> renewed = credentials.renewed();
             if (renewed.isPresent()) {
                 credentials = own(renewed.get());
-                LOG.info("{} uses a new certificate, valid until {}", self, credentials.until());
+                LOG.info("{} now uses {}", self.name(), credentials);
             }
             problem = "";
             return renewed.isPresent();
@@ -110,7 +106,7 @@ final class TransportTls implements AutoCloseable {
 
     private Credentials own(Credentials found) throws IOException {
         if (!found.name().equals(self)) {
-            throw new IOException("the certificate in " + settings.directory() + " is for " + found.name()
+            throw new IOException("the certificate in transport-tcp.tls.directory is for " + found.name()
                     + ", but this node is " + self + "; each node needs its own certificate");
         }
         return found;

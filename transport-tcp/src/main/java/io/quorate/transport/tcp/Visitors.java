@@ -2,6 +2,7 @@ package io.quorate.transport.tcp;
 
 import io.quorate.spi.Reception;
 import io.quorate.spi.logging.GuardedLogger;
+import io.quorate.spi.tls.CertifiedName;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,7 +47,9 @@ final class Visitors {
         } else if (present.stream().filter(one -> !one.isClient()).count() >= MAX_VISITORS) {
             return Optional.of("it has " + MAX_VISITORS + " visitors already; try again later");
         }
+        // The holders of a secret share one name, but are different administrators.
         return visitor.administrator()
+                .filter(name -> !visitor.certified().equals(Optional.of(CertifiedName.SECRET_ADMINISTRATOR)))
                 .filter(name -> ConnectionLimits.count(present, visitor.owner()) >= MAX_PER_ADMINISTRATOR)
                 .map(name -> name + " has " + MAX_PER_ADMINISTRATOR + " connections already; close one of them");
     }

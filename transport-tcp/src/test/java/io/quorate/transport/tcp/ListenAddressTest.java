@@ -3,11 +3,6 @@ package io.quorate.transport.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.filter.Filter;
-import ch.qos.logback.core.read.ListAppender;
-import ch.qos.logback.core.spi.FilterReply;
 import io.quorate.api.NodeId;
 import io.quorate.spi.support.HostPort;
 import io.quorate.testkit.FreePorts;
@@ -22,59 +17,16 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Tests the listening address, the messages of a node that cannot listen, and the cleanup. */
 final class ListenAddressTest extends TcpCase {
     private static TcpSettings boundTo(String bind) {
-        TcpSettings defaults = TcpSettings.defaults();
-        return new TcpSettings(
-                Optional.of(bind),
-                defaults.maxFrameBytes(),
-                defaults.queueBytes(),
-                defaults.handshakeTimeout(),
-                defaults.keepAlive(),
-                defaults.silence(),
-                defaults.redialMin(),
-                defaults.redialMax(),
-                defaults.maxHandshakes(),
-                defaults.maxConnections(),
-                Optional.empty());
+        return plaintext(Optional.of(bind));
     }
 
     private void assertCannotListen(String address, String sentence) {
         TransportNode node = node(N1, address, TcpSettings.defaults());
         assertThatThrownBy(node::start).isInstanceOf(BindException.class).hasMessageContaining(sentence);
-    }
-
-    @Test
-    void anOpenPortWithoutTlsIsReportedAtEachStart() throws IOException {
-        Logger logger = (Logger) LoggerFactory.getLogger(TcpTransport.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        int port = FreePorts.next();
-        log.addFilter(new Filter<>() {
-            /** Other tests use the same logger meanwhile. */
-            @Override
-            public FilterReply decide(ILoggingEvent event) {
-                return event.getFormattedMessage().matches(".*:" + port + "\\b.*")
-                        ? FilterReply.ACCEPT
-                        : FilterReply.DENY;
-            }
-        });
-        log.start();
-        logger.addAppender(log);
-        try {
-            node(N1, "127.0.0.1:" + port, boundTo("127.0.0.1:" + port)).start().close();
-            assertThat(log.list).isEmpty();
-            node(N1, "127.0.0.1:" + port, boundTo("0.0.0.0:" + port)).start().close();
-            assertThat(log.list)
-                    .extracting(ILoggingEvent::getFormattedMessage)
-                    .singleElement()
-                    .asString()
-                    .contains("0.0.0.0:" + port, "quorate.transport-tcp.tls.directory");
-        } finally {
-            logger.detachAppender(log);
-        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -28,7 +29,7 @@ final class PolledTransportTest {
     private static final NodeId A = NodeId.of("a");
     private static final NodeId B = NodeId.of("b");
 
-    private final TcpTransport transport = new TcpTransport(TcpSettings.defaults());
+    private final TcpTransport transport = new TcpTransport(TcpCase.plaintext(Optional.empty()));
     private final Transport.Poll poll = transport.polled().orElseThrow();
     private final List<Thread> seen = new ArrayList<>();
     private Runnable onFrame = () -> {};
@@ -69,7 +70,7 @@ final class PolledTransportTest {
     void everythingHappensOnTheThreadThatPolls() throws IOException {
         Hello self = start();
         Hello peer = hello(B);
-        try (TcpTransport other = new TcpTransport(TcpSettings.defaults())) {
+        try (TcpTransport other = new TcpTransport(TcpCase.plaintext(Optional.empty()))) {
             other.start(peer, new Deaf());
             other.dial(Map.of(A, self.address()));
             transport.dial(Map.of(B, peer.address()));
@@ -202,7 +203,7 @@ final class PolledTransportTest {
                 refusal.complete(e);
             }
         };
-        try (TcpTransport other = new TcpTransport(TcpSettings.defaults())) {
+        try (TcpTransport other = new TcpTransport(TcpCase.plaintext(Optional.empty()))) {
             other.start(hello(B), new Deaf());
             other.dial(Map.of(A, self.address()));
             while (!refusal.isDone()) {

@@ -9,6 +9,7 @@ import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import java.io.IOException;
@@ -76,7 +77,7 @@ class SharedPortTest extends TcpCase {
     private Dialer administrator(String cluster) throws IOException {
         return usesTls
                 ? new TcpDialer().certified(certificates.certified(new CertifiedName(cluster, Role.ADMIN, "anna")))
-                : new TcpDialer();
+                : new TcpDialer(CredentialSource.none());
     }
 
     private RawSocket raw() throws IOException {

@@ -38,7 +38,7 @@ abstract class TcpCase {
         Optional<TcpSettings.Tls> tls = Optional.empty();
 
         Settings tls(Path directory, boolean acceptsPlain) {
-            tls = Optional.of(new TcpSettings.Tls(directory, acceptsPlain));
+            tls = Optional.of(new TcpSettings.Tls(Optional.of(directory), acceptsPlain));
             return this;
         }
 
@@ -56,6 +56,23 @@ abstract class TcpCase {
                     maxConnections,
                     tls);
         }
+    }
+
+    /** Returns the default settings without TLS. */
+    static TcpSettings plaintext(Optional<String> bind) {
+        TcpSettings defaults = TcpSettings.defaults();
+        return new TcpSettings(
+                bind,
+                defaults.maxFrameBytes(),
+                defaults.queueBytes(),
+                defaults.handshakeTimeout(),
+                defaults.keepAlive(),
+                defaults.silence(),
+                defaults.redialMin(),
+                defaults.redialMax(),
+                defaults.maxHandshakes(),
+                defaults.maxConnections(),
+                Optional.empty());
     }
 
     final TransportNode start(NodeId id, Settings settings) throws IOException {

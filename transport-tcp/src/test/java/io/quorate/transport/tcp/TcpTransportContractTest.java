@@ -2,6 +2,7 @@ package io.quorate.transport.tcp;
 
 import io.quorate.spi.Transport;
 import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.contract.TransportContract;
 import java.io.IOException;
 import java.time.Duration;
@@ -10,7 +11,7 @@ import java.util.Optional;
 class TcpTransportContractTest extends TransportContract {
     @Override
     protected final Transport transport() {
-        return transport(TcpSettings.defaults());
+        return transport(TcpCase.plaintext(Optional.empty()));
     }
 
     @Override
@@ -26,6 +27,6 @@ class TcpTransportContractTest extends TransportContract {
 
     @Override
     protected Optional<Dialer> dialer() throws IOException {
-        return Optional.of(new TcpDialer());
+        return Optional.of(new TcpDialer(CredentialSource.none()));
     }
 }

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /** Makes the certificates of a test. */
 final class TlsCase {
@@ -50,7 +51,8 @@ final class TlsCase {
     Transport transport(TcpSettings settings, SocketTypes sockets) {
         try {
             Path place = Files.createTempDirectory(directory, "node");
-            TcpTransport transport = new TcpTransport(settings.with(new TcpSettings.Tls(place, false)), sockets);
+            TcpTransport transport =
+                    new TcpTransport(settings.with(new TcpSettings.Tls(Optional.of(place), false)), sockets);
             return (Transport) Proxy.newProxyInstance(
                     getClass().getClassLoader(), new Class<?>[] {Transport.class}, (proxy, method, arguments) -> {
                         if (method.getName().equals("start")) {

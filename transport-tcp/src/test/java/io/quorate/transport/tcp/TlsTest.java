@@ -14,6 +14,7 @@ import io.quorate.spi.plugin.Dialer.RefusedException;
 import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.spi.tls.PemFiles;
 import io.quorate.testkit.FreePorts;
@@ -220,7 +221,7 @@ final class TlsTest extends TcpCase {
                         () -> new TcpDialer().certified(certificates.node("n2")).dial(address, PATIENCE))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("quorate://orders/admin/NAME, not for quorate://orders/node/n2");
-        assertThatThrownBy(() -> new TcpDialer().dial(address, PATIENCE))
+        assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial(address, PATIENCE))
                 .isInstanceOf(RefusedException.class)
                 .hasMessageContaining("--tls");
         Path foreign = certificates.certified(new CertifiedName("billing", CertifiedName.Role.ADMIN, "ben"));

@@ -7,6 +7,7 @@ import io.quorate.spi.Hello;
 import io.quorate.spi.Reception;
 import io.quorate.spi.plugin.Dialer.Conversation;
 import io.quorate.spi.plugin.Dialer.RefusedException;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
 import io.quorate.transport.tcp.Handshake.Knock;
@@ -57,7 +58,7 @@ class VisitorsTest extends TcpCase {
     }
 
     private static Conversation visit(TransportNode host) throws IOException {
-        return new TcpDialer().dial(host.hello().address(), PATIENCE);
+        return new TcpDialer(CredentialSource.none()).dial(host.hello().address(), PATIENCE);
     }
 
     @Test
@@ -164,12 +165,12 @@ class VisitorsTest extends TcpCase {
     void whoeverListensThereAndIsNoNodeIsNotWaitedForForEver() throws IOException {
         try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String address = "127.0.0.1:" + silent.getLocalPort();
-            assertThatThrownBy(() -> new TcpDialer().dial(address, Duration.ofMillis(200)))
+            assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial(address, Duration.ofMillis(200)))
                     .isInstanceOf(IOException.class)
                     .isNotInstanceOf(RefusedException.class)
                     .hasMessageContaining("does not introduce itself");
         }
-        assertThatThrownBy(() -> new TcpDialer().dial("nowhere", PATIENCE))
+        assertThatThrownBy(() -> new TcpDialer(CredentialSource.none()).dial("nowhere", PATIENCE))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("is not host:port");
     }

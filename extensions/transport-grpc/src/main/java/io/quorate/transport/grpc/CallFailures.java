@@ -11,6 +11,8 @@ import java.net.MalformedURLException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.security.cert.CertificateException;
+import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Translates the failures of gRPC into exceptions that name the cause and the remedy. */
@@ -21,7 +23,7 @@ final class CallFailures {
     private CallFailures() {}
 
     /** Explains a call that no replica has accepted. Only the certain absence of a replica is a ConnectException. */
-    static IOException beforeAcceptance(Status status) {
+    static IOException beforeAcceptance(Status status, Optional<Credentials> own) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             // Each variant of Netty has its own class with this name.
             if (cause.getClass().getSimpleName().equals("ConnectTimeoutException")) {
@@ -29,7 +31,9 @@ final class CallFailures {
             } else if (cause instanceof ConnectException || cause instanceof NoRouteToHostException) {
                 return (IOException) cause;
             } else if (cause instanceof SSLHandshakeException) {
-                return new Dialer.RefusedException(Credentials.reason(cause));
+                String why = own.orElseThrow().explain(cause);
+                return (IOException) new Dialer.RefusedException(why)
+                        .initCause(Credentials.isDistrust(cause) ? new CertificateException(why) : null);
             } else if (cause instanceof LinkageError error) {
                 return wrongLibraries(error);
             }
@@ -51,7 +55,7 @@ final class CallFailures {
                 new SocketException(report(
                         status,
                         isBrokenConnection(status)
-                                ? "check that the node runs with the transport grpc, and that both ends or neither use TLS"
+                                ? "check that the node runs with the transport grpc, and that both ends or neither use TLS (QUORATE_SECRET=none turns it off for a client)"
                                 : LET_PASS));
         };
     }

@@ -7,7 +7,7 @@ import io.quorate.spi.stream.StreamDialer;
  * Thread-safe.
  */
 public final class GrpcDialer extends StreamDialer {
-    /** Creates a dialer without a certificate, which {@code Clients.tls} adds. */
+    /** Creates a dialer, which finds the secret as any client does unless {@code Clients.tls} names a directory. */
     public GrpcDialer() {
         super(GrpcStreams.ofClient());
     }

@@ -2,7 +2,6 @@ package io.quorate.transport.grpc;
 
 import io.grpc.Server;
 import io.grpc.ServerBuilder;
-import io.quorate.spi.logging.GuardedLogger;
 import io.quorate.spi.stream.Streams;
 import io.quorate.spi.support.HostPort;
 import java.io.IOException;
@@ -19,7 +18,6 @@ import javax.net.ssl.SSLContext;
 
 /** The transport's own server at one port. The first group of this process starts it, and the last one stops it. */
 final class SharedServer {
-    private static final GuardedLogger LOG = new GuardedLogger(GrpcStreams.class);
     private static final int TIMEOUT_SECONDS = 10;
     /** Guarded by the class. */
     private static final Map<InetSocketAddress, SharedServer> RUNNING = new HashMap<>();
@@ -37,7 +35,7 @@ final class SharedServer {
         SharedServer shared = RUNNING.getOrDefault(place, new SharedServer());
         if (shared.users.stream().anyMatch(other -> !other.map(GrpcTls::name).equals(tls.map(GrpcTls::name)))) {
             throw new BindException("cannot listen at " + address + ": another replica of this process uses the port;"
-                    + " all groups of a port need the same transport-grpc.tls.directory");
+                    + " all groups of a port need the same node name and the same transport-grpc.tls.directory");
         }
         Streams.Listener listener = shared.service.listen(address, () -> release(place, tls));
         shared.users.add(tls);
@@ -60,12 +58,6 @@ final class SharedServer {
                 .maxConnectionIdle(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTime(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .directExecutor();
-        if (tls.isEmpty() && !place.getAddress().isLoopbackAddress()) {
-            LOG.warn(
-                    "connections without TLS are accepted: every program that reaches {} can act as a member, and read and"
-                            + " change all data. Set quorate.transport-grpc.tls.directory; docs/tls.md explains how",
-                    name);
-        }
         server = builder.build();
         try {
             server.start();

@@ -16,6 +16,7 @@ import io.quorate.spi.support.HostPort;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.contract.TransportNode;
@@ -109,7 +110,8 @@ final class GrpcStreamsTest {
     }
 
     private Streams streams(Role role, String name) throws IOException {
-        return new GrpcStreams(Optional.empty(), Optional.of(issue(role, name)), Optional.empty());
+        return new GrpcStreams(
+                Optional.empty(), Optional.of(CredentialSource.of(Optional.of(issue(role, name)))), Optional.empty());
     }
 
     private TransportNode start(String name, String at, Streams streams) throws IOException {
@@ -290,7 +292,11 @@ final class GrpcStreamsTest {
         GrpcService service = new GrpcService();
         InetSocketAddress place =
                 new InetSocketAddress("127.0.0.1", HostPort.parse(address).port());
-        start("n1", address, new GrpcStreams(Optional.empty(), Optional.of(own), Optional.of(service)));
+        start(
+                "n1",
+                address,
+                new GrpcStreams(
+                        Optional.empty(), Optional.of(CredentialSource.of(Optional.of(own))), Optional.of(service)));
 
         Server server = NettyServerBuilder.forAddress(place, trustsBoth)
                 .addService(service)

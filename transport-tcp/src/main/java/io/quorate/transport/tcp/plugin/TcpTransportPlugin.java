@@ -5,6 +5,7 @@ import io.quorate.spi.plugin.SettingException;
 import io.quorate.spi.plugin.Settings;
 import io.quorate.transport.tcp.TcpSettings;
 import io.quorate.transport.tcp.TcpTransport;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -36,16 +37,16 @@ public final class TcpTransportPlugin extends Plugin {
                 settings.time("redial-max", redialMin, LONGEST),
                 settings.count("max-handshakes", 1, MAX_COUNT),
                 settings.count("max-connections", 1, MAX_COUNT),
-                tls(settings));
+                Optional.of(tls(settings)));
     }
 
-    private static Optional<TcpSettings.Tls> tls(Settings settings) {
+    private static TcpSettings.Tls tls(Settings settings) {
         String plain = settings.config().getString("tls.plain");
         if (!plain.equals("refused") && !plain.equals("accepted")) {
             throw new SettingException("tls.plain", "this is '" + plain + "', but must be refused or accepted");
         }
-        return settings.config().getString("tls.directory").isEmpty()
-                ? Optional.empty()
-                : Optional.of(new TcpSettings.Tls(settings.directory("tls.directory"), plain.equals("accepted")));
+        boolean isGiven = !settings.config().getString("tls.directory").isEmpty();
+        Optional<Path> directory = isGiven ? Optional.of(settings.directory("tls.directory")) : Optional.empty();
+        return new TcpSettings.Tls(directory, plain.equals("accepted"));
     }
 }

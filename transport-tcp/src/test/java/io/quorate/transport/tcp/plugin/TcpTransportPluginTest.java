@@ -50,7 +50,7 @@ final class TcpTransportPluginTest {
     void tlsIsTakenFromTheFile() {
         assertThat(TcpTransportPlugin.read(section("tls { directory = certs/n1, plain = accepted }"))
                         .tls())
-                .contains(new TcpSettings.Tls(Path.of("certs/n1"), true));
+                .contains(new TcpSettings.Tls(Optional.of(Path.of("certs/n1")), true));
     }
 
     @Test
