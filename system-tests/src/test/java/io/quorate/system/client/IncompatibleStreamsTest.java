@@ -12,6 +12,7 @@ import io.quorate.spi.stream.StreamTransport;
 import io.quorate.spi.stream.Streams;
 import io.quorate.spi.wire.WireInput;
 import io.quorate.spi.wire.WireOutput;
+import io.quorate.system.ShortDirectory;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +49,7 @@ final class IncompatibleStreamsTest {
     }
 
     @BeforeEach
-    void start(@TempDir Path directory) throws IOException {
+    void start(@TempDir(factory = ShortDirectory.class) Path directory) throws IOException {
         streams = new UnixStreams(directory);
         peer = streams.listen("n2:1");
         transport = new StreamTransport(streams);
