@@ -1,6 +1,7 @@
 package io.quorate.transport.tcp;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.ssl.SslHandler;
 import java.util.concurrent.Executor;
@@ -20,6 +21,22 @@ final class BoundedTlsHandler extends SslHandler {
     BoundedTlsHandler(SSLEngine engine, Executor worker) {
         super(engine, worker);
         setHandshakeTimeoutMillis(0); // The connection itself limits the time.
+        setCumulator(BoundedTlsHandler::joinOnHeap);
+    }
+
+    /**
+     * Copies the rest of a record and the next bytes to the heap, where the JDK decrypts them in place. It would pass a direct
+     * buffer through temporary arrays, twice.
+     */
+    private static ByteBuf joinOnHeap(ByteBufAllocator buffers, ByteBuf rest, ByteBuf next) {
+        try {
+            ByteBuf joined = buffers.heapBuffer(rest.readableBytes() + next.readableBytes());
+            joined.writeBytes(rest).writeBytes(next);
+            rest.release();
+            return joined;
+        } finally {
+            next.release();
+        }
     }
 
     @Override

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
- * Splits a stream of bytes into frames. Allocates memory as the bytes arrive, regardless of the declared length: 64 KiB
+ * Splits a stream of bytes into frames. Allocates memory as the bytes arrive, regardless of the declared length: up to 64 KiB
  * at first, then at most four times the received bytes. After an error, the start of the next frame is unknown, so the
  * connection must be closed.
  */
@@ -84,12 +84,21 @@ final class FrameReader {
                     + " bytes; the limit is " + maxFrameBytes);
         }
         length = declared - 1;
-        body = new byte[(int) Math.min(length, Math.max(FIRST_BYTES, GROWTH * in.readableBytes()))];
+        body = new byte[capacity(Math.max(FIRST_BYTES, GROWTH * in.readableBytes()))];
+    }
+
+    /** Divides the frame's length until it fits the limit, so that all smaller buffers together cost only a third of the last. */
+    private int capacity(long limit) {
+        long capacity = length;
+        while (capacity > limit) {
+            capacity = (capacity + GROWTH - 1) / GROWTH;
+        }
+        return (int) capacity;
     }
 
     private void readBody(ByteBuf in) {
         if (filled == body.length) {
-            body = Arrays.copyOf(body, (int) Math.min(length, GROWTH * filled));
+            body = Arrays.copyOf(body, capacity(GROWTH * filled));
         }
         int bytes = Math.min(in.readableBytes(), body.length - filled);
         in.readBytes(body, filled, bytes);

@@ -30,6 +30,7 @@ abstract class TcpCase {
         int maxFrameBytes = 16 << 20;
         long queueBytes = 64 << 20;
         Duration handshake = LONG;
+        Duration keepAlive = Duration.ofMillis(20);
         Duration silence = LONG;
         Duration redialMin = Duration.ofMillis(1);
         Duration redialMax = Duration.ofMillis(20);
@@ -48,7 +49,7 @@ abstract class TcpCase {
                     maxFrameBytes,
                     queueBytes,
                     handshake,
-                    Duration.ofMillis(20),
+                    keepAlive,
                     silence,
                     redialMin,
                     redialMax,
