@@ -71,15 +71,15 @@ final class ClientSettings {
                 ADDRESSES,
                 () -> Clients.to(settings.config().getStringList(ADDRESSES).toArray(String[]::new)));
         var deadline = value(DEADLINE, () -> settings.time(DEADLINE, Duration.ofMillis(10), Duration.ofHours(1)));
-        var certificate = value(TLS, () -> hasCertificate() ? settings.directory(TLS) : null);
+        var directory = value(TLS, () -> hasDirectory() ? settings.directory(TLS) : null);
         throwProblems();
         warnOfMissingUnit(settings.config().getString(DEADLINE).strip());
-        Clients plain = nodes.orElseThrow().deadline(deadline.orElseThrow());
-        return certificate.map(plain::tls).orElse(plain);
+        Clients clients = nodes.orElseThrow().deadline(deadline.orElseThrow());
+        return directory.map(clients::tls).orElse(clients);
     }
 
-    /** An empty directory means no TLS, as on a member. */
-    private boolean hasCertificate() {
+    /** An empty setting counts as none, as on a member. */
+    private boolean hasDirectory() {
         return given.hasPath(TLS) && !EMPTY.matcher(given.getString(TLS)).matches();
     }
 

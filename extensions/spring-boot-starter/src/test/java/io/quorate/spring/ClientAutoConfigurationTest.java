@@ -12,6 +12,7 @@ import io.quorate.coordination.Coordination;
 import io.quorate.spi.plugin.Dialer;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
+import io.quorate.spi.tls.Secret;
 import io.quorate.spring.SchedulerLockTest.MachineWithPart;
 import io.quorate.spring.SchedulerLockTest.Report;
 import io.quorate.testkit.FreePorts;
@@ -123,6 +124,28 @@ class ClientAutoConfigurationTest extends StarterCase {
         Dialer administrator = new TcpDialer().certified(certificates.resolve("anna"))::dial;
         member().run(member -> client().withBean(Dialer.class, () -> administrator)
                 .run(client ->
+                        await().untilAsserted(() -> assertThat(health(client)).contains("state=serving"))));
+    }
+
+    @Test
+    void bothTlsDirectoriesTakeASecret(@TempDir Path secret) throws IOException {
+        Secret.create(secret);
+        member().withPropertyValues("quorate.transport-tcp.tls.directory=" + secret)
+                .run(member -> {
+                    client().withPropertyValues("quorate.client.tls.directory=" + secret)
+                            .run(client -> await().untilAsserted(
+                                            () -> assertThat(health(client)).contains("state=serving")));
+                    // This client has the secret in QUORATE_SECRET, which the member's directory overrides.
+                    client().run(client -> await().untilAsserted(() -> assertThat(health(client))
+                            .contains("state=no-quorum", "secret")
+                            .doesNotContain(System.getenv("QUORATE_SECRET"))));
+                });
+    }
+
+    @Test
+    void aMemberBeyondLoopbackAndItsClientNeedOnlyTheVariable() {
+        member().withPropertyValues("quorate.transport-tcp.bind=" + address.replace("127.0.0.1", "0.0.0.0"))
+                .run(member -> client().run(client ->
                         await().untilAsserted(() -> assertThat(health(client)).contains("state=serving"))));
     }
 
