@@ -1,6 +1,7 @@
-# Three nodes of the key-value store on one machine:
+# Three nodes of the key-value store on one machine. Create the secret and the password once, in a file that git ignores:
+#   (umask 077; printf 'KV_SECRET=%s\nKV_PASSWORD=%s\n' "$(./quorate secret)" "$(./quorate secret)" > examples/container/.env)
 #   docker compose -f examples/container/compose.yaml up --build --wait
-#   redis-cli -p 6380 set greeting hello
+#   . examples/container/.env; REDISCLI_AUTH=$KV_PASSWORD redis-cli -p 6380 set greeting hello
 name: kv
 
 x-node: &node
@@ -8,6 +9,11 @@ x-node: &node
   pull_policy: never
   command: [kv, --config, /etc/quorate/node.conf]
   configs: [{ source: node, target: /etc/quorate/node.conf }]
+  secrets: [{ source: cluster, target: /etc/quorate-tls/secret }]
+  environment:
+    # Lets "quorate admin" in the container find the secret.
+    QUORATE_TLS: /etc/quorate-tls
+    KV_PASSWORD: ${KV_PASSWORD:?create the file .env, as the top of compose.yaml shows}
   restart: unless-stopped
   mem_limit: 1g
   # Time to hand over leadership and to close the log.
@@ -20,6 +26,10 @@ x-node: &node
 # The nodes have the same names as in Kubernetes, so that one configuration serves both.
 configs:
   node: { file: ../kubernetes/node.conf }
+
+# A secret from a file would keep its owner, so the container's user could not read it.
+secrets:
+  cluster: { environment: KV_SECRET }
 
 services:
   kv-0:

@@ -70,6 +70,10 @@ spec:
           imagePullPolicy: IfNotPresent
           securityContext: { allowPrivilegeEscalation: false, capabilities: { drop: [ALL] } }
           args: [kv, --config, /etc/quorate/node.conf]
+          env:
+            # Lets "quorate admin" in the pod find the secret.
+            - { name: QUORATE_TLS, value: /etc/quorate-tls }
+            - { name: KV_PASSWORD, valueFrom: { secretKeyRef: { name: kv, key: password } } }
           ports:
             - { name: members, containerPort: 7400 }
             - { name: redis, containerPort: 6379 }
@@ -95,9 +99,14 @@ spec:
           volumeMounts:
             - { name: data, mountPath: /data }
             - { name: conf, mountPath: /etc/quorate }
+            # Without subPath, so that the node notices a rotation.
+            - { name: tls, mountPath: /etc/quorate-tls, readOnly: true }
       volumes:
         - name: conf
           configMap: { name: kv }
+        # kustomization.yaml shows how to create this Secret.
+        - name: tls
+          secret: { secretName: kv, items: [{ key: secret, path: secret }] }
   # Each pod keeps its own volume, also when it moves to another machine.
   volumeClaimTemplates:
     - metadata:

@@ -70,7 +70,9 @@ class ContainerImageTest {
     void theClassDataArchiveIsUsedIfItFitsAndIgnoredInSilenceOtherwise() throws IOException {
         Linux.assume("the shell of the image");
         Path script = Containers.fileOfImage(Containers.dockerfile("^RUN (\\S+/archive-classes)$"));
-        shell("cp -R '" + script.getParent().getParent() + "' image && image/bin/archive-classes");
+        shell("cp -R '" + script.getParent().getParent() + "' image && unset QUORATE_SECRET"
+                + " && JAVA_TOOL_OPTIONS=\"-Duser.home=$PWD/home\" image/bin/archive-classes");
+        assertThat(root.resolve("home")).as("the image must contain no secret").doesNotExist();
 
         assertSourceOfClasses("", "shared objects file");
         assertSourceOfClasses("-XX:+UseZGC", "file:");
@@ -103,6 +105,7 @@ class ContainerImageTest {
             try (Jedis client = containers.client("kv-0")) {
                 client.set("greeting", "hello");
             }
+            containers.assertProtected("kv-0");
             List<String> command = healthCheck();
             assertThat(containers.exec("kv-2", command).exitCode())
                     .as("healthy")
@@ -162,9 +165,21 @@ class ContainerImageTest {
             for (String alias : words(service.getAsJsonObject("networks").getAsJsonObject("default"), "aliases")) {
                 containers.resolve(alias, ip);
             }
+            passCredentials(service, containers);
             containers.start(service.get("hostname").getAsString(), ip, words(service, "command"), mount(service));
         }
         services.keySet().forEach(name -> await().atMost(PATIENCE).until(() -> containers.serves(name)));
+    }
+
+    private void passCredentials(JsonObject service, Containers containers) throws IOException {
+        JsonObject secret = service.getAsJsonArray("secrets").get(0).getAsJsonObject();
+        assertThat(compose.getAsJsonObject("secrets").keySet())
+                .contains(secret.get("source").getAsString());
+        containers.mountSecret(secret.get("target").getAsString());
+        service.getAsJsonObject("environment")
+                .asMap()
+                .forEach((name, value) -> containers.set(
+                        name, value.getAsString().replaceAll("\\$\\{KV_PASSWORD:\\?.*}", Containers.PASSWORD)));
     }
 
     private Map.Entry<String, Path> mount(JsonObject service) {

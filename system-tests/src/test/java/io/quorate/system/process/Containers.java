@@ -1,7 +1,9 @@
 package io.quorate.system.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorate.spi.tls.Secret;
 import io.quorate.system.Repository;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.File;
@@ -14,9 +16,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -29,6 +34,8 @@ final class Containers implements AutoCloseable {
     /** The name that the Dockerfile's first lines give to the image. */
     static final String IMAGE = dockerfile("^#.* -t (\\S+) ");
 
+    static final String PASSWORD = "for-tests";
+
     private static final int REDIS = 6379;
 
     private final Path root;
@@ -36,6 +43,8 @@ final class Containers implements AutoCloseable {
     private final Map<String, String> addresses = new TreeMap<>();
     private final Map<String, Child> running = new TreeMap<>();
 
+    private final Map<String, String> variables = new TreeMap<>();
+    private UnaryOperator<String> localPaths = UnaryOperator.identity();
     private String moreOptions = "";
 
     Containers(Path root) throws IOException {
@@ -62,11 +71,25 @@ final class Containers implements AutoCloseable {
         return file;
     }
 
+    /** Gives all containers one secret, in the file at this path. Idempotent. */
+    void mountSecret(String path) throws IOException {
+        Path local = root.resolve("mounted");
+        Secret.create(local);
+        assertThat(Path.of(path)).hasFileName("secret");
+        localPaths = text -> text.replace(Path.of(path).getParent().toString(), local.toString());
+    }
+
+    /** Sets an environment variable in all containers. */
+    void set(String name, String value) {
+        variables.put(name, value);
+    }
+
     /** Starts a container with the file at a path of its arguments. Its volume is the same at every start. */
     Child start(String host, String ip, List<String> arguments, Map.Entry<String, Path> mount) throws IOException {
         Path file = Files.writeString(
                 root.resolve(host + ".conf"),
-                Files.readString(mount.getValue()) + String.format(Locale.ROOT, """
+                localPaths.apply(Files.readString(mount.getValue()))
+                        + String.format(Locale.ROOT, """
                 quorate.transport-tcp.bind = "%1$s:7400"
                 quorate.storage-file.directory = "%2$s"
                 kv.redis = "%1$s:%3$d"
@@ -95,6 +118,7 @@ final class Containers implements AutoCloseable {
         local.set(0, fileOfImage(program.toString()).toString());
         Child.Command container = Child.command(local).in(root).within(KvJvm.END);
         container.builder().environment().clear();
+        variables.forEach((name, value) -> container.builder().environment().put(name, localPaths.apply(value)));
         return container
                 .with(Map.of(
                         "HOSTNAME",
@@ -102,7 +126,8 @@ final class Containers implements AutoCloseable {
                         "PATH",
                         Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + "/usr/bin:/bin",
                         "JAVA_OPTS",
-                        "-Xmx256m -XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts() + " " + moreOptions))
+                        "-Xmx256m -XX:TieredStopAtLevel=1 -Duser.home=? -Djdk.net.hosts.file=" + hosts() + " "
+                                + moreOptions))
                 .start(Files.createTempFile(root, host, ".log"));
     }
 
@@ -131,7 +156,28 @@ final class Containers implements AutoCloseable {
     }
 
     Jedis client(String host) {
-        return new Jedis(addresses.get(host), REDIS);
+        return new Jedis(
+                new HostAndPort(addresses.get(host), REDIS),
+                DefaultJedisClientConfig.builder()
+                        .autoNegotiateProtocol(false)
+                        .password(PASSWORD)
+                        .build());
+    }
+
+    /** Asserts that a running container admits its own administrator, but no client or administrator without credentials. */
+    void assertProtected(String host) throws IOException, InterruptedException {
+        try (Jedis stranger = new Jedis(addresses.get(host), REDIS)) {
+            assertThatThrownBy(() -> stranger.get(host)).hasMessageStartingWith("NOAUTH");
+        }
+        List<String> status = List.of("quorate", "admin", "--connect", "127.0.0.1:7400", "status");
+        Child own = exec(host, status);
+        assertThat(own.exitCode()).as(own.output()).isZero();
+        String directory = variables.remove("QUORATE_TLS");
+        Child stranger = exec(host, status);
+        variables.put("QUORATE_TLS", directory);
+        assertThat(stranger.exitCode()).as(stranger.output()).isNotZero();
+        assertThat(stranger.output()).contains("--tls");
+        assertThat(get(host).output()).doesNotContain(PASSWORD);
     }
 
     boolean serves(String host) {

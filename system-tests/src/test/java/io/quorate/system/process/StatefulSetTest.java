@@ -39,6 +39,10 @@ class StatefulSetTest {
     @BeforeEach
     void prepare() throws IOException {
         pods = new Containers(root);
+        pods.mountSecret(manifest("name: tls, mountPath: ([^,]+), readOnly: true }") + "/"
+                + manifest("name: tls\\s+secret: .* key: secret, path: (\\S+)"));
+        pods.set("QUORATE_TLS", manifest("name: QUORATE_TLS, value: (\\S+)"));
+        pods.set(manifest("name: (\\S+), valueFrom: .* key: password"), Containers.PASSWORD);
     }
 
     @AfterEach
@@ -103,6 +107,7 @@ class StatefulSetTest {
             await().atMost(PATIENCE).until(() -> pods.serves(pod));
         }
         await().atMost(PATIENCE).until(() -> probe("readiness", "127.74.0.10") == 200);
+        pods.assertProtected("kv-0");
         pods.get("kv-1").terminate();
         pods.get("kv-1").exitCode();
         start("kv-1", "127.74.0.21");
