@@ -40,7 +40,13 @@
   <build>
     <plugins>
       <plugin><artifactId>maven-compiler-plugin</artifactId><version>3.16.0</version></plugin>
-      <plugin><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version>
+        <configuration>
+          <!-- The tests' nodes use this public value instead of the secret in your home directory. -->
+          <environmentVariables><QUORATE_SECRET>AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=</QUORATE_SECRET></environmentVariables>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId><version>3.5.1</version>
         <configuration><outputDirectory>target/app</outputDirectory></configuration>

@@ -31,6 +31,8 @@ sourceSets.test { java.srcDir("../junit/src/test/java").exclude("**/JUnit*Test.j
 
 tasks.test {
     useJUnitPlatform()
+    // The test's node uses this public value instead of the secret in your home directory.
+    environment("QUORATE_SECRET", "AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=")
     testLogging {
         events("passed", "failed")
         setExceptionFormat("full")

@@ -39,6 +39,8 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <!-- StoreContract tries a sample of its faults. -->
           <systemPropertyVariables><tests.level>verify</tests.level></systemPropertyVariables>
+          <!-- The tests' nodes use this public value instead of the secret in your home directory. -->
+          <environmentVariables><QUORATE_SECRET>AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8=</QUORATE_SECRET></environmentVariables>
         </configuration>
       </plugin>
     </plugins>

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import tickets.Tickets;
 
-/** Runs two clusters of one node in the working directory, one of them with TLS, until the process ends. */
+/** Runs two clusters of one node in the working directory, one of them with certificates, until the process ends. */
 public final class Nodes {
     public static void main(String[] args) throws IOException, InterruptedException {
         Instant from = Instant.now().minusSeconds(60);

@@ -20,7 +20,6 @@ import org.springframework.core.env.Environment;
  * <ul>
  *   <li>An environment variable cannot set a name with a dash. Write a placeholder in the file instead.
  *   <li>The rights of a client must be one text with commas, and no list.
- *   <li>Each variable that begins with {@code QUORATE_} must be a setting, except for those of Kubernetes.
  * </ul>
  */
 @SpringBootApplication

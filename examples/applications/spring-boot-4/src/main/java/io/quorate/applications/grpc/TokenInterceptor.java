@@ -8,7 +8,7 @@ import io.grpc.Status;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 
-/** Requires a token from the application's callers. Nodes send none, so in production only TLS protects their service. */
+/** Requires a token from the application's callers. Nodes send none, because their service checks certificates. */
 record TokenInterceptor(String token) implements ServerInterceptor {
     static final Metadata.Key<String> HEADER = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 

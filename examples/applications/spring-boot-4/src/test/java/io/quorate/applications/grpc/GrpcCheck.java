@@ -5,9 +5,9 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Int64Value;
 import com.google.protobuf.UnknownFieldSet;
 import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptors;
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -18,6 +18,7 @@ import io.grpc.stub.MetadataUtils;
 import io.quorate.api.Client;
 import io.quorate.applications.Counter;
 import io.quorate.client.Clients;
+import io.quorate.spi.tls.CertifiedName.Role;
 import io.quorate.transport.grpc.GrpcDialer;
 import java.io.File;
 import java.io.IOException;
@@ -38,6 +39,12 @@ public final class GrpcCheck {
     private static final int CALLERS = 4 * GrpcApplication.THREADS;
     private static final Duration PATIENCE = Duration.ofSeconds(120);
     private static final Int64Value ONE = Int64Value.of(1);
+    /** The directory that grpc.yaml names. */
+    private static final Path CERTS = Path.of("certs");
+
+    private static final Certificates CERTIFICATES = new Certificates(CERTS);
+    private static final ChannelCredentials WORKER =
+            Certificates.ofCaller(CERTIFICATES.issue(Role.CLIENT, "worker", 365));
 
     private final List<Node> nodes = List.of(new Node(1), new Node(2), new Node(3));
     private final AtomicLong acknowledged = new AtomicLong();
@@ -58,7 +65,8 @@ public final class GrpcCheck {
         Node(int number) {
             name = "n" + number;
             port = 17700 + number;
-            channel = Grpc.newChannelBuilderForAddress("127.0.0.1", port, InsecureChannelCredentials.create())
+            CERTIFICATES.issue(Role.NODE, name, 365);
+            channel = Grpc.newChannelBuilderForAddress("127.0.0.1", port, WORKER)
                     .intercept(MetadataUtils.newCaptureMetadataInterceptor(lastHeaders, new AtomicReference<>()))
                     .build();
         }
@@ -138,6 +146,7 @@ public final class GrpcCheck {
         try (Client<Counter> client = Clients.to(
                         nodes.stream().map(node -> "127.0.0.1:" + node.port).toArray(String[]::new))
                 .dialer(new GrpcDialer())
+                .tls(CERTS.resolve("worker"))
                 .deadline(PATIENCE)
                 .connect(Counter.MACHINE)) {
             startCaller(() -> client.propose(new Counter.Add(1)).join().orThrow(), new AtomicLong());

@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.Int64Value;
 import io.grpc.CallOptions;
 import io.grpc.Grpc;
-import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.stub.ClientCalls;
@@ -19,7 +18,6 @@ import io.quorate.api.Replica;
 import io.quorate.applications.Counter;
 import io.quorate.applications.CounterController;
 import io.quorate.client.Clients;
-import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.Credentials;
 import io.quorate.testkit.FreePorts;
@@ -35,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
@@ -44,12 +43,21 @@ import org.springframework.context.ConfigurableApplicationContext;
 class SharedPortTest {
     private final int port = FreePorts.next();
     private final String address = "127.0.0.1:" + port;
-    private final CertificateAuthority authority = CertificateAuthority.create(Instant.now());
+    private Certificates certificates;
+    private Credentials worker;
+    private Credentials node;
     private ConfigurableApplicationContext application;
     private Replica<Counter> replica;
 
     @TempDir
     Path directory;
+
+    @BeforeEach
+    void issueCertificates() {
+        certificates = new Certificates(directory);
+        worker = certificates.issue(CertifiedName.Role.CLIENT, "worker", 30);
+        node = certificates.issue(CertifiedName.Role.NODE, "n1", 30);
+    }
 
     @AfterEach
     void stop() {
@@ -67,7 +75,7 @@ class SharedPortTest {
                         context instanceof GrpcServerObservationContext call && observed.add(call.getServiceName()));
 
         assertThat(add()).isEqualTo(1);
-        assertThat(sum(Clients.to(address))).isEqualTo(1);
+        assertThat(sum()).isEqualTo(1);
 
         assertThat(observed).containsExactly("counter.Counter");
     }
@@ -85,29 +93,26 @@ class SharedPortTest {
 
     @Test
     void thePortPresentsARenewedCertificate() throws IOException {
-        Credentials client = issue(CertifiedName.Role.CLIENT, "worker", 30);
-        Credentials first = issue(CertifiedName.Role.NODE, "n1", 30);
-        start(
-                "quorate.transport-grpc.tls.directory=" + directory.resolve("n1"),
-                "spring.grpc.server.ssl.bundle=renewing",
-                "spring.grpc.server.ssl.client-auth=require");
-        assertThat(presentedExpiry(client)).isEqualTo(first.until());
+        start();
+        assertThat(presentedExpiry()).isEqualTo(node.until());
 
-        Credentials renewed = issue(CertifiedName.Role.NODE, "n1", 90);
+        Credentials renewed = certificates.issue(CertifiedName.Role.NODE, "n1", 90);
 
         await().pollInterval(Duration.ofSeconds(2))
                 .atMost(Duration.ofMinutes(3))
-                .until(() -> presentedExpiry(client).equals(renewed.until()));
-        assertThat(sum(Clients.to(address).tls(directory.resolve("worker")))).isZero();
+                .until(() -> presentedExpiry().equals(renewed.until()));
+        assertThat(sum()).isZero();
     }
 
     @SuppressWarnings("unchecked") // The application has only this replica.
-    private void start(String... more) {
+    private void start() {
         Stream<String> settings = Stream.of(
                 "spring.config.name=none",
                 "spring.main.web-application-type=none",
                 "spring.grpc.server.address=127.0.0.1",
                 "spring.grpc.server.port=" + port,
+                "spring.grpc.server.ssl.bundle=renewing",
+                "spring.grpc.server.ssl.client-auth=require",
                 "logging.level.root=warn",
                 "counter.token=secret",
                 "quorate.cluster=counter",
@@ -116,11 +121,11 @@ class SharedPortTest {
                 "quorate.transport=grpc",
                 "quorate.members.n1=" + address,
                 "quorate.storage-file.directory=" + directory.resolve("data"),
-                "quorate.clients.allow.anonymous=Sum",
+                "quorate.transport-grpc.tls.directory=" + directory.resolve("n1"),
                 "quorate.clients.allow.worker=Sum");
         application = SpringApplication.run(
                 GrpcApplication.class,
-                Stream.concat(settings, Stream.of(more)).map("--"::concat).toArray(String[]::new));
+                settings.map("--"::concat).toArray(String[]::new));
         replica = application.getBean(Replica.class);
         await().atMost(Duration.ofMinutes(1)).until(() -> replica.status().canServe());
     }
@@ -128,7 +133,7 @@ class SharedPortTest {
     private long add() {
         Metadata headers = new Metadata();
         headers.put(TokenInterceptor.HEADER, "Bearer secret");
-        ManagedChannel channel = Grpc.newChannelBuilder(address, InsecureChannelCredentials.create())
+        ManagedChannel channel = Grpc.newChannelBuilder(address, Certificates.ofCaller(worker))
                 .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
                 .build();
         try {
@@ -139,23 +144,16 @@ class SharedPortTest {
         }
     }
 
-    private static long sum(Clients clients) {
+    private long sum() {
+        Clients clients = Clients.to(address).tls(directory.resolve("worker"));
         try (Client<Counter> client =
                 clients.dialer(new GrpcDialer()).deadline(Duration.ofMinutes(1)).connect(Counter.MACHINE)) {
             return client.query(new Counter.Sum()).join().orThrow();
         }
     }
 
-    private Credentials issue(CertifiedName.Role role, String name, int days) throws IOException {
-        Instant now = Instant.now();
-        authority
-                .issue(new CertifiedName("counter", role, name), now, now.plus(Duration.ofDays(days)))
-                .write(directory.resolve(name));
-        return Credentials.read(directory.resolve(name));
-    }
-
-    private Instant presentedExpiry(Credentials client) throws IOException {
-        try (SSLSocket socket = client.over(new Socket("127.0.0.1", port))) {
+    private Instant presentedExpiry() throws IOException {
+        try (SSLSocket socket = worker.over(new Socket("127.0.0.1", port))) {
             return ((X509Certificate) socket.getSession().getPeerCertificates()[0])
                     .getNotAfter()
                     .toInstant();
