@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 final class SettingItems {
     /** Properties without a dot only pass arguments to a child process. */
     private static final Pattern PROPERTY = Pattern.compile(
-            "(?:(?:System\\.getProperty|Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean)\\(\\s*\"|\\$\\{)"
+            "(?:(?:(?:System|environment)\\.getProperty|Integer\\.getInteger|Long\\.getLong|Boolean\\.getBoolean)\\(\\s*\"|\\$\\{)"
                     + "(?!java\\.|os\\.|user\\.|project\\.)([a-z]+\\.[a-z.-]+)");
 
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{([A-Z_]+):[-+]");
