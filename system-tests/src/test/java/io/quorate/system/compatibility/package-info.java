@@ -28,6 +28,8 @@
  *
  * <ul>
  *   <li>{@code RollingUpgradeTest}, {@code KvUpgradeTest}: the baseline's processes are replaced one by one.
+ *   <li>{@code SwitchToSecretTest}: a plaintext cluster switches to a secret and back, and a secret is rotated, without a
+ *       failed write. In the other tests, upgraded nodes stay in the first step of that switch ({@code Setup}).
  *   <li>{@code SameLogTest}: the current build replays the baseline's log, with the same results and the same state. It
  *       then leads and writes in a mixed cluster, and its node is rolled back. {@code SameSnapshotsTest} compares snapshots.
  *   <li>{@code ReleasedDataTest}: the baseline opens the directories and backups of the current build.

@@ -8,8 +8,10 @@ import io.quorate.cli.Main;
 import io.quorate.internal.admin.AdminClient;
 import io.quorate.internal.admin.NodeView;
 import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.testkit.FreePorts;
+import io.quorate.transport.tcp.TcpDialer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -135,7 +137,13 @@ class LongDownloadsTest {
                 client.set(new byte[] {0, (byte) (i >> 8), (byte) i}, value);
             }
         }
-        KvCluster.NODES.forEach(node -> admin(node, Stream.of("snapshot")));
+        for (String node : KvCluster.NODES) {
+            if (olderNodes.containsKey(node)) {
+                new AdminClient(new TcpDialer(CredentialSource.none()), address(node), PATIENCE).snapshot();
+            } else {
+                admin(node, Stream.of("snapshot"));
+            }
+        }
         cluster.addLaterNode("n4", newHost());
         cluster.addLaterNode("n5", newHost());
         writers.start();
@@ -149,7 +157,7 @@ class LongDownloadsTest {
         if (olderNodes.containsKey(node)) {
             cluster.start(node, olderNodes.get(node).classPathWithExamples());
         } else {
-            cluster.start(node);
+            cluster.start(node, olderNodes.isEmpty() ? "" : "quorate.transport-tcp.tls.plain = accepted\n");
         }
     }
 

@@ -29,10 +29,14 @@ import javax.tools.ToolProvider;
  * @param program the directory of the program's classes
  * @param libraries the classes of Quorate and its dependencies
  */
-record Build(String name, Path program, List<Path> libraries) {
+record Build(String name, Path program, List<Path> libraries, Setup setup) {
     private static final String PRESENT = "present";
     private static final Path MODULE = Repository.ROOT.resolve("system-tests");
     private static final Map<Baseline, Path> PROGRAMS = new ConcurrentHashMap<>();
+
+    Build(String name, Path program, List<Path> libraries) {
+        this(name, program, libraries, Setup.INHERITED);
+    }
 
     static Build of(Baseline release) {
         return new Build(release.name(), PROGRAMS.computeIfAbsent(release, Build::compile), release.classPath());
@@ -48,22 +52,28 @@ record Build(String name, Path program, List<Path> libraries) {
 
     /** Returns the present build with its own classes of the program. Needs no history. */
     static Build present() {
-        return new Build(PRESENT, MODULE.resolve("target/test-classes"), List.of()).upgraded();
+        return new Build(PRESENT, MODULE.resolve("target/test-classes"), List.of())
+                .upgraded()
+                .with(Setup.INHERITED);
     }
 
-    /** Returns the present build with the program of this one. */
+    /** Returns the present build with the program of this one, set up to run beside it. */
     Build upgraded() {
         List<Path> present = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                 .map(Path::of)
                 .toList();
-        return new Build(PRESENT, program, present);
+        return new Build(PRESENT, program, present, Setup.BESIDE_PLAINTEXT);
+    }
+
+    Build with(Setup other) {
+        return new Build(name, program, libraries, other);
     }
 
     /** Returns the command that starts {@link Host}. A killed process leaves native libraries in its temporary directory. */
     List<String> command(Path temporary) {
         List<Path> classPath =
                 Stream.concat(Stream.of(program), libraries.stream()).toList();
-        return java(classPath, "-Djava.io.tmpdir=" + temporary, Host.class.getName());
+        return java(classPath, "-Djava.io.tmpdir=" + temporary, "-Duser.home=" + temporary, Host.class.getName());
     }
 
     /** Returns the command for a JVM that starts quickly and needs little memory. */

@@ -58,6 +58,11 @@ record Cluster(String name, String protocol, Application application, List<Node>
         return new Cluster(name, protocol, application, nodes);
     }
 
+    /** Chooses {@code tcp} or {@code grpc} from the next start on. */
+    void useTransport(String name) {
+        nodes.forEach(node -> node.useTransport(name.equals("tcp") ? "" : "quorate.transport = " + name + "\n"));
+    }
+
     /** Returns a node by the number in its name. */
     Node node(int number) {
         return nodes.get(number - 1);
@@ -116,7 +121,12 @@ record Cluster(String name, String protocol, Application application, List<Node>
      */
     void assertStatesAreEqual(HostProcess operator, int number) {
         Node node = node(number);
-        List<String> check = node.admin("check");
+        // A command of the baseline cannot read the settings that are new in the present build.
+        Node own = nodes.stream()
+                .filter(other -> other.host() == operator)
+                .findFirst()
+                .orElse(node);
+        List<String> check = node.adminWith(own.file(), "check");
         String verdict = node.await("compares the states")
                 .until(
                         () -> operator.send(check)

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A running {@link Host}. Any thread may send requests. */
+/** A running {@link Host}. The directory of its log is also its home. Any thread may send requests. */
 final class HostProcess implements AutoCloseable {
     /** The limit of every wait. Only a failing test reaches it. */
     static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -40,7 +40,9 @@ final class HostProcess implements AutoCloseable {
     HostProcess(Build build, Path log) throws IOException {
         this.build = build;
         this.log = log;
-        child = Child.command(build.command(log.getParent())).converse(log);
+        Child.Command command = Child.command(build.command(log.getParent()));
+        build.setup().prepare(command.builder().environment(), log.getParent());
+        child = command.converse(log);
         requests = new PrintWriter(child.process().outputWriter(StandardCharsets.UTF_8), true);
         listening = child.listen(line -> complete(line.split("\t", 3)));
         listening.whenComplete((nothing, failure) -> failOpenRequests());
@@ -48,6 +50,11 @@ final class HostProcess implements AutoCloseable {
 
     Build build() {
         return build;
+    }
+
+    /** Returns the settings that a node needs in this process. */
+    String nodeSettings(boolean usesGrpc) {
+        return build.setup().nodeSettings(usesGrpc, log.getParent());
     }
 
     /** Sends a request. The future fails if the operation fails, or if the process ends first. */

@@ -3,6 +3,7 @@ package io.quorate.system.compatibility.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ final class Node implements Caller {
     private volatile HostProcess host;
     private volatile int newestVersion;
     private volatile String transport = "";
+    private volatile String further = "";
+    private volatile String ofHost = "";
 
     /** The part of a replica's status that the tests need. */
     record Status(
@@ -34,7 +37,7 @@ final class Node implements Caller {
             long applied,
             String health) {}
 
-    Node(String name, String address, Path file, String settings, Application application) throws IOException {
+    Node(String name, String address, Path file, String settings, Application application) {
         this.name = name;
         this.address = address;
         this.file = file;
@@ -70,7 +73,7 @@ final class Node implements Caller {
     }
 
     /** Sets the newest version of the application that the node accepts from its next start on. */
-    void limitVersion(int newest) throws IOException {
+    void limitVersion(int newest) {
         newestVersion = newest;
         writeSettings();
     }
@@ -86,7 +89,7 @@ final class Node implements Caller {
     }
 
     /** Replaces TCP from the next start on. The argument has the settings of another transport, or is empty. */
-    void useTransport(String lines) throws IOException {
+    void useTransport(String lines) {
         transport = lines;
         writeSettings();
     }
@@ -95,16 +98,31 @@ final class Node implements Caller {
         return transport;
     }
 
-    private void writeSettings() throws IOException {
+    /** Adds settings from the next start on. They replace those of the previous call. */
+    void useSettings(String lines) {
+        further = lines;
+        writeSettings();
+    }
+
+    private void writeSettings() {
         String limit = newestVersion == 0 ? "" : "quorate.max-application-version = " + newestVersion + "\n";
-        Files.writeString(file, settings + transport + limit);
+        try {
+            Files.writeString(file, settings + transport + limit + ofHost + further);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the command {@code quorate admin} for this node. */
     List<String> admin(String... arguments) {
+        return adminWith(file, arguments);
+    }
+
+    /** Returns the same command with another node's file, which it needs only for a transport other than TCP. */
+    List<String> adminWith(Path configuration, String... arguments) {
         List<String> command = new ArrayList<>(List.of("quorate", "admin", "--connect", address));
         if (!transport.isEmpty()) {
-            command.addAll(List.of("--config", file.toString()));
+            command.addAll(List.of("--config", configuration.toString()));
         }
         command.addAll(List.of(arguments));
         return command;
@@ -127,6 +145,8 @@ final class Node implements Caller {
 
     /** Starts another release of the application, by the name of its class below the package {@code program}. */
     void start(HostProcess process, String program) {
+        ofHost = process.nodeSettings(transport.contains("grpc"));
+        writeSettings();
         process.ask(words("start", program));
         host = process;
     }
@@ -149,6 +169,13 @@ final class Node implements Caller {
         return await("prints its status")
                 .ignoreException(AssertionError.class)
                 .until(() -> host.ask(command), text -> !text.isEmpty());
+    }
+
+    /** Returns the output of {@code admin status} in any process, even if the node cannot serve. */
+    String adminStatus(HostProcess operator, String... options) {
+        List<String> command = admin("status");
+        command.addAll(List.of(options));
+        return operator.send(command).exceptionally(Throwable::toString).join().replaceAll("\\s+", " ");
     }
 
     CompletableFuture<String> send(String operation, Object... args) {

@@ -29,8 +29,8 @@ class OldestClientTest {
     private Path directory;
 
     private Cluster start(HostProcess process, String transport) throws IOException {
-        Cluster cluster =
-                Cluster.create(directory, "c", "raft", Application.EVERYDAY, "quorate.transport = " + transport);
+        Cluster cluster = Cluster.create(directory, "c", "raft", Application.EVERYDAY, "");
+        cluster.useTransport(transport);
         cluster.start(process);
         cluster.awaitService();
         return cluster;

@@ -7,8 +7,6 @@ import io.quorate.spi.Release;
 import io.quorate.system.compatibility.Baseline;
 import io.quorate.testkit.internal.platform.Child;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -41,9 +39,9 @@ class ReleaseNamesTest {
             n3.start(present);
             cluster.awaitService();
             awaitStatus(n1, line(1, PRESENT), line(2, baseline.name()), line(3, PRESENT));
-            assertThat(status(n1, "--json"))
+            assertThat(n1.adminStatus(present, "--json"))
                     .contains("{\"application-version\":3,\"node\":\"n2\",\"release\":\"" + baseline.name() + "\"}");
-            assertThat(status(cluster.node(2))).contains("n2: Quorate " + baseline.name());
+            assertThat(cluster.node(2).adminStatus(present)).contains("n2: Quorate " + baseline.name());
             assertThat(statusByCommandOf(baseline, n1)).contains("n1 of cluster names");
 
             n3.stop();
@@ -53,7 +51,10 @@ class ReleaseNamesTest {
             awaitStatus(n1, line(3, baseline.name()));
             assertThat(n3.ask("append", "afterwards")).startsWith("afterwards,");
 
-            cluster.nodes().forEach(node -> assertThat(status(node)).doesNotContain("skipped"));
+            cluster.nodes()
+                    .forEach(node -> assertThat(node.adminStatus(present))
+                            .contains("of cluster names")
+                            .doesNotContain("skipped"));
         }
         assertThat(Files.readString(oldLog)).doesNotContain("frame of format");
         assertThat(Files.readAllLines(presentLog).get(0))
@@ -67,17 +68,7 @@ class ReleaseNamesTest {
     private static void awaitStatus(Node node, String... lines) {
         node.await("names the releases")
                 .pollInterval(50, TimeUnit.MILLISECONDS)
-                .untilAsserted(() -> assertThat(status(node)).contains(lines));
-    }
-
-    private static String status(Node node, String... options) {
-        StringWriter out = new StringWriter();
-        String arguments = "admin --connect " + node.address() + " status " + String.join(" ", options);
-        Main.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(out, true))
-                .execute(arguments.split(" "));
-        return out.toString();
+                .untilAsserted(() -> assertThat(node.adminStatus(node.host())).contains(lines));
     }
 
     private String statusByCommandOf(Baseline release, Node node) throws IOException {

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorate.system.compatibility.Baseline;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -86,7 +84,7 @@ class ReleasedSourcesTest {
         }
     }
 
-    private static void holdTimers(Node node, boolean holds) throws IOException {
-        Files.writeString(node.file(), "quorate.hold-timers = " + holds + "\n", StandardOpenOption.APPEND);
+    private static void holdTimers(Node node, boolean holds) {
+        node.useSettings("quorate.hold-timers = " + holds + "\n");
     }
 }

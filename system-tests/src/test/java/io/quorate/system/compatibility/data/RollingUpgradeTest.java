@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Three processes of the baseline serve under load. The present build replaces them one by one, and is then rolled back.
  * After each step, {@code admin check} must agree. Each process runs one node of a cluster for each protocol, because
- * starting a JVM takes most of the time.
+ * starting a JVM takes most of the time. The upgraded nodes still accept plaintext; {@link SwitchToSecretTest} completes that switch.
  */
 @Tag(Baseline.TAG)
 @Order(1)
@@ -137,9 +137,7 @@ class RollingUpgradeTest {
     private void startClusters(List<HostProcess> hosts, Application application, String transport) throws IOException {
         for (String protocol : Cluster.PROTOCOLS) {
             Cluster cluster = Cluster.create(directory, protocol, protocol, application, "");
-            for (Node node : cluster.nodes()) {
-                node.useTransport("quorate.transport = " + transport + "\n");
-            }
+            cluster.useTransport(transport);
             clusters.put(cluster, new Load(cluster));
         }
         Parallel.forEach(NUMBERS, number -> start(number, hosts.get(number - 1)));

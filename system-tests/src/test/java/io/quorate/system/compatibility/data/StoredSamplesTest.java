@@ -2,6 +2,7 @@ package io.quorate.system.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorate.system.ShortDirectory;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ class StoredSamplesTest {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
 
-    @TempDir
+    @TempDir(factory = ShortDirectory.class)
     private Path sockets;
 
     @Test

@@ -2,7 +2,6 @@ package io.quorate.system.compatibility.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorate.cli.Main;
 import io.quorate.spi.LogStorage;
 import io.quorate.spi.LogWrite.Cell;
 import io.quorate.spi.Recovery;
@@ -11,8 +10,6 @@ import io.quorate.storage.file.FileLogStorage;
 import io.quorate.storage.file.FileSettings;
 import io.quorate.system.compatibility.Baseline;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,15 +101,6 @@ class UnsupportedReleasesTest {
         }
     }
 
-    private static String adminStatus(Node node) {
-        StringWriter out = new StringWriter();
-        Main.commandLine()
-                .setOut(new PrintWriter(out, true))
-                .setErr(new PrintWriter(out, true))
-                .execute("admin", "--connect", node.address(), "status");
-        return out.toString().replaceAll("\\s+", " ");
-    }
-
     @Test
     void aRefusedNodeNamesBothReleasesAndCanReturnToTheOldOne() throws IOException {
         form(FOURTH);
@@ -123,7 +111,7 @@ class UnsupportedReleasesTest {
         n1.start(present);
         awaitRefusal();
         assertThat(n1.status().health()).contains("if this directory is the newest");
-        assertThat(adminStatus(n1)).contains(BOTH);
+        assertThat(n1.adminStatus(present)).contains(BOTH);
         assertThat(Files.readString(directory.resolve("present.log"))).contains(BOTH);
         n1.stop();
         assertThat(content()).isEqualTo(before);
@@ -167,13 +155,14 @@ class UnsupportedReleasesTest {
         upgradeFirstNodeOf(EIGHTH);
         assertWhole();
         n1.await("asks for both upgrades")
-                .untilAsserted(() -> assertThat(adminStatus(n1))
+                .untilAsserted(() -> assertThat(n1.adminStatus(present))
                         .contains("n2 runs Quorate 0.8.0", "upgrade n2", "n3 runs Quorate 0.8.0", "upgrade n3"));
         move(cluster.node(2), present);
         assertWhole();
         n1.await("asks only for the last upgrade")
-                .untilAsserted(
-                        () -> assertThat(adminStatus(n1)).contains("upgrade n3").doesNotContain("upgrade n2"));
+                .untilAsserted(() -> assertThat(n1.adminStatus(present))
+                        .contains("upgrade n3")
+                        .doesNotContain("upgrade n2"));
         cluster.assertStatesAreEqual(present, 1);
     }
 }

@@ -65,13 +65,24 @@ abstract class HostedService<S> implements Host.Service {
         return withOwnOperations(HostedReplica.operationsOf(replica, replica.part(RemoteLedger.PART)), replica);
     }
 
+    /** A space and the directory with the client's credentials may follow the address. */
     @Override
-    public final Map<String, Operation> connect(String address) {
+    public final Map<String, Operation> connect(String target) {
+        String[] words = target.split(" ", 2);
+        String address = words[0];
         Clients cluster = address.startsWith(GRPC)
                 ? Clients.to(address.substring(GRPC.length())).dialer(new GrpcDialer())
                 : Clients.to(address);
+        if (words.length > 1) {
+            cluster = cluster.tls(Path.of(words[1]));
+        }
         Client<S> client = cluster.deadline(Duration.ofMinutes(1)).connect(machine);
-        return withOwnOperations(new RemoteLedger(client).operations(), client);
+        Map<String, Operation> all = withOwnOperations(new RemoteLedger(client).operations(), client);
+        all.put("stop", args -> {
+            client.close();
+            return "closed";
+        });
+        return all;
     }
 
     private Map<String, Operation> withOwnOperations(Map<String, Operation> others, Client<S> client) {
