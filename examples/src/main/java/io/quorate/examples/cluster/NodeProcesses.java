@@ -132,6 +132,7 @@ public final class NodeProcesses implements AutoCloseable {
                 "-XX:TieredStopAtLevel=1",
                 "--enable-native-access=ALL-UNNAMED",
                 "-Dquorate.log=INFO",
+                "-Duser.home=" + System.getProperty("user.home"), // The nodes and this process share the secret there.
                 "-cp",
                 System.getProperty("java.class.path"),
                 program.getName()));

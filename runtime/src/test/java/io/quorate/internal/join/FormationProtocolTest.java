@@ -81,7 +81,7 @@ class FormationProtocolTest {
                 NodeId.of("n1"), incarnation("n1"), plan("raft", "n1"), List.of("shared:1"), (to, message) -> {});
         for (int i = 0; i < 2 * FormationProtocol.SEARCHING_TICKS; i++) {
             n1.probed("shared:1");
-            n1.misaddressed("shared:1", "add the number");
+            n1.refused("shared:1", "add the number");
             n1.tick();
         }
         assertThat(n1.formed()).isEmpty();

@@ -61,7 +61,10 @@ public final class Secret {
                         "Quorate secret " + fingerprint, pair, Instant.EPOCH, NO_EXPIRY));
             }
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java has no elliptic curve keys (" + e.getMessage() + "); add the module jdk.crypto.ec to a trimmed runtime", e);
+            throw new IOException(
+                    "this Java has no elliptic curve keys (" + e.getMessage()
+                            + "); add the module jdk.crypto.ec to a trimmed runtime",
+                    e);
         }
         this.authority = all.get(0).trusting(all);
     }

@@ -1,7 +1,6 @@
 package io.quorate.system.assembly;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -40,25 +39,32 @@ final class IdleSectionsTest extends StorageCluster {
         }
     }
 
+    /** The node then uses its secret, or does not start. */
     @ParameterizedTest
     @CsvSource({"tcp, grpc", "grpc, tcp"})
-    void aChangeOfTheTransportDoesNotDropTls(String before, String now) {
-        String plain = storage("file", "log") + "transport = " + now;
-        String forgotten = plain + ", transport-" + before + ".tls.directory = certs";
-        String needed = "transport-" + now + ".tls.directory";
-        assertThat(Quorate.check(config(1, forgotten)).toString()).contains("without TLS", needed);
-        assertThatThrownBy(() -> start(1, forgotten)).hasMessageContaining(needed);
-        assertThat(Quorate.check(config(1, forgotten + ", " + needed + " = certs")))
-                .isEmpty();
-        assertThat(Quorate.check(config(1, plain))).isEmpty();
+    void theTlsSettingsOfTheFormerTransportGetAWarning(String before, String now) {
+        String settings =
+                storage("file", "log") + "transport = " + now + ", transport-" + before + ".tls.directory = certs";
+        assertThat(Quorate.with().risks(config(1, settings)))
+                .filteredOn(problem -> problem.text().contains("has no effect"))
+                .extracting(Problem::key)
+                .containsExactly("quorate.transport-" + before);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tcp, tcp, 1", "grpc, grpc, 1", "grpc, tcp, 0"})
+    void acceptedPlaintextGetsOneWarningIfItsTransportRuns(String chosen, String section, int warnings) {
+        String settings =
+                storage("file", "log") + "transport = " + chosen + ", transport-" + section + ".tls.plain = Accepted";
+        assertThat(Quorate.with().risks(config(1, settings)))
+                .filteredOn(problem -> problem.text().contains("connections without TLS are accepted"))
+                .hasSize(warnings);
     }
 
     @Test
-    void anotherTransportOnlyGetsAWarningAboutTls() {
-        String settings = "transport = unix, transport-unix.directory = sockets, transport-tcp.tls.directory = certs";
-        assertThat(Quorate.with()
-                        .risks(config(1, storage("file", "log") + settings))
-                        .toString())
-                .contains("may serve without TLS");
+    void aGrpcPortCannotServeBothKinds() {
+        String settings =
+                storage("file", "log") + "transport = grpc, transport-grpc.tls { plain = accepted, directory = certs }";
+        assertThat(Quorate.check(config(1, settings)).toString()).contains("either TLS or plaintext");
     }
 }

@@ -7,9 +7,11 @@ import com.typesafe.config.ConfigUtil;
 import io.quorate.api.Client;
 import io.quorate.api.StartException;
 import io.quorate.client.Clients;
+import io.quorate.client.internal.ClientDialer;
 import io.quorate.spi.tls.CertificateAuthority;
 import io.quorate.spi.tls.CertifiedName;
 import io.quorate.spi.tls.CertifiedName.Role;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.system.client.Bank.Deposit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,8 +44,10 @@ class ClientsMoveToTlsTest {
         String tls = "clients.allow.worker = [bank]\ntransport-tcp.tls.directory = "
                 + ConfigUtil.quoteString(directory.resolve("NODE").toString()) + "\n";
 
-        try (Members<Bank> members = new Members<>(directory.resolve("data"), NODES.size(), Bank.MACHINE, ANONYMOUS)) {
+        try (Members<Bank> members =
+                new Members<>(directory.resolve("data"), NODES.size(), Bank.MACHINE, Members.PLAINTEXT + ANONYMOUS)) {
             Clients plain = Clients.to(NODES.stream().map(members::address).toArray(String[]::new))
+                    .dialer(new ClientDialer(CredentialSource.none()))
                     .deadline(Members.PATIENCE);
             try (Client<Bank> client = plain.connect(Bank.MACHINE)) {
                 restartEach(members, tls + ANONYMOUS + "transport-tcp.tls.plain = accepted", client);
@@ -54,7 +58,7 @@ class ClientsMoveToTlsTest {
             }
             assertThatThrownBy(() -> plain.connect(Bank.MACHINE))
                     .isInstanceOf(StartException.class)
-                    .hasMessageContaining("give the client a certificate (docs/tls.md)");
+                    .hasMessageContaining("give the client a certificate or the secret");
         }
     }
 

@@ -11,6 +11,7 @@ import io.quorate.api.Client;
 import io.quorate.api.Replica;
 import io.quorate.client.Clients;
 import io.quorate.spi.plugin.Dialer;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.platform.Child;
 import io.quorate.transport.grpc.GrpcDialer;
@@ -69,8 +70,9 @@ final class GrpcProxyTest {
     void nodesAndClientsPassTheProxyButDoNotCountAsLocal() throws IOException {
         assumeTrue(Files.isExecutable(NGINX) || Boolean.getBoolean("nginx.required"), "nginx is not installed");
         IntStream.range(0, 3).forEach(this::start);
-        Clients clients =
-                Clients.to(proxied.get(0) + "/7").dialer(new GrpcDialer()).deadline(PATIENCE);
+        Clients clients = Clients.to(proxied.get(0) + "/7")
+                .dialer(new GrpcDialer(CredentialSource.none()))
+                .deadline(PATIENCE);
         try (Child nginx = startProxy();
                 Client<Bank> client = clients.connect(Bank.MACHINE)) {
             // Together, these commands exceed every buffer and window on their way.
@@ -78,9 +80,11 @@ final class GrpcProxyTest {
             for (int i = 1; i <= 100; i++) {
                 assertThat(client.propose(large).join().orThrow()).isEqualTo(i);
             }
-            assertThatThrownBy(() -> new GrpcDialer().dial(proxied.get(0) + "/7", PATIENCE))
+            assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(proxied.get(0) + "/7", PATIENCE))
                     .hasMessageContaining("refuses administration from other machines");
-            new GrpcDialer().dial(direct.get(0) + "/7", PATIENCE).close();
+            new GrpcDialer(CredentialSource.none())
+                    .dial(direct.get(0) + "/7", PATIENCE)
+                    .close();
 
             for (int i = 0; i < 3; i++) {
                 replicas.get(i).close();
@@ -99,7 +103,7 @@ final class GrpcProxyTest {
         String balancer = FreePorts.address();
         String servers = "upstream nodes { server " + String.join("; server ", direct) + "; }\n"
                 + String.format(Locale.ROOT, SERVER, balancer, "nodes");
-        Dialer grpc = new GrpcDialer().forClients();
+        Dialer grpc = new GrpcDialer(CredentialSource.none()).forClients();
         Dialer firewall = (address, patience) -> address.startsWith(balancer)
                 ? grpc.dial(address, patience)
                 : new CompletableFuture<Dialer.Conversation>()
@@ -126,6 +130,7 @@ final class GrpcProxyTest {
                 quorate {
                   cluster = "bank/7", protocol = raft, node = n%d, members { n0 = "%s/7", n1 = "%s/7", n2 = "%s/7" }
                   transport = grpc, transport-grpc.bind = "%s", storage-file.directory = "%s/n%1$d"
+                  transport-grpc.tls.plain = accepted
                   clients { insecure = true, allow.anonymous = [Deposit] }
                 }
                 """, index, proxied.get(0), proxied.get(1), proxied.get(2), direct.get(index), directory);

@@ -22,12 +22,15 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.quorate.Quorate;
 import io.quorate.QuorateModule;
 import io.quorate.api.Client;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.Role;
+import io.quorate.api.StartException;
 import io.quorate.client.Clients;
+import io.quorate.spi.tls.CredentialSource;
 import io.quorate.testkit.FreePorts;
 import io.quorate.transport.grpc.GrpcDialer;
 import io.quorate.transport.grpc.GrpcService;
@@ -145,7 +148,7 @@ final class GrpcServiceTest {
 
         Client<Bank> connect() {
             return Clients.to(address)
-                    .dialer(new GrpcDialer())
+                    .dialer(new GrpcDialer(CredentialSource.none()))
                     .deadline(Members.PATIENCE)
                     .connect(Bank.MACHINE);
         }
@@ -163,7 +166,7 @@ final class GrpcServiceTest {
 
     private Config config(int index, List<Integer> ports) {
         StringBuilder text = new StringBuilder("cluster = bank, protocol = raft, transport = grpc, node = n" + index
-                + ", clients.allow.anonymous = [Deposit], storage-file.directory = "
+                + ", transport-grpc.tls.plain = accepted, clients.allow.anonymous = [Deposit], storage-file.directory = "
                 + ConfigUtil.quoteString(directory.resolve("n" + index).toString()));
         for (int i = 0; i < ports.size(); i++) {
             text.append(", members.n" + i + " = \"127.0.0.1:" + ports.get(i) + "\"");
@@ -194,9 +197,20 @@ final class GrpcServiceTest {
                     .isEqualTo(3);
             host.replica.close();
             assertThat(host.shared.isShutdown()).isFalse();
-            assertThatThrownBy(() -> new GrpcDialer().dial(host.address, Members.PATIENCE))
+            assertThatThrownBy(() -> new GrpcDialer(CredentialSource.none()).dial(host.address, Members.PATIENCE))
                     .hasCauseInstanceOf(ConnectException.class);
         }
+    }
+
+    /** The application's server may listen anywhere, and cannot present a certificate that the node has derived. */
+    @Test
+    void aReplicaInThatServerNeedsACertificateEvenOnLoopback() {
+        Config config = config(0, List.of(FreePorts.next())).withoutPath("quorate.transport-grpc.tls.plain");
+        assertThatThrownBy(() -> Quorate.builder()
+                        .provide(GrpcService.class, new GrpcService())
+                        .start(config, Bank.MACHINE))
+                .isInstanceOf(StartException.class)
+                .hasMessageContainingAll("must present a certificate", "quorate certs", "transport-grpc.tls.directory");
     }
 
     @Test

@@ -31,12 +31,12 @@ class LargeDocumentsTest {
     @TempDir
     private Path directory;
 
-    @ParameterizedTest(name = "{0}, TLS: {1}")
+    @ParameterizedTest(name = "{0}, certificates: {1}")
     @CsvSource({"tcp, false", "tcp, true", "grpc, false", "grpc, true"})
-    void everyKindOfRequestCarriesFourMebibytes(String transport, boolean hasTls) throws IOException {
+    void everyKindOfRequestCarriesFourMebibytes(String transport, boolean hasCertificates) throws IOException {
         Certificates certificates = new Certificates(directory, "bank");
         String settings = "limits.command-bytes = 8MiB, transport = " + transport + "\n"
-                + (hasTls
+                + (hasCertificates
                         ? "clients.allow.till = [bank], transport-" + transport + ".tls.directory = "
                                 + ConfigUtil.quoteString(
                                         certificates.issue(Role.NODE, "n1").toString())
@@ -44,7 +44,7 @@ class LargeDocumentsTest {
         try (Members<Bank> members = new Members<>(directory, 1, Bank.MACHINE, settings)) {
             Clients plain = Clients.to(members.address("n1")).deadline(Members.PATIENCE);
             Clients dialling = transport.equals("grpc") ? plain.dialer(new GrpcDialer()) : plain;
-            Clients clients = hasTls ? dialling.tls(certificates.issue(Role.CLIENT, "till")) : dialling;
+            Clients clients = hasCertificates ? dialling.tls(certificates.issue(Role.CLIENT, "till")) : dialling;
             try (Client<Bank> client = clients.connect(Bank.MACHINE)) {
                 use(client);
             }

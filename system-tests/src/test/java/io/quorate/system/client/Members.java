@@ -5,9 +5,13 @@ import static org.awaitility.Awaitility.await;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import io.quorate.Quorate;
+import io.quorate.QuorateBuilder;
 import io.quorate.api.Replica;
 import io.quorate.api.StateMachine;
+import io.quorate.spi.Transport;
 import io.quorate.testkit.FreePorts;
+import io.quorate.transport.tcp.TcpSettings;
+import io.quorate.transport.tcp.TcpTransport;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -17,6 +21,9 @@ import java.util.stream.Collectors;
 /** A cluster with real sockets and files in this process. In the settings, NODE stands for the name of each node. */
 final class Members<S> implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** Begins the settings of a node that has no credentials. The tests' own secret would otherwise apply. */
+    static final String PLAINTEXT = "# plaintext\n";
 
     private final Map<String, String> addresses = new TreeMap<>();
     private final Map<String, Replica<S>> replicas = new TreeMap<>();
@@ -48,7 +55,7 @@ final class Members<S> implements AutoCloseable {
         await().atMost(PATIENCE).until(() -> replica(node).status().canServe());
     }
 
-    private void start(String node, String own) {
+    void start(String node, String own) {
         String members = addresses.entrySet().stream()
                 .map(one -> one.getKey() + " = \"" + one.getValue() + "\"")
                 .collect(Collectors.joining(", "));
@@ -56,7 +63,13 @@ final class Members<S> implements AutoCloseable {
                 + "storage-file.directory = "
                 + ConfigUtil.quoteString(directory.resolve(node).toString()) + "\n"
                 + own.replace("NODE", node) + "\n}";
-        replicas.put(node, Quorate.start(ConfigFactory.parseString(text), machine));
+        QuorateBuilder builder = own.startsWith(PLAINTEXT)
+                ? Quorate.builder()
+                        .replace(
+                                Transport.class,
+                                () -> new TcpTransport(TcpSettings.defaults().withoutTls()))
+                : Quorate.builder();
+        replicas.put(node, builder.start(ConfigFactory.parseString(text), machine));
     }
 
     String address(String node) {

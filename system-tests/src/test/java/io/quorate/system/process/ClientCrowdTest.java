@@ -71,32 +71,33 @@ class ClientCrowdTest {
         clients.forEach(Client::close);
     }
 
-    @ParameterizedTest(name = "{0}, TLS: {1}")
+    @ParameterizedTest(name = "{0}, certificates: {1}")
     @CsvSource({"omnipaxos, false", "raft, true"})
-    void aFullNodeKeepsLeadingWhileAllClientsReconnectAndRefusesOneMore(String protocol, boolean tls)
+    void aFullNodeKeepsLeadingWhileAllClientsReconnectAndRefusesOneMore(String protocol, boolean hasCertificates)
             throws IOException {
         try (KvCluster cluster = new KvCluster(directory, protocol)) {
             Certificates certificates = new Certificates(directory, "kv");
             for (String node : cluster.names()) {
-                start(cluster, node, tls ? certificates.issue(Role.NODE, node).toString() : "");
+                start(
+                        cluster,
+                        node,
+                        hasCertificates ? certificates.issue(Role.NODE, node).toString() : "");
             }
             cluster.awaitServing(PATIENCE);
             Optional<String> leader = await().atMost(PATIENCE).until(cluster::leader, Optional::isPresent);
             String address = cluster.host(leader.orElseThrow()).address();
             Optional<Path> certificate =
-                    tls ? Optional.of(certificates.issue(Role.CLIENT, "worker")) : Optional.empty();
-            DialGate gate = new DialGate(tls ? 2 * MOST_HANDSHAKES : MOST);
+                    hasCertificates ? Optional.of(certificates.issue(Role.CLIENT, "worker")) : Optional.empty();
+            DialGate gate = new DialGate(2 * MOST_HANDSHAKES);
             connectAll(address, certificate, gate);
             List<String> leaderChanges = leaderChanges();
 
-            reconnectAll(gate, protocol + (tls ? " with TLS" : " without TLS"));
+            reconnectAll(gate, protocol + (hasCertificates ? " with certificates" : " with the secret"));
 
             assertThat(leaderChanges()).as(cluster::outputs).isEqualTo(leaderChanges);
             assertThat(cluster.leader()).isEqualTo(leader);
-            if (tls) {
-                assertThat(cluster.process(leader.orElseThrow()).output())
-                        .contains("more than " + MOST_HANDSHAKES + " connections have no finished handshake");
-            }
+            assertThat(cluster.process(leader.orElseThrow()).output())
+                    .contains("more than " + MOST_HANDSHAKES + " connections have no finished handshake");
             assertOneMoreIsRefused(address, certificate);
         }
     }

@@ -15,7 +15,7 @@ final class WatchedDialer implements Dialer {
     private volatile Conversation newest;
     private volatile boolean isDialling;
 
-    /** Creates a dialer without TLS, which follows the choice of its client. */
+    /** Creates a dialer with the default credentials, which follows the choice of its client. */
     WatchedDialer() {
         this(new ClientDialer(), UnaryOperator.identity());
     }

@@ -1,14 +1,18 @@
 package io.quorate.cli;
 
 import io.quorate.Quorate;
+import io.quorate.QuorateBuilder;
 import io.quorate.api.Command;
 import io.quorate.api.Context;
 import io.quorate.api.Outcome;
 import io.quorate.api.Replica;
 import io.quorate.api.ReplicaStatus;
 import io.quorate.api.StateMachine;
+import io.quorate.spi.Transport;
 import io.quorate.testkit.FreePorts;
 import io.quorate.testkit.internal.fake.Relay;
+import io.quorate.transport.tcp.TcpSettings;
+import io.quorate.transport.tcp.TcpTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -35,6 +39,7 @@ final class AdminNodes implements AutoCloseable {
     private final String cluster;
     private final Set<String> lost = new TreeSet<>();
     private String tls = "";
+    private boolean isPlain;
     private String common = "";
 
     AdminNodes(Path directory, String protocol) throws IOException {
@@ -50,8 +55,14 @@ final class AdminNodes implements AutoCloseable {
         }
     }
 
-    /** Encrypts the connections of all nodes that start from now on. */
+    /** Starts all nodes without credentials, until {@link #encrypt}. The tests' own secret would otherwise apply. */
+    void usePlaintext() {
+        isPlain = true;
+    }
+
+    /** Gives certificates to all nodes that start from now on. */
     void encrypt(Path certificates, String plain) {
+        isPlain = false;
         tls = "transport-tcp.tls { directory = \"" + certificates + "/%s\", plain = " + plain + " }";
     }
 
@@ -123,7 +134,13 @@ final class AdminNodes implements AutoCloseable {
     }
 
     private void start(String node, Path file) {
-        running.put(node, Quorate.start(file, StateMachine.of(Sum::new).command(1, Add.class)));
+        QuorateBuilder builder = isPlain
+                ? Quorate.builder()
+                        .replace(
+                                Transport.class,
+                                () -> new TcpTransport(TcpSettings.defaults().withoutTls()))
+                : Quorate.builder();
+        running.put(node, builder.start(file, StateMachine.of(Sum::new).command(1, Add.class)));
     }
 
     /** Writes a file that has the node's address and other settings, instead of the members and the protocol. */

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.typesafe.config.ConfigUtil;
 import io.quorate.api.Outcome;
 import io.quorate.spi.support.HostPort;
 import io.quorate.testkit.internal.platform.Child;
@@ -90,6 +91,65 @@ final class CertsTest {
         return run(exitCode, args.toArray(new String[0]));
     }
 
+    /** Runs in its own process, because only the environment turns the secret off. */
+    private static String plainStatus(int exitCode, AdminNodes nodes, String node) throws IOException {
+        Child.Result result = Child.java(Main.class)
+                .add("admin", "--connect", nodes.address(node), "status")
+                .with(Map.of("QUORATE_SECRET", "none"))
+                .run();
+        assertThat(result.exitCode()).as(result.output()).isEqualTo(exitCode);
+        return result.output();
+    }
+
+    @Test
+    void aSecretIsPrintedOrWrittenButNeverReplaced() throws IOException {
+        assertThat(run(0, "secret")).matches("\\S{44}\n").isNotEqualTo(run(0, "secret"));
+        Path file = directory.resolve("certs/secret");
+        String answer = run(0, "secret", file.getParent().toString());
+        String secret = Files.readString(file);
+        assertThat(answer).contains(file.toString()).doesNotContain(secret.strip());
+        assertThat(run(2, "secret", file.getParent().toString())).contains("has a secret already");
+        assertThat(file).hasContent(secret);
+    }
+
+    @Test
+    void aSecretIssuesCertificatesForItsCluster() throws IOException {
+        Path certs = directory.resolve("certs");
+        run(0, "secret", certs.toString());
+        assertThat(certs(0, "--admin", "anna", "--client", "worker"))
+                .contains("quorate://*/admin/anna", "quorate://*/client/worker")
+                .doesNotContain("the new authority");
+        assertThat(certs(2, "--client", "secret")).contains("reserved");
+        try (AdminNodes nodes = new AdminNodes(directory, "raft")) {
+            nodes.configure("transport-tcp.tls.directory = " + ConfigUtil.quoteString(certs.toString()));
+            List.of("n1", "n2", "n3").forEach(nodes::start);
+            nodes.write("n1");
+            assertThat(admin(0, nodes, "n1", "anna", "status")).doesNotContain("valid until");
+            admin(0, nodes, "n1", ".", "status");
+            assertThat(admin(1, nodes, "n1", "worker", "status")).contains("only administrators");
+            assertThat(admin(1, nodes, "n1", "", "status")).contains("uses another secret");
+            admin(
+                    0,
+                    nodes,
+                    "n1",
+                    "",
+                    "--config",
+                    nodes.fileWith("n1", "protocol = raft, join = [\"" + nodes.address("n2") + "\"]")
+                            .toString(),
+                    "status");
+        }
+    }
+
+    /** The nodes would refuse renewed certificates from the secret. */
+    @Test
+    void aLaterSecretDoesNotReplaceTheAuthority() throws IOException {
+        certs(0, "n1", "--cluster", "orders");
+        run(0, "secret", directory.resolve("certs").toString());
+        assertThat(certs(0)).contains("quorate://orders/node/n1");
+        Files.move(directory.resolve("certs/authority"), directory.resolve("safe"));
+        assertThat(certs(2)).contains("authority is missing");
+    }
+
     @Test
     void theCommandLineIsChecked() {
         assertThat(certs(2, "n1")).contains("--cluster is missing");
@@ -133,7 +193,7 @@ final class CertsTest {
             nodes.start("n2");
             nodes.start("n3");
             nodes.write("n1");
-            assertThat(admin(1, nodes, "n1", "", "status")).contains("accepts only connections with TLS", "--tls");
+            assertThat(admin(1, nodes, "n1", "", "status")).contains("uses another secret or CA", "--tls");
             assertThat(admin(1, nodes, "n1", "n2", "status")).contains("only administrators");
             String status = admin(0, nodes, "n1", "anna", "status");
             assertThat(status).contains("note: the certificate of n1 ends on", "in 19 days: renew it");
@@ -229,6 +289,7 @@ final class CertsTest {
     void aRunningClusterIsSwitchedToTls() throws IOException {
         certs(0, "n1", "n2", "n3", "--admin", "anna", "--cluster", "orders");
         try (AdminNodes nodes = new AdminNodes(directory, "raft")) {
+            nodes.usePlaintext();
             nodes.start("n1");
             nodes.start("n2");
             nodes.start("n3");
@@ -245,11 +306,11 @@ final class CertsTest {
                                 .atMost(AdminNodes.PATIENCE)
                                 .untilAsserted(() -> assertThat(admin(0, nodes, "n1", "anna", "status"))
                                         .contains("note: n1 connects to [n2, n3] without TLS"));
-                        assertThat(admin(0, nodes, "n2", "", "status")).doesNotContain("without TLS");
+                        assertThat(plainStatus(0, nodes, "n2")).doesNotContain("without TLS");
                     }
                 }
                 assertThat(admin(0, nodes, "n1", "anna", "status")).doesNotContain("without TLS");
-                admin(plain.equals("accepted") ? 0 : 1, nodes, "n1", "", "status");
+                plainStatus(plain.equals("accepted") ? 0 : 1, nodes, "n1");
                 admin(0, nodes, "n1", "anna", "status");
             }
         }

@@ -84,6 +84,19 @@ public record TcpSettings(
      * @return new settings
      */
     public TcpSettings with(Tls certificate) {
+        return with(Optional.of(certificate));
+    }
+
+    /**
+     * Returns the same settings for a transport that uses only plaintext, as a node without any credentials does.
+     *
+     * @return new settings
+     */
+    public TcpSettings withoutTls() {
+        return with(Optional.empty());
+    }
+
+    private TcpSettings with(Optional<Tls> other) {
         return new TcpSettings(
                 bind,
                 maxFrameBytes,
@@ -95,7 +108,7 @@ public record TcpSettings(
                 redialMax,
                 maxHandshakes,
                 maxConnections,
-                Optional.of(certificate));
+                other);
     }
 
     /** True if connections without TLS are allowed. */

@@ -21,7 +21,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests the listening address, the messages of a node that cannot listen, and the cleanup. */
 final class ListenAddressTest extends TcpCase {
     private static TcpSettings boundTo(String bind) {
-        return plaintext(Optional.of(bind));
+        TcpSettings defaults = TcpSettings.defaults();
+        return new TcpSettings(
+                Optional.of(bind),
+                defaults.maxFrameBytes(),
+                defaults.queueBytes(),
+                defaults.handshakeTimeout(),
+                defaults.keepAlive(),
+                defaults.silence(),
+                defaults.redialMin(),
+                defaults.redialMax(),
+                defaults.maxHandshakes(),
+                defaults.maxConnections(),
+                Optional.empty());
     }
 
     private void assertCannotListen(String address, String sentence) {

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -29,7 +28,8 @@ final class PolledTransportTest {
     private static final NodeId A = NodeId.of("a");
     private static final NodeId B = NodeId.of("b");
 
-    private final TcpTransport transport = new TcpTransport(TcpCase.plaintext(Optional.empty()));
+    private final TcpTransport transport =
+            new TcpTransport(TcpSettings.defaults().withoutTls());
     private final Transport.Poll poll = transport.polled().orElseThrow();
     private final List<Thread> seen = new ArrayList<>();
     private Runnable onFrame = () -> {};
@@ -70,7 +70,7 @@ final class PolledTransportTest {
     void everythingHappensOnTheThreadThatPolls() throws IOException {
         Hello self = start();
         Hello peer = hello(B);
-        try (TcpTransport other = new TcpTransport(TcpCase.plaintext(Optional.empty()))) {
+        try (TcpTransport other = new TcpTransport(TcpSettings.defaults().withoutTls())) {
             other.start(peer, new Deaf());
             other.dial(Map.of(A, self.address()));
             transport.dial(Map.of(B, peer.address()));
@@ -203,7 +203,7 @@ final class PolledTransportTest {
                 refusal.complete(e);
             }
         };
-        try (TcpTransport other = new TcpTransport(TcpCase.plaintext(Optional.empty()))) {
+        try (TcpTransport other = new TcpTransport(TcpSettings.defaults().withoutTls())) {
             other.start(hello(B), new Deaf());
             other.dial(Map.of(A, self.address()));
             while (!refusal.isDone()) {

@@ -59,23 +59,6 @@ abstract class TcpCase {
         }
     }
 
-    /** Returns the default settings without TLS. */
-    static TcpSettings plaintext(Optional<String> bind) {
-        TcpSettings defaults = TcpSettings.defaults();
-        return new TcpSettings(
-                bind,
-                defaults.maxFrameBytes(),
-                defaults.queueBytes(),
-                defaults.handshakeTimeout(),
-                defaults.keepAlive(),
-                defaults.silence(),
-                defaults.redialMin(),
-                defaults.redialMax(),
-                defaults.maxHandshakes(),
-                defaults.maxConnections(),
-                Optional.empty());
-    }
-
     final TransportNode start(NodeId id, Settings settings) throws IOException {
         return node(id, FreePorts.address(), settings.build()).start();
     }

@@ -11,7 +11,7 @@ import java.util.Optional;
 class TcpTransportContractTest extends TransportContract {
     @Override
     protected final Transport transport() {
-        return transport(TcpCase.plaintext(Optional.empty()));
+        return transport(TcpSettings.defaults().withoutTls());
     }
 
     @Override
