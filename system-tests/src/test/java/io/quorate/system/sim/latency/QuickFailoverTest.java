@@ -132,8 +132,10 @@ class QuickFailoverTest {
     /** Such a disk now and then stalls for longer than the deadline of a command, which is then repeated. */
     @Test
     void aDiskThatIsAsSlowAsTheTimeoutsIsNotHurried() {
-        Consumer<SimCluster> slow =
-                cluster -> cluster.names().forEach(node -> node(cluster, node).slowDisk(200));
+        Consumer<SimCluster> slow = cluster -> {
+            world(cluster).stormBegins(); // A stall can begin just after a replica has claimed to serve.
+            cluster.names().forEach(node -> node(cluster, node).slowDisk(200));
+        };
 
         assertThat(median(seed -> pause(setup("raft", seed), Kind.CRASH, slow, 5)))
                 .isLessThan(
