@@ -18,14 +18,10 @@ import java.util.function.Function;
  * @param starter starts one replica
  */
 public record QuorateVariant(String name, Function<NodeSpec, Node> starter) implements Candidate {
-    /** Returns the variant with TLS between the replicas. */
-    public static QuorateVariant encrypted(Quorates plain) {
+    /** Returns the variant without TLS. */
+    public static QuorateVariant plaintext(Quorates plain) {
         return new QuorateVariant(
-                plain.name() + "-tls",
-                spec -> plain.with(
-                                "transport-" + plain.transport() + ".tls.directory",
-                                BenchCertificates.issue(spec).toString())
-                        .start(spec));
+                plain.name() + PLAINTEXT, spec -> plain.withoutTls().start(spec));
     }
 
     /** Returns the variant without direct writes: the log uses the cache of the operating system. */

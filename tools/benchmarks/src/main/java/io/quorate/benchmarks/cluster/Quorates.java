@@ -73,9 +73,17 @@ public record Quorates(String name, Config settings) implements Candidate {
         return new Quorates(name, settings.withValue("quorate." + key, ConfigValueFactory.fromAnyRef(value)));
     }
 
+    /** Accepts plaintext. Nodes that have a secret would still use TLS, so this process must have none. */
+    Quorates withoutTls() {
+        if (!"none".equals(System.getenv(SECRET))) {
+            throw new IllegalStateException("a candidate without TLS needs " + SECRET + "=none");
+        }
+        return withIfKnown("transport-" + transport(), "tls.plain", "accepted");
+    }
+
     /** Sets a key that only some plugins have. */
     private Quorates withIfKnown(String section, String key, String value) {
-        String path = ConfigUtil.joinPath(section, key);
+        String path = ConfigUtil.joinPath(section) + "." + key;
         return ConfigFactory.defaultReference().hasPathOrNull("quorate." + path) ? with(path, value) : this;
     }
 

@@ -32,9 +32,18 @@ public record RemoteQuorate(String name, Quorates plain) implements Candidate {
         return new RemoteQuorate(plain.name() + FOLLOWER + REMOTE, plain);
     }
 
+    /** Returns the candidate whose client talks to the leader, and that has no TLS on any link. */
+    public static RemoteQuorate plaintext(Quorates plain) {
+        return new RemoteQuorate(plain.name() + PLAINTEXT + REMOTE, plain);
+    }
+
+    private Quorates nodes() {
+        return name.startsWith(plain.name() + PLAINTEXT) ? plain.withoutTls() : plain;
+    }
+
     @Override
     public Node start(NodeSpec spec) {
-        return plain.with("clients.allow.anonymous", List.of("Hashed", "Applied"))
+        return nodes().with("clients.allow.anonymous", List.of("Hashed", "Applied"))
                 .start(spec);
     }
 
@@ -43,7 +52,7 @@ public record RemoteQuorate(String name, Quorates plain) implements Candidate {
     public Optional<Connection> connect(NodeSpec entry) {
         Clients clients = Clients.to(entry.address(entry.number())).deadline(DEADLINE);
         if (!plain.transport().equals("tcp")) {
-            clients = clients.dialer(NodeDialer.of(Quorate.with(), plain.config(entry))
+            clients = clients.dialer(NodeDialer.of(Quorate.with(), nodes().config(entry))
                     .orElseThrow(
                             () -> new IllegalStateException("the transport " + plain.transport() + " has no clients")));
         }

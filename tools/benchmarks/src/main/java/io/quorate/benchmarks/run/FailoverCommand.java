@@ -150,7 +150,8 @@ final class FailoverCommand implements Callable<Integer> {
                 "--heap=" + HEAP,
                 "--warmup-millis=" + load.toMillis(),
                 "--millis=" + wait.toMillis()));
-        return TrialProcess.run(command, place, Runner.limits(load.plus(wait)), words -> {});
+        return TrialProcess.run(
+                Jvm.process(row.candidate, command), place, Runner.limits(load.plus(wait)), words -> {});
     }
 
     static String line(Row row, List<Double> seconds, int limit) {

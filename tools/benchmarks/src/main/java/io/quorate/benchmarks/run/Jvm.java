@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.run;
 
+import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.NodeSpec;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,7 @@ final class Jvm {
         command.addAll(FULL_HEAP);
         command.add("--enable-native-access=ALL-UNNAMED");
         OPENED.forEach(opened -> command.add("--add-opens=" + opened + "=ALL-UNNAMED"));
+        command.add("-Duser.home=" + System.getProperty("user.home")); // The default secret is there.
         String log = System.getProperty("quorate.log");
         if (log != null) {
             command.add("-Dquorate.log=" + log);
@@ -54,6 +56,15 @@ final class Jvm {
             command.add("--memory");
         }
         return command;
+    }
+
+    /** Prepares a trial's process. Its replicas' processes inherit the environment. */
+    static ProcessBuilder process(String candidate, List<String> command) {
+        ProcessBuilder process = new ProcessBuilder(command);
+        if (Candidates.isPlaintext(candidate)) {
+            process.environment().put(Candidate.SECRET, "none");
+        }
+        return process;
     }
 
     static String delay(Duration delay) {

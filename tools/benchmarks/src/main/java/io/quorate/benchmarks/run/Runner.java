@@ -124,7 +124,8 @@ final class Runner {
             List<String> command = command(part, candidate);
             // The check of the syncs shares the other options, but needs no warm code.
             command.add("--max-warmup-millis=" + settings.maxWarmupMillis);
-            TrialProcess trial = TrialProcess.run(command, place(), settings.limits(part.loads.size()), progress::load);
+            TrialProcess trial = TrialProcess.run(
+                    Jvm.process(candidate, command), place(), settings.limits(part.loads.size()), progress::load);
             trial.measured().stream()
                     .map(measurement -> Distance.withShare(work.cell, candidate, measurement))
                     .forEach(measurement -> rounds.add(new Round(number, work.cell, candidate, measurement)));
@@ -148,7 +149,10 @@ final class Runner {
                 Files.createDirectories(settings.directory);
                 Path report = settings.directory.toAbsolutePath().resolve("syncs.txt");
                 TrialProcess trial = TrialProcess.run(
-                        SyncCheck.traced(report, command(work, candidate)), place(), settings.limits(1), label -> {});
+                        Jvm.process(candidate, SyncCheck.traced(report, command(work, candidate))),
+                        place(),
+                        settings.limits(1),
+                        label -> {});
                 String problem = !trial.counts()
                         ? trial.voids().get(0)
                         : SyncCheck.problem(Files.readString(report), trial.commands())

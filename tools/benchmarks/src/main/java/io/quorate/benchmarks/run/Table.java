@@ -2,6 +2,7 @@ package io.quorate.benchmarks.run;
 
 import io.quorate.benchmarks.ideal.Ideal;
 import io.quorate.benchmarks.stats.Statistics.Interval;
+import io.quorate.benchmarks.trial.Candidate;
 import io.quorate.benchmarks.trial.Load;
 import io.quorate.benchmarks.trial.Measurement;
 import io.quorate.benchmarks.trial.WarmUp;
@@ -39,6 +40,10 @@ final class Table {
 
     /** The position of the column that only a cell with a delay has. */
     private static final int SHARE_COLUMN = HEAD.indexOf("ops/s") + 1;
+
+    private static final String SECURITY =
+            "Quorate runs with its default security, which is TLS over tcp and grpc, unless"
+                    + " a candidate's name contains " + Candidate.PLAINTEXT + ". All other candidates run without TLS.";
 
     private Table() {}
 
@@ -89,6 +94,7 @@ final class Table {
     static List<String> comparisons(Summary summary, Cell cell) {
         List<String> legend = cell.isDelayed() ? List.of(Distance.EXPLANATION) : List.of();
         return Stream.of(
+                        List.of(SECURITY),
                         legend,
                         notWarm(summary, cell),
                         variants(summary, cell),
@@ -124,19 +130,27 @@ final class Table {
                         + " % of the measurement, which distorts these figures and their ratios. Raise --max-warmup.");
     }
 
-    /** Compares the throughput of {@code raft-tls} or {@code raft storage=memory} with that of {@code raft}, one sentence each. */
+    /** Compares the throughput of {@code raft-cached} or {@code raft storage=memory} with that of {@code raft}, one sentence each. */
     private static List<String> variants(Summary summary, Cell cell) {
         List<String> lines = new ArrayList<>();
         for (Summary.Key key : summary.keys(cell)) {
             String name = Candidates.nameIn(key.candidate());
             String plain = name.equals(key.candidate()) ? Candidates.plainOf(name) : name;
-            if (!plain.equals(key.candidate())) {
-                summary.ratio(cell, key, new Summary.Key(plain, key.load()), Measurement.OPS)
-                        .ifPresent(ratio -> lines.add(key.candidate() + ", "
-                                + key.load().label() + ": " + text(ratio) + " of the throughput of " + plain));
+            if (Candidates.isPlaintext(name)) {
+                String withTls = key.candidate().replace(Candidate.PLAINTEXT, "");
+                throughput(summary, cell, new Summary.Key(withTls, key.load()), key.candidate())
+                        .ifPresent(lines::add);
+            } else if (!plain.equals(key.candidate())) {
+                throughput(summary, cell, key, plain).ifPresent(lines::add);
             }
         }
         return lines;
+    }
+
+    private static Optional<String> throughput(Summary summary, Cell cell, Summary.Key key, String other) {
+        return summary.ratio(cell, key, new Summary.Key(other, key.load()), Measurement.OPS)
+                .map(ratio -> key.candidate() + ", " + key.load().label() + ": " + text(ratio)
+                        + " of the throughput of " + other);
     }
 
     /** Compares Quorate's followers and remote clients with those of each peer, one sentence each. */

@@ -25,19 +25,19 @@ final class TrialProcess {
     /**
      * Runs a trial until it ends or exceeds a limit. None of its processes is left afterwards.
      *
-     * @param command its command line
+     * @param process its command line and environment
      * @param place the trial's directory; emptied before the trial, deleted after it
      * @param limits the limits of the trial
      * @param progress called with the result of each load as soon as it is done
      * @return the results
      * @throws IOException if the process cannot be started or the directory cannot be created
      */
-    static TrialProcess run(List<String> command, Path place, Watchdog.Limits limits, Consumer<String> progress)
+    static TrialProcess run(ProcessBuilder process, Path place, Watchdog.Limits limits, Consumer<String> progress)
             throws IOException {
         delete(place);
         Files.createDirectories(place);
         TrialProcess trial = new TrialProcess();
-        Watchdog watchdog = new Watchdog(new ProcessBuilder(command).start(), limits);
+        Watchdog watchdog = new Watchdog(process.start(), limits);
         Optional<Watchdog.Stop> stop = watchdog.watch(place.resolveSibling("trials.log"), line -> {
             String[] words = line.split(": ", 2);
             if (words.length == 2) {

@@ -63,6 +63,7 @@ final class NodeHandle {
         command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-XX:+DisplayVMOutputToStderr"));
         // A killed process leaves the native library that it has unpacked.
         command.addAll(List.of("-Djava.io.tmpdir=" + directory, "-Dquorate.log=INFO"));
+        command.add("-Duser.home=" + System.getProperty("user.home")); // The default secret is there.
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), StoredNode.class.getName()));
         command.addAll(List.of(settings.database().name(), file().toString(), Long.toString(settings.rows())));
         process = new ProcessBuilder(command)

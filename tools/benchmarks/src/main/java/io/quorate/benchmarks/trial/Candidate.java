@@ -11,6 +11,12 @@ public interface Candidate {
     /** A part of the name of each candidate that gets its commands and reads at a follower. */
     String FOLLOWER = "-follower";
 
+    /** Follows the protocol's name in each candidate without TLS, whose processes need the variable {@link #SECRET} set to {@code none}. */
+    String PLAINTEXT = "-plaintext";
+
+    /** The environment variable from which Quorate's nodes and clients take their secret. */
+    String SECRET = "QUORATE_SECRET";
+
     /**
      * Returns the name in options and reports.
      *

@@ -36,8 +36,24 @@ class CostsTest {
     private static final int SENT_COMMANDS = 20_000;
     /** The bytes that the loops of all replicas may allocate in a tick, with or without commands. */
     private static final int TICK_BYTES = 20_000;
+    /** The bytes that TLS may allocate for a small frame, at both ends. Measured: 3.3 KB. */
+    private static final int RECORD_BYTES = 3_500;
 
+    private static final String COMPILERS = "java.vm.info";
+
+    private final String compilers = System.getProperty(COMPILERS);
     private String threadName;
+
+    /** Tests run without the C2 compiler, and TLS would then choose another cipher than in production. */
+    @BeforeEach
+    void claimBothCompilers() {
+        System.setProperty(COMPILERS, "mixed mode, sharing");
+    }
+
+    @AfterEach
+    void restoreCompilers() {
+        System.setProperty(COMPILERS, compilers);
+    }
 
     /** Names this thread "client", so that its allocations count as the client's. */
     @BeforeEach
@@ -64,28 +80,36 @@ class CostsTest {
         // Measured for all three replicas together: loop 550 to 705 (with the 480 bytes of the entry itself), writer 38
         // to 46, applier 105: one small object for each command. The loop also does the transport's work. Late
         // compilation only increases these values.
-        assertThat(least(measured, "allocated_loop_per_op", TICK_BYTES)).isLessThan(800);
-        assertThat(least(measured, "allocated_writer_per_op", 0)).isLessThan(90);
-        assertThat(least(measured, "allocated_applier_per_op", 0)).isLessThan(180);
+        assertThat(least(measured, "allocated_loop_per_op", TICK_BYTES, RECORD_BYTES))
+                .isLessThan(800);
+        assertThat(least(measured, "allocated_writer_per_op", 0, 0)).isLessThan(90);
+        assertThat(least(measured, "allocated_applier_per_op", 0, 0)).isLessThan(180);
     }
 
     /** Each bound has a part for the command, and a part for the ticks in its time. So it holds on slow disks, too. */
     private static void checkASingleCommand(Measurement single) {
         double ticks = ticksPerCommand(single);
-        // Measured: 4.2 frames; 21 KB, because the compiler has hardly begun.
-        assertThat(single.figure(Measurement.MESSAGES) / 1_000).isLessThan(4.2 + 4 * ticks);
-        assertThat(single.figure(Measurement.ALLOCATED)).isLessThan(24_000 + TICK_BYTES * ticks);
+        // Measured: 4.2 frames; 21 KB beside TLS, because the compiler has hardly begun.
+        double frames = framesPerCommand(single);
+        assertThat(frames).isLessThan(4.2 + 4 * ticks);
+        assertThat(single.figure(Measurement.ALLOCATED))
+                .isLessThan(24_000 + RECORD_BYTES * frames + TICK_BYTES * ticks);
+    }
+
+    private static double framesPerCommand(Measurement measurement) {
+        return measurement.figure(Measurement.MESSAGES) / 1_000;
     }
 
     private static double ticksPerCommand(Measurement measurement) {
         return 1_000.0 / Ticks.MILLIS / measurement.figure(Measurement.OPS);
     }
 
-    /** Returns the lowest value of the measurements with the largest window, without the part for the ticks. */
-    private static double least(List<Measurement> measured, String figure, int perTick) {
+    /** Returns the lowest value of the measurements with the largest window, without the parts for the ticks and TLS. */
+    private static double least(List<Measurement> measured, String figure, int perTick, int perFrame) {
         return measured.stream()
                 .skip(2)
-                .mapToDouble(one -> one.figure(figure) - perTick * ticksPerCommand(one))
+                .mapToDouble(
+                        one -> one.figure(figure) - perTick * ticksPerCommand(one) - perFrame * framesPerCommand(one))
                 .min()
                 .orElseThrow();
     }

@@ -38,7 +38,7 @@ class OwnProtocolTest {
 
     @Test
     void itsVariantsAreComparedWithItself() {
-        assertThat(List.of(NAME, NAME + "-tls", "raft-tls", "ratis-remote"))
+        assertThat(List.of(NAME, NAME + "-plaintext", "raft-plaintext", "ratis-remote"))
                 .map(Candidates::plainOf)
                 .containsExactly(NAME, NAME, "raft", "ratis");
     }

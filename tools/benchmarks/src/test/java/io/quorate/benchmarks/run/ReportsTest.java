@@ -96,6 +96,15 @@ class ReportsTest {
     }
 
     @Test
+    void theDefaultIsComparedWithItsTwinWithoutTls() {
+        List<Round> rounds = List.of(round(1, "raft-remote", 4500, 200), round(1, "raft-plaintext-remote", 5000, 200));
+        assertThat(MarkdownReport.of(new Summary(rounds), List.of()).lines())
+                .anyMatch(line -> line.startsWith("Quorate runs with its default security"))
+                .filteredOn(line -> line.contains("of the throughput"))
+                .containsExactly("raft-remote, W=16: 0.90 [0.90, 0.90] of the throughput of raft-plaintext-remote");
+    }
+
+    @Test
     void aRemoteClientIsComparedWithTheLocalRateAndWithTheClientsOfPeers() {
         List<Round> rounds = List.of(
                 round(1, "raft", 6000, 200),

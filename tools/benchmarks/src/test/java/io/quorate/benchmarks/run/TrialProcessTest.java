@@ -44,7 +44,7 @@ class TrialProcessTest {
 
     private TrialProcess script(String script, Watchdog.Limits limits) throws IOException {
         Linux.assume("a POSIX shell and signals");
-        return TrialProcess.run(List.of("sh", "-c", script), directory.resolve("trial"), limits, done::add);
+        return TrialProcess.run(new ProcessBuilder("sh", "-c", script), directory.resolve("trial"), limits, done::add);
     }
 
     private void assertThatTheDescendantEnds() {
@@ -123,7 +123,7 @@ class TrialProcessTest {
         command.set(classPath, classes + File.pathSeparator + command.get(classPath));
         command.addAll(List.of("--replicas=1", "--heap=64m", "--loads=closed-1", "--processes=" + processes));
         command.addAll(List.of("--millis=10", "--warmup-millis=12", "--close-millis=1"));
-        return TrialProcess.run(command, place, limits(expired, 0), done::add);
+        return TrialProcess.run(new ProcessBuilder(command), place, limits(expired, 0), done::add);
     }
 
     @ParameterizedTest
