@@ -73,6 +73,9 @@ public final class TcpTransport implements Transport {
 
     @Override
     public Optional<Poll> polled() {
+        if (!settings.acceptsPlain()) {
+            TlsPreloader.startOnce(); // This is the first call of a replica that really starts.
+        }
         if (sockets.canBePolled()) {
             polled = Optional.of(new PolledLoop(sockets));
         }
