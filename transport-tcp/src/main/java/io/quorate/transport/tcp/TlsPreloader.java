@@ -29,7 +29,7 @@ final class TlsPreloader {
         try {
             new CredentialSource(Optional.empty(), Secret.generate(), Path.of(""))
                     .ofVisitor(Role.CLIENT, false)
-                    .ifPresent(unused -> unused.engine(false));
+                    .ifPresent(credentials -> credentials.engine(false));
         } catch (IOException | RuntimeException e) {
             // The transport's start reports the problem if it affects the node's own credentials.
         }
